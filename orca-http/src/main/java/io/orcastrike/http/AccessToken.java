@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An access token that renews itself while it is used: in the background, after 70 to 80 % of its
- * life, so that users do not all ask at once. Who has to wait for one pauses, so that it is no time
- * of the target's.
+ * life, so that users do not all ask at once. A wait for a token counts as a pause, not as response
+ * time.
  *
  * <p>Safe for use by many threads.
  */
@@ -29,6 +29,9 @@ public final class AccessToken implements AutoCloseable {
   private long expiresAt;
   private @Nullable FutureTask<Grant> asking;
   private @Nullable Throwable failure;
+
+  /** When the endpoint answered. A user who pauses may take the answer much later. */
+  private volatile long answeredAt;
 
   AccessToken(OAuth endpoint, Map<String, String> form, LongSupplier nanos) {
     this.endpoint = endpoint;
@@ -65,24 +68,31 @@ public final class AccessToken implements AutoCloseable {
         take(task.resultNow());
       } else {
         failure = task.exceptionNow();
-        renewAt = nanos.getAsLong() + AFTER_FAILURE.toNanos();
+        renewAt = answeredAt + AFTER_FAILURE.toNanos();
       }
     }
     boolean isFirst = grant == null && failure == null;
     if (asking == null && (isFirst || nanos.getAsLong() - renewAt >= 0)) {
       Grant last = grant;
       failure = null;
-      asking = new FutureTask<>(() -> ask(last));
+      asking =
+          new FutureTask<>(
+              () -> {
+                try {
+                  return ask(last);
+                } finally {
+                  answeredAt = nanos.getAsLong();
+                }
+              });
       Thread.ofVirtual().start(asking);
     }
   }
 
   private void take(Grant granted) {
     grant = granted;
-    long now = nanos.getAsLong();
     long life = Duration.ofSeconds(Math.max(1, granted.seconds())).toNanos();
-    expiresAt = now + life;
-    renewAt = now + (long) (life * ThreadLocalRandom.current().nextDouble(0.7, 0.8));
+    expiresAt = answeredAt + life;
+    renewAt = answeredAt + (long) (life * ThreadLocalRandom.current().nextDouble(0.7, 0.8));
   }
 
   /** With the refresh token, where there is one that is still taken. */

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -96,6 +99,27 @@ class AccessTokenTest {
     user.request().bearer(token).get("/a");
 
     assertThat(sent()).isEqualTo("Bearer t2");
+  }
+
+  @Test
+  void agesWhileItsUserPauses() throws Exception {
+    BlockingQueue<Thread> askers = new LinkedBlockingQueue<>();
+    LongSupplier clock =
+        () -> {
+          if (Thread.currentThread().isVirtual()) {
+            askers.add(Thread.currentThread());
+          }
+          return nanos.get();
+        };
+    AccessToken token = new OAuth(http, target.url() + "/token", "load", "", clock).token();
+    for (int pause : new int[] {250, 301}) { // the second call has t2 fetched, which expires unused
+      user.request().bearer(token).get("/a");
+      askers.take().join();
+      nanos.addAndGet(Duration.ofSeconds(pause).toNanos());
+    }
+    user.request().bearer(token).get("/a");
+
+    assertThat(sent()).isEqualTo("Bearer t3");
   }
 
   @Test
