@@ -21,6 +21,7 @@ public final class Form {
   private static final String BUTTONS =
       "input[type=submit], input[type=image], button:not([type=button], [type=reset])";
 
+  private final String page;
   private final String action;
   private final boolean isGet;
   private final boolean isMultipart;
@@ -32,6 +33,7 @@ public final class Form {
   record Field(String name, String value) {}
 
   private Form(Form of, List<Field> fields) {
+    this.page = of.page;
     this.action = of.action;
     this.isGet = of.isGet;
     this.isMultipart = of.isMultipart;
@@ -42,6 +44,7 @@ public final class Form {
 
   /** Takes a form of a page, with its first button pressed, as the key Enter does it. */
   Form(FormElement form) {
+    this.page = form.baseUri();
     this.action = form.hasAttr("action") ? form.absUrl("action") : form.baseUri();
     this.isGet = !form.attr("method").equalsIgnoreCase("post");
     this.isMultipart = form.attr("enctype").toLowerCase(Locale.ROOT).startsWith("multipart/");
@@ -88,6 +91,11 @@ public final class Form {
     List<Field> more = new ArrayList<>(fields);
     more.add(new Field(name, FormEncoding.text(value)));
     return new Form(this, more);
+  }
+
+  /** Returns scheme, host and port of the form's page. */
+  String origin() {
+    return page.substring(0, page.indexOf('/', "https://".length()));
   }
 
   String action() {

@@ -65,9 +65,10 @@ public final class HttpCall {
 
   /** Adds a field to the query of the path, percent-encoded. */
   public HttpCall query(String name, Object value) {
-    StringBuilder fields = query == null ? new StringBuilder() : query.append('&');
+    StringBuilder fields =
+        query == null || query.isEmpty() ? new StringBuilder() : query.append('&');
     PercentEncoding.append(fields, name);
-    PercentEncoding.append(fields.append('='), String.valueOf(value));
+    PercentEncoding.append(fields.append('='), FormEncoding.text(value));
     query = fields;
     return this;
   }
@@ -94,7 +95,7 @@ public final class HttpCall {
   }
 
   /**
-   * Adds an access token that renews itself, as {@link #bearer(String)}. Who waits for it pauses.
+   * Adds an access token that renews itself, as {@link #bearer(String)}. A wait for it is a pause.
    *
    * @throws IOException if there is none to be had
    */
@@ -105,6 +106,17 @@ public final class HttpCall {
   /** Sends a text that is JSON already. */
   public HttpCall json(String text) {
     return body(text.getBytes(UTF_8), JSON);
+  }
+
+  /**
+   * Sends JSON with a value in place of each {@code %s}, as in {@code {"user": %s}}. Texts and
+   * secrets get their quotes and escapes; {@code %%} is a per cent sign.
+   *
+   * @throws IllegalArgumentException if a value is missing, or cannot be written as JSON
+   */
+  public HttpCall json(String template, Object... values) {
+    Object[] written = Stream.of(values).map(each -> new String(Json.of(each), UTF_8)).toArray();
+    return json(template.formatted(written));
   }
 
   /** Sends a map of texts, numbers, booleans, lists and maps as JSON. */
@@ -256,21 +268,25 @@ public final class HttpCall {
   public Response send(String method, String path, Object... values)
       throws IOException, InterruptedException {
     Route route = user.http().route(method, path);
-    return new HttpStep(this, route, targetOf(route, values)).run();
+    return new HttpStep(this, route, withQuery(route.target(values))).run();
   }
 
   /**
    * Sends a form of a page, as {@link #send}. Without a name of its own the step is named by method
-   * and path: the query may have a code of the session in it.
+   * and path, without the query and {@code ;jsessionid=…}, which may differ for each session.
    */
   public Response submit(Form form) throws IOException, InterruptedException {
     RequestAddress address = RequestAddress.of(form.action());
     String path = RequestAddress.withoutQuery(address.target());
     if (form.isGet()) {
+      query = query == null ? new StringBuilder() : query; // browsers send "?" even without fields
       form.fields().forEach(field -> query(field.name(), field.value()));
     } else {
       String given = address.target().substring(path.length());
       query = given.length() > 1 ? new StringBuilder(given.substring(1)) : query;
+      if (!DefaultHeaders.isAmong(headers, "Origin")) { // protection against CSRF may ask for it
+        header("Origin", form.origin());
+      }
       if (form.isMultipart()) {
         multipart(
             form.fields().stream()
@@ -283,15 +299,16 @@ public final class HttpCall {
     HttpSettings settings = user.http().settings();
     boolean isOwn =
         address.origin().equals(settings.origin()) && path.startsWith(settings.basePath() + "/");
-    return send(
-        form.isGet() ? "GET" : "POST",
+    String written =
         isOwn
             ? path.substring(settings.basePath().length())
-            : address.origin().scheme() + "://" + address.origin().authority() + path);
+            : address.origin().scheme() + "://" + address.origin().authority() + path;
+    Route route =
+        user.http().route(form.isGet() ? "GET" : "POST", written.replaceAll(";[^/]*", ""));
+    return new HttpStep(this, route, withQuery(path)).run();
   }
 
-  private String targetOf(Route route, Object... values) {
-    String target = route.target(values);
+  private String withQuery(String target) {
     return query == null ? target : target + (target.indexOf('?') < 0 ? '?' : '&') + query;
   }
 

@@ -1,10 +1,13 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.http.encoding.HeaderField;
 import io.orcastrike.http.encoding.RequestAddress;
 import io.orcastrike.http.wire.Connections;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +70,26 @@ public final class HttpUser {
   /** Submits a form of a page, as {@link HttpCall#submit}. */
   public Response submit(Form form) throws IOException, InterruptedException {
     return request().submit(form);
+  }
+
+  /**
+   * Returns the value of one of the user's cookies, such as a CSRF token that scripts copy into a
+   * header.
+   *
+   * @throws NoSuchElementException if the user has none of that name, naming those that it has
+   */
+  public String cookie(String name) {
+    UserState kept = state();
+    Map<String, String> cookies = kept == null ? Map.of() : kept.cookies().values();
+    String value = cookies.get(name);
+    if (value == null) {
+      throw new NoSuchElementException(
+          "the user must have the cookie %s, has %s"
+              .formatted(
+                  HeaderField.quoted(name),
+                  cookies.isEmpty() ? "none" : String.join(", ", cookies.keySet())));
+    }
+    return value;
   }
 
   /** Forgets the user's cookies, as one who has closed the browser. */

@@ -11,8 +11,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Immutable.
  *
  * @param hasLeft whether a redirect has led away from the first origin, also when one led back
+ * @param fragment of the address, with its {@code #}, which is not sent; empty: it has none
  */
-record RedirectStep(String method, RequestAddress address, boolean hasLeft, boolean hasBody) {
+record RedirectStep(
+    String method, RequestAddress address, boolean hasLeft, boolean hasBody, String fragment) {
 
   /**
    * Returns where a status and a {@code Location} lead, as browsers have it: POST becomes GET by
@@ -35,7 +37,8 @@ record RedirectStep(String method, RequestAddress address, boolean hasLeft, bool
         becomesGet ? "GET" : method,
         next,
         hasLeft || !(next.origin().equals(origin()) || next.origin().isUpgradeOf(origin())),
-        hasBody && !becomesGet);
+        hasBody && !becomesGet,
+        location.contains("#") ? location.substring(location.indexOf('#')) : fragment);
   }
 
   private static boolean isRedirect(int status) {

@@ -125,14 +125,13 @@ public final class Response {
 
   /**
    * Returns a parameter of the address that the response redirects to, or else came from, such as
-   * the code at the end of a login.
+   * the code at the end of a login. It may stand in the query or in the fragment.
    *
    * @throws NoSuchElementException if the address has none of that name
    */
   public String parameter(String name) {
-    String address = header("Location").orElseGet(() -> uri().toString());
-    String query = address.replaceFirst("#.*", "").replaceFirst("^[^?]*\\??", "");
-    for (String field : query.split("&", -1)) {
+    String address = header("Location").orElseGet(() -> uri() + hop.fragment());
+    for (String field : address.replaceFirst("^[^?#]*.?", "").split("[&#]", -1)) {
       String[] parts = field.split("=", 2);
       if (URLDecoder.decode(parts[0], UTF_8).equals(name)) {
         return parts.length == 1 ? "" : URLDecoder.decode(parts[1], UTF_8);

@@ -106,6 +106,7 @@ class PageTest {
     assertThat(target.last().method()).isEqualTo("POST");
     assertThat(target.last().path()).isEqualTo("/auth/authenticate?session=1f/2");
     assertThat(target.last().body()).isEqualTo("csrf=a%26b&username=ann&password=x+y&go=Log+in");
+    assertThat(target.last().header("Origin")).isEqualTo(target.url());
   }
 
   @Test
@@ -116,6 +117,37 @@ class PageTest {
     assertThat(it.steps())
         .containsExactly("GET /auth/login", "POST /auth/authenticate", "GET /auth/login", "log in");
     assertThat(target.last().body()).endsWith("password=&cancel=1&js=1");
+  }
+
+  @Test
+  void aSessionInThePathIsSentAndMakesNoNewStep() throws Exception {
+    String forms = "<form method=post action='/a;jsessionid=1'></form><form id=b action='/b;s=2'>";
+    Page page = new Page(forms, target.url() + "/");
+    user.submit(page.form("form"));
+    user.submit(page.form("#b"));
+
+    assertThat(paths()).containsExactly("/a;jsessionid=1", "/b;s=2?");
+    assertThat(it.steps()).containsExactly("POST /a", "GET /b");
+  }
+
+  @Test
+  void aSecretIsSentAsItIsInAnAddressAndInJson() throws Exception {
+    user.request().query("key", SECRET).json("[%s, %s, %s]", SECRET, "\"", 7).post("/{s}", SECRET);
+
+    assertThat(target.last().path()).isEqualTo("/x%20y?key=x%20y");
+    assertThat(target.last().body()).isEqualTo("[\"x y\", \"\\\"\", 7]");
+  }
+
+  @Test
+  void aRedirectLeavesItsCookiesAndItsFragment() throws Exception {
+    target.on(
+        "/in",
+        exchange ->
+            Target.answer(exchange, 302, "", "Location", "/app#code=c", "Set-Cookie", "XSRF=x"));
+
+    assertThat(user.get("/in").parameter("code")).isEqualTo("c");
+    assertThat(user.cookie("XSRF")).isEqualTo("x");
+    assertThatThrownBy(() -> user.cookie("csrf")).hasMessageEndingWith("\"csrf\", has XSRF");
   }
 
   @Test

@@ -7,6 +7,8 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,6 +83,15 @@ public final class CookieJar {
       }
     }
     return header.isEmpty() ? null : header.toString();
+  }
+
+  /** Returns the values by name; of two cookies with one name, that with the longer path. */
+  public Map<String, String> values() {
+    Map<String, String> values = new TreeMap<>();
+    cookies.stream()
+        .filter(cookie -> !cookie.isExpired(time.instant()))
+        .forEach(cookie -> values.putIfAbsent(cookie.name(), cookie.value()));
+    return values;
   }
 
   public synchronized void clear() {

@@ -82,7 +82,7 @@ public final class PathTemplate {
     }
     StringBuilder path = new StringBuilder(text.length() + 16).append(literals.get(0));
     for (int i = 0; i < values.length; i++) {
-      PercentEncoding.append(path, String.valueOf(values[i]));
+      PercentEncoding.append(path, FormEncoding.text(values[i]));
       path.append(literals.get(i + 1));
     }
     return path.toString();

@@ -11,9 +11,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TCP connection that is used again and again. Who waits for an answer is parked, and a {@link
- * Poller} reads what comes: a system call for the request and one for the answer, besides a share
- * of the poller's.
+ * A TCP connection that is used again and again. A thread that waits for an answer is parked, and a
+ * {@link Poller} reads what comes: a system call for the request and one for the answer, besides a
+ * share of the poller's.
  */
 public final class PolledSocket implements ClientSocket {
   private static final int NOTHING = 0;
