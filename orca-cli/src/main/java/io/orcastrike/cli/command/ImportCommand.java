@@ -65,6 +65,11 @@ public final class ImportCommand implements Callable<Integer> {
               + " page.")
   private List<String> hosts = new ArrayList<>();
 
+  @Option(
+      names = "--resources",
+      description = "Load pages with their pictures, scripts and styles.")
+  private boolean resources;
+
   @Mixin private CommonOptions common = new CommonOptions();
 
   public ImportCommand(Console console) {
@@ -94,7 +99,7 @@ public final class ImportCommand implements Callable<Integer> {
     try {
       return har == null
           ? TestFromRecording.ofCurl(String.valueOf(curl), type)
-          : TestFromRecording.ofHar(console.directory().resolve(har), type, hosts);
+          : TestFromRecording.ofHar(console.directory().resolve(har), type, hosts, resources);
     } catch (IOException | IllegalArgumentException e) {
       throw CliException.of(
           "the recording cannot be read: " + e.getMessage(),

@@ -1,15 +1,22 @@
 package io.orcastrike.cli.recording;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.net.URI;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads a curl command, as browsers copy it. */
 final class Curl {
+  /** Options that do not change the request. */
+  private static final String IGNORED =
+      "-[fgikLsSv]+|--(url|compressed|insecure|location|globoff|silent|verbose|include|fail)";
+
   private Curl() {}
 
   /**
@@ -22,7 +29,7 @@ final class Curl {
     if (words.isEmpty() || !words.getFirst().equals("curl")) {
       throw new IllegalArgumentException("a command must begin with curl, as browsers copy it");
     }
-    Map<String, String> headers = new HashMap<>();
+    Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     List<String> data = new ArrayList<>();
     String method = "";
     String url = "";
@@ -43,17 +50,36 @@ final class Curl {
           data.add(next);
           i++;
         }
-        case "-b", "--cookie", "-A", "--user-agent", "-e", "--referer", "-o", "--output" -> i++;
-        default -> url = word.startsWith("-") ? url : word;
+        case "-b", "--cookie" -> {
+          headers.put("Cookie", next);
+          i++;
+        }
+        case "-u", "--user" -> {
+          headers.put("Authorization", basic(next));
+          i++;
+        }
+        case "-A", "--user-agent", "-e", "--referer", "-o", "--output" -> i++;
+        default -> {
+          if (!word.startsWith("-")) {
+            url = word;
+          } else if (!word.matches(IGNORED)) {
+            throw new IllegalArgumentException(
+                "a curl command must have only options that browsers write, had "
+                    + (word.startsWith("--") ? word : word.replaceFirst("(?s)(-.).*", "$1")));
+          }
+        }
       }
     }
-    if (!url.startsWith("http")) {
+    if (!url.matches("https?://.+")) {
       throw new IllegalArgumentException("a curl command must have an http(s) URL, had none");
     }
     if (!data.isEmpty()) {
       headers.putIfAbsent("Content-Type", "application/x-www-form-urlencoded");
     }
-    URI uri = URI.create(url);
+    URI uri = Exchange.parseUri(url.replaceAll("\\\\([\\[\\]{}])", "$1"));
+    if (uri.getUserInfo() != null) {
+      headers.put("Authorization", basic(uri.getUserInfo()));
+    }
     return ExchangeBuilder.builder()
         .method(method.isEmpty() ? data.isEmpty() ? "GET" : "POST" : method)
         .uri(uri)
@@ -64,6 +90,10 @@ final class Curl {
         .responseHeaders(Map.of())
         .responseBody("")
         .build();
+  }
+
+  private static String basic(String login) {
+    return "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8));
   }
 
   /** Splits a command as a POSIX shell does, and $'...' as bash does. */

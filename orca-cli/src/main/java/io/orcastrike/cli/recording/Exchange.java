@@ -1,11 +1,17 @@
 package io.orcastrike.cli.recording;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 
 /**
  * A request and its response, as recorded.
@@ -34,6 +40,8 @@ record Exchange(
       List.of("image/", "font/", "video/", "audio/", "text/css", "javascript", "application/font");
   private static final String STATIC_NAMES =
       ".*\\.(css|js|mjs|map|png|jpe?g|gif|svg|webp|ico|woff2?|ttf|mp4|webm)";
+  private static final Pattern NOT_IN_URI =
+      Pattern.compile("(?<origin>^\\w+://[^/?#]*)|[ \"<>\\\\^`{|}\\[\\]]|%(?!\\p{XDigit}{2})");
 
   /** Makes the names of header fields findable in any case. */
   Exchange {
@@ -49,14 +57,51 @@ record Exchange(
 
   /** Returns scheme, host and port. */
   String origin() {
-    return uri.getScheme() + "://" + uri.getRawAuthority();
+    return uri.getScheme() + "://" + String.valueOf(uri.getRawAuthority()).replaceFirst(".*@", "");
+  }
+
+  /** Reads an address, in which browsers leave characters that a {@link URI} refuses. */
+  static URI parseUri(String address) {
+    return URI.create(
+        NOT_IN_URI
+            .matcher(address)
+            .replaceAll(
+                found ->
+                    found.group("origin") != null
+                        ? "$0"
+                        : URLEncoder.encode(found.group(), UTF_8).replace("+", "%20")));
+  }
+
+  /** Returns the query, without the time that scripts add to get past the browser's cache. */
+  List<Field> query() {
+    return Field.parse(uri.getRawQuery()).stream()
+        .filter(field -> !(field.name() + field.value()).matches("_?\\d{13}"))
+        .toList();
+  }
+
+  /** Returns the response as HTML. */
+  Document page() {
+    return Jsoup.parse(responseBody, answered.toString());
+  }
+
+  /** Returns the names of the fields in which the response asks for a password. */
+  List<String> passwordInputs() {
+    return isPage()
+        ? page().select("input[type=password]").stream().map(each -> each.attr("name")).toList()
+        : List.of();
+  }
+
+  /** Tells whether the response goes on for as long as the page is open. */
+  boolean isStream() {
+    return status == 101 || responseType().contains("event-stream");
   }
 
   /** Tells whether it is a picture, a script or the like. */
   boolean isStatic() {
     String type = responseType();
-    return STATIC.stream().anyMatch(type::contains)
-        || String.valueOf(uri.getPath()).toLowerCase(Locale.ROOT).matches(STATIC_NAMES);
+    return method.equals("GET")
+        && (STATIC.stream().anyMatch(type::contains)
+            || String.valueOf(uri.getPath()).toLowerCase(Locale.ROOT).matches(STATIC_NAMES));
   }
 
   boolean hasCredentials() {

@@ -12,9 +12,9 @@ import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Reads a HAR, the archive that browsers and Playwright write of what they sent and got. */
 final class Har {
@@ -35,7 +35,7 @@ final class Har {
     List<Exchange> exchanges = new ArrayList<>();
     for (JsonNode entry : entries) {
       String url = entry.at("/request/url").asText();
-      if (url.startsWith("http") && entry.at("/response/status").asInt() > 0) {
+      if (url.matches("(http|ws)s?://.*") && entry.at("/response/status").asInt() > 0) {
         try {
           exchanges.add(exchange(entry, url));
         } catch (DateTimeException | IllegalArgumentException e) {
@@ -50,7 +50,7 @@ final class Har {
   private static Exchange exchange(JsonNode entry, String url) {
     JsonNode request = entry.path("request");
     JsonNode response = entry.path("response");
-    URI uri = URI.create(url.replaceFirst("#.*", "").replace("|", "%7C").replace(" ", "%20"));
+    URI uri = Exchange.parseUri(url.replaceFirst("#.*", ""));
     Instant begin = OffsetDateTime.parse(entry.path("startedDateTime").asText()).toInstant();
     Map<String, String> headers = fields(response.path("headers"));
     headers.putIfAbsent("Content-Type", response.at("/content/mimeType").asText());
@@ -69,7 +69,7 @@ final class Har {
   }
 
   private static Map<String, String> fields(JsonNode headers) {
-    Map<String, String> fields = new HashMap<>();
+    Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     headers.forEach(field -> fields.put(field.path("name").asText(), field.path("value").asText()));
     return fields;
   }

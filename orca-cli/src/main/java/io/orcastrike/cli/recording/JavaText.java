@@ -10,22 +10,39 @@ final class JavaText {
 
   /** Returns a string literal. */
   static String quoted(String text) {
-    StringBuilder quoted = new StringBuilder("\"");
+    return '"' + escaped(text) + '"';
+  }
+
+  /** Returns a text block, in which quotes need no backslash; long lines are continued. */
+  static String block(String text) {
+    if (!text.contains("\"")) {
+      return quoted(text);
+    }
+    String content = escaped(text.strip()).replace("\\\"", "\"").replace("\"\"\"", "\"\"\\\"");
+    return "\"\"\"\n" + content.replaceAll("\\G.{70,}?,(?=\\S)", "$0\\\\\n") + "\"\"\"";
+  }
+
+  /** Returns a text that can neither end a string nor a comment. */
+  static String escaped(String text) {
+    StringBuilder escaped = new StringBuilder();
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       switch (c) {
-        case '"', '\\' -> quoted.append('\\').append(c);
-        case '\n' -> quoted.append("\\n");
-        case '\t' -> quoted.append("\\t");
-        default -> quoted.append(c < ' ' ? String.format(Locale.ROOT, "\\u%04x", (int) c) : c);
+        case '"', '\\' -> escaped.append('\\').append(c);
+        case '\n' -> escaped.append("\\n");
+        case '\r' -> escaped.append("\\r");
+        case '\t' -> escaped.append("\\t");
+        default -> escaped.append(c < ' ' ? String.format(Locale.ROOT, "\\u%04x", (int) c) : c);
       }
     }
-    return quoted.append('"').toString();
+    return escaped.toString();
   }
 
   /** Returns a name for a variable, made of any text. */
   static String name(String text) {
-    String type = ProjectTemplate.typeName(text);
+    String type =
+        ProjectTemplate.typeName(
+            text.matches(".*[A-Z]{2}.*") ? text.toLowerCase(Locale.ROOT) : text);
     String name =
         type.isEmpty() ? "" : type.substring(0, 1).toLowerCase(Locale.ROOT) + type.substring(1);
     boolean isName =

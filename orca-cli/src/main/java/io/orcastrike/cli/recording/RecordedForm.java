@@ -1,15 +1,13 @@
 package io.orcastrike.cli.recording;
 
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jsoup.Jsoup;
-import org.jsoup.nodes.Document;
-import org.jsoup.nodes.Element;
+import java.util.regex.Pattern;
 import org.jsoup.nodes.FormElement;
+import org.jsoup.select.Elements;
 
 /**
  * A form of an earlier page that a request has submitted.
@@ -19,54 +17,67 @@ import org.jsoup.nodes.FormElement;
  * @param fields names of all that the form has
  * @param filled what the user, or a script, has changed
  */
-record RecordedForm(int page, String selector, Set<String> fields, Map<String, String> filled) {
+record RecordedForm(int page, String selector, Set<String> fields, List<Field> filled) {
+  private static final String BUTTONS =
+      "input[type=submit], input[type=image], button:not([type=button], [type=reset])";
 
-  /** Returns the form that leads where a request went, and has its fields. */
+  /** Returns the form that leads where a request went; of several, the one most like it. */
   static Optional<RecordedForm> find(List<Exchange> before, Exchange request) {
     boolean isGet = request.method().equals("GET");
-    Map<String, String> sent =
-        isGet ? ValueFinder.query(request.uri()) : ValueFinder.fields(request.body());
+    List<Field> sent = isGet ? request.query() : Field.parse(request.body());
     if (sent.isEmpty() || (!isGet && !request.sends("x-www-form-urlencoded"))) {
       return Optional.empty();
     }
-    for (int i = before.size() - 1; i >= 0; i--) {
-      Exchange page = before.get(i);
-      if (page.isPage()) {
-        Document document = Jsoup.parse(page.responseBody(), page.answered().toString());
-        for (Element each : document.select("form")) {
-          if (each instanceof FormElement form && leadsTo(form, request, isGet, sent)) {
-            return Optional.of(of(i, document, form, sent));
-          }
+    List<RecordedForm> found = new ArrayList<>();
+    for (int i = before.size() - 1; i >= 0 && found.isEmpty(); i--) {
+      List<FormElement> forms = before.get(i).isPage() ? before.get(i).page().forms() : List.of();
+      for (FormElement form : forms) {
+        if (leadsTo(form, request, sent)) {
+          String selector = forms.size() == 1 && form.id().isEmpty() ? "form" : selector(form);
+          Set<String> names = Set.copyOf(form.elements().eachAttr("name"));
+          found.add(new RecordedForm(i, selector, names, changed(form, sent)));
         }
       }
     }
-    return Optional.empty();
+    return found.stream().min(Comparator.comparingInt(form -> form.filled().size()));
   }
 
-  private static boolean leadsTo(
-      FormElement form, Exchange request, boolean isGet, Map<String, String> sent) {
+  /** Returns the shortest end of the form's path that finds no other. */
+  private static String selector(FormElement form) {
+    // jsoup writes the number of a child in the digits of the locale, and cannot read those.
+    String path =
+        Pattern.compile("\\p{Nd}")
+            .matcher(form.cssSelector())
+            .replaceAll(digit -> String.valueOf(Integer.parseInt(digit.group())));
+    for (int at = path.lastIndexOf(" > "); at > 0; at = path.lastIndexOf(" > ", at - 1)) {
+      String end = path.substring(at + " > ".length());
+      if (form.root().select(end).size() == 1) {
+        return end;
+      }
+    }
+    return path;
+  }
+
+  private static boolean leadsTo(FormElement form, Exchange request, List<Field> sent) {
     String action = form.hasAttr("action") ? form.absUrl("action") : form.baseUri();
     String address = request.uri().toString();
     List<String> names = form.elements().eachAttr("name");
-    return isGet != form.attr("method").equalsIgnoreCase("post")
+    return request.method().equals(form.attr("method").equalsIgnoreCase("post") ? "POST" : "GET")
         && action.replaceFirst("[?#].*", "").equals(address.replaceFirst("[?#].*", ""))
-        && sent.keySet().stream().anyMatch(names::contains);
+        && sent.stream().map(Field::name).anyMatch(names::contains);
   }
 
-  private static RecordedForm of(
-      int page, Document document, FormElement form, Map<String, String> sent) {
-    Map<String, String> given = new LinkedHashMap<>();
-    form.formData().forEach(field -> given.put(field.key(), field.value()));
-    for (Element button : form.select("button[name], input[type=submit][name]")) {
-      given.putIfAbsent(button.attr("name"), button.attr("value"));
-    }
-    Map<String, String> filled = new LinkedHashMap<>(sent);
-    filled.entrySet().removeIf(field -> field.getValue().equals(given.get(field.getKey())));
-    String selector = document.select("form").size() == 1 ? "form" : form.cssSelector();
-    return new RecordedForm(
-        page,
-        form.id().isEmpty() ? selector : "#" + form.id(),
-        new HashSet<>(form.elements().eachAttr("name")),
-        filled);
+  /** Returns what differs from the form as the page has it, with its first button pressed. */
+  private static List<Field> changed(FormElement form, List<Field> sent) {
+    Elements buttons = form.select(BUTTONS);
+    List<Field> given = new ArrayList<>();
+    form.formData().forEach(field -> given.add(new Field(field.key(), field.value())));
+    given.removeIf(field -> buttons.eachAttr("name").contains(field.name()));
+    buttons.stream()
+        .limit(1)
+        .forEach(button -> given.add(new Field(button.attr("name"), button.attr("value"))));
+    List<String> changed =
+        sent.stream().filter(field -> !given.contains(field)).map(Field::name).toList();
+    return sent.stream().filter(field -> changed.contains(field.name())).toList();
   }
 }

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * A load test made of what was recorded.
@@ -21,7 +20,7 @@ import java.util.Set;
 public record TestFromRecording(
     String source,
     String users,
-    Set<String> secrets,
+    List<String> secrets,
     int calls,
     Map<String, Integer> leftOut,
     boolean isSanitized) {
@@ -30,15 +29,16 @@ public record TestFromRecording(
    * Makes it of a HAR.
    *
    * @param hosts whose calls are wanted although they served no page
+   * @param withResources whether pages load their pictures, scripts and styles
    * @throws IOException if the file is no HAR, or has no call for a test
    */
-  public static TestFromRecording ofHar(Path har, String type, Collection<String> hosts)
-      throws IOException {
+  public static TestFromRecording ofHar(
+      Path har, String type, Collection<String> hosts, boolean withResources) throws IOException {
     Visit visit = Visit.of(Har.read(har), hosts);
     if (visit.exchanges().isEmpty()) {
       throw new IOException("the recording must have a call of a page or an API, had none");
     }
-    return of(visit, type);
+    return of(visit, type, withResources);
   }
 
   /**
@@ -47,11 +47,11 @@ public record TestFromRecording(
    * @throws IllegalArgumentException if it cannot be understood
    */
   public static TestFromRecording ofCurl(String command, String type) {
-    return of(new Visit(List.of(Curl.read(command)), Map.of(), false), type);
+    return of(new Visit(List.of(Curl.read(command)), Map.of(), false), type, false);
   }
 
-  private static TestFromRecording of(Visit visit, String type) {
-    TestWriter writer = new TestWriter(visit, type);
+  private static TestFromRecording of(Visit visit, String type, boolean withResources) {
+    TestWriter writer = new TestWriter(visit, type, withResources);
     return new TestFromRecording(
         writer.source(),
         writer.users(),

@@ -1,143 +1,221 @@
 package io.orcastrike.cli.recording;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.net.URI;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import static io.orcastrike.cli.recording.JavaText.quoted;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jsoup.Jsoup;
+import java.util.stream.Stream;
+import org.jsoup.nodes.Attribute;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 
-/**
- * Finds where in a response a value stood that a later request sends: compared as text, since that
- * is all that a recording tells.
- */
+/** Finds a value in a recorded response, and writes the code that extracts it from a new one. */
 final class ValueFinder {
-  /** What a server makes up for a session: names and addresses are the same for everybody. */
-  private static final Pattern MADE_UP = Pattern.compile("(?=.*\\d)(?!.*(://|\\s)).{8,}");
+  private static final int MIN_GENERATED_LENGTH = 8;
+  private static final int MIN_GENERATED_CAPITALS = 5;
+  private static final int MAX_CONTEXT = 40;
+  private static final int MAX_OCCURRENCES = 10;
+  private static final Pattern WORD = Pattern.compile("\\w+");
+  private static final JsonFactory JSON = new JsonFactory();
 
-  private static final int MAX_CONTEXT = 24;
-  private static final ObjectMapper JSON = new ObjectMapper();
+  /**
+   * Code that extracts a value.
+   *
+   * @param name what the response calls the value; empty: nothing
+   * @param code makes the Java expression from the name of the response's variable
+   */
+  record Extractor(String name, UnaryOperator<String> code) {
+    private static Extractor of(String name, String call) {
+      return new Extractor(name, response -> response + "." + call);
+    }
+
+    private Extractor within(String format) {
+      return new Extractor(name, response -> format.formatted(code.apply(response)));
+    }
+  }
 
   private ValueFinder() {}
 
-  /** Returns how code takes the value out of the response, such as {@code .json("/token")}. */
-  static Optional<String> find(Exchange response, String value) {
-    if (!isMadeUp(value)) {
-      return Optional.empty();
+  /** Tells whether a value looks generated, like a token: words and addresses do not. */
+  static boolean isGenerated(String value) {
+    boolean isMixed =
+        value.chars().filter(Character::isUpperCase).count() >= MIN_GENERATED_CAPITALS
+            && value.chars().anyMatch(Character::isLowerCase);
+    return value.length() >= MIN_GENERATED_LENGTH
+        && !value.contains("://")
+        && value.chars().noneMatch(Character::isWhitespace)
+        && (isMixed || value.chars().anyMatch(Character::isDigit));
+  }
+
+  /** Finds a value that a later request sends under this name. */
+  static Optional<Extractor> find(Exchange response, String name, String value) {
+    if (!isGenerated(value)) {
+      return createdId(response, name, value);
     }
-    for (Map.Entry<String, String> field : query(response.answered()).entrySet()) {
-      if (field.getValue().equals(value)) {
-        return Optional.of(".parameter(%s)".formatted(JavaText.quoted(field.getKey())));
+    return inParameters(response, value)
+        .or(() -> inHeaders(response, value))
+        .or(() -> inJson(response, value, pointer -> true))
+        .or(() -> inPath(response, value))
+        .or(() -> inAttributes(response, value))
+        .or(() -> inText(response.responseBody(), value));
+  }
+
+  /** Returns the code that reads a value which a script has copied from a cookie. */
+  static Optional<String> inCookies(Exchange request, String value) {
+    for (String cookie : request.headers().getOrDefault("Cookie", "").split(";\\s*", -1)) {
+      String[] parts = cookie.split("=", 2);
+      String code = "user.cookie(%s)".formatted(quoted(parts[0]));
+      if (parts.length == 2 && parts[1].equals(value)) {
+        return Optional.of(code);
+      }
+      if (parts.length == 2 && Field.decode(parts[1]).equals(value)) {
+        return Optional.of("URLDecoder.decode(%s, UTF_8)".formatted(code));
       }
     }
-    for (Map.Entry<String, String> field : response.responseHeaders().entrySet()) {
-      if (field.getValue().equals(value)) {
-        return Optional.of(".header(%s).orElseThrow()".formatted(JavaText.quoted(field.getKey())));
-      }
-    }
-    if (!response.responseBody().contains(value)) {
+    return Optional.empty();
+  }
+
+  /**
+   * A short number occurs anywhere by chance. So {@code orderId} is looked for only in the response
+   * to a POST that speaks of an order.
+   */
+  private static Optional<Extractor> createdId(Exchange response, String name, String value) {
+    if (!response.method().equals("POST") || !isId(name) || !value.matches("\\d+")) {
       return Optional.empty();
     }
-    Optional<String> found =
-        response.isJson()
-            ? inJson(response.responseBody(), value)
-            : response.isPage() ? inPage(response.responseBody(), value) : Optional.empty();
-    return found.or(() -> inText(response.responseBody(), value));
+    String kind = name.replaceFirst("(?i)[_-]?id$", "").toLowerCase(Locale.ROOT);
+    Predicate<String> isOfKind = place -> place.toLowerCase(Locale.ROOT).contains(kind);
+    String path = response.uri().getPath();
+    return inJson(response, value, pointer -> isId(pointer) && isOfKind.test(path + pointer))
+        .or(() -> inPath(response, value).filter(found -> isOfKind.test(path)));
   }
 
-  /** Tells whether a server or a script has made a value up, as far as one can see. */
-  static boolean isMadeUp(String value) {
-    return MADE_UP.matcher(value).matches();
+  private static boolean isId(String name) {
+    return name.matches("(.*[/_-])?id|.*I[dD]");
   }
 
-  /** Returns the fields of a query or a form, decoded. */
-  static Map<String, String> fields(String encoded) {
-    Map<String, String> fields = new LinkedHashMap<>();
-    for (String field : encoded.split("&", -1)) {
-      String[] parts = field.split("=", 2);
-      if (!parts[0].isEmpty()) {
-        fields.put(decoded(parts[0]), parts.length == 1 ? "" : decoded(parts[1]));
-      }
-    }
-    return fields;
+  private static Optional<Extractor> inParameters(Exchange response, String value) {
+    return Stream.of(response.answered().getRawQuery(), response.answered().getRawFragment())
+        .flatMap(fields -> Field.parse(fields).stream())
+        .filter(field -> field.value().equals(value) && !response.query().contains(field))
+        .findFirst()
+        .map(field -> Extractor.of(field.name(), "parameter(%s)".formatted(quoted(field.name()))));
   }
 
-  static Map<String, String> query(URI uri) {
-    return fields(Optional.ofNullable(uri.getRawQuery()).orElse(""));
+  private static Optional<Extractor> inHeaders(Exchange response, String value) {
+    return response.responseHeaders().entrySet().stream()
+        .filter(field -> field.getValue().equals(value))
+        .findFirst()
+        .map(
+            field ->
+                Extractor.of("", "header(%s).orElseThrow()".formatted(quoted(field.getKey()))));
   }
 
-  private static String decoded(String text) {
-    try {
-      return URLDecoder.decode(text, StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException e) {
-      return text; // a % that encodes nothing
-    }
+  /** In the address of what was created, or of where a redirect has led. */
+  private static Optional<Extractor> inPath(Exchange response, String value) {
+    String location = response.responseHeaders().get("Location");
+    String address = location == null ? response.answered().getPath() : location;
+    String code = location == null ? "uri().getPath()" : "header(\"Location\").orElseThrow()";
+    int at = List.of(address.split("/", -1)).indexOf(value);
+    return at < 0 || List.of(response.uri().getPath().split("/", -1)).contains(value)
+        ? Optional.empty()
+        : Optional.of(Extractor.of("", "%s.split(\"/\")[%s]".formatted(code, at)));
   }
 
-  private static Optional<String> inJson(String body, String value) {
-    try {
-      return pointer(JSON.readTree(body), value)
-          .map(pointer -> ".json(%s).orElseThrow()".formatted(JavaText.quoted(pointer)));
-    } catch (JsonProcessingException e) {
-      return Optional.empty();
-    }
-  }
-
-  private static Optional<String> pointer(JsonNode node, String value) {
-    if (node.isValueNode()) {
-      return node.asText().equals(value) ? Optional.of("") : Optional.empty();
-    }
-    if (node.isArray()) {
-      for (int i = 0; i < node.size(); i++) {
-        Optional<String> below = pointer(node.get(i), value);
-        if (below.isPresent()) {
-          return Optional.of("/" + i + below.get());
+  private static Optional<Extractor> inJson(
+      Exchange response, String value, Predicate<String> isWanted) {
+    try (JsonParser parser = JSON.createParser(response.responseBody())) {
+      while (response.isJson() && parser.nextToken() != null) {
+        if (parser.currentToken().isScalarValue() && parser.getText().equals(value)) {
+          String pointer = parser.getParsingContext().pathAsPointer().toString();
+          String key = parser.currentName();
+          if (isWanted.test(pointer)) {
+            String name = key == null || key.equals("id") ? "" : key;
+            return Optional.of(
+                Extractor.of(name, "json(%s).orElseThrow()".formatted(quoted(pointer))));
+          }
         }
       }
+    } catch (IOException e) {
+      // It is no JSON after all, and is searched as text.
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Extractor> inAttributes(Exchange response, String value) {
+    if (!response.isPage()) {
       return Optional.empty();
     }
-    for (Map.Entry<String, JsonNode> field : node.properties()) {
-      Optional<String> below = pointer(field.getValue(), value);
-      if (below.isPresent()) {
-        String name = field.getKey().replace("~", "~0").replace("/", "~1");
-        return Optional.of("/" + name + below.get());
+    Document page = response.page();
+    for (Element each : page.getAllElements()) {
+      for (Attribute attribute : each.attributes()) {
+        String key = attribute.getKey();
+        if (attribute.getValue().equals(value) && key.matches("content|value|data-[\\w-]+")) {
+          String name = each.attr("name");
+          String selector = name.matches("[\\w.:$-]+") ? "[name=" + name + "]" : "[" + key + "]";
+          if (each.equals(page.selectFirst(selector))) {
+            return Optional.of(
+                Extractor.of(
+                    name, "page().attribute(%s, %s)".formatted(quoted(selector), quoted(key))));
+          }
+        }
       }
     }
     return Optional.empty();
   }
 
-  private static Optional<String> inPage(String body, String value) {
-    Document page = Jsoup.parse(body);
-    for (Element each : page.select("meta[name][content], input[name][value]")) {
-      String attribute = each.normalName().equals("meta") ? "content" : "value";
-      if (each.attr(attribute).equals(value)) {
-        String selector = "%s[name=%s]".formatted(each.normalName(), each.attr("name"));
-        return Optional.of(
-            ".page().attribute(%s, \"%s\")".formatted(JavaText.quoted(selector), attribute));
-      }
-    }
-    return Optional.empty();
+  /** As it is, as a link has it, or as a script does. */
+  private static Optional<Extractor> inText(String body, String value) {
+    return byContext(body, value)
+        .or(
+            () ->
+                byContext(body, URLEncoder.encode(value, UTF_8))
+                    .map(found -> found.within("URLDecoder.decode(%s, UTF_8)")))
+        .or(
+            () ->
+                byContext(body, value.replace("/", "\\/"))
+                    .map(found -> found.within("%s.replace(\"\\\\/\", \"/\")")));
   }
 
-  /** By what stands before it in the same line. */
-  private static Optional<String> inText(String body, String value) {
+  /** Takes the fewest words before the value that find it, and none that will be different. */
+  private static Optional<Extractor> byContext(String body, String value) {
+    if (body.strip().equals(value)) {
+      return Optional.of(Extractor.of("", "text().strip()"));
+    }
     int at = body.indexOf(value);
-    int line = body.lastIndexOf('\n', at) + 1;
-    String before = body.substring(Math.max(line, at - MAX_CONTEXT), at);
-    int end = at + value.length();
-    if (before.isBlank() || end >= body.length()) {
-      return Optional.empty();
+    for (int n = 0; at >= 0 && n < MAX_OCCURRENCES; n++, at = body.indexOf(value, at + 1)) {
+      int end = at + value.length();
+      String stop = end == body.length() ? "\n" : body.substring(end, end + 1);
+      if (WORD.matcher(stop).matches()) {
+        continue; // a part of something longer
+      }
+      String before = body.substring(Math.max(0, at - MAX_CONTEXT), at);
+      for (var word : WORD.matcher(before).results().toList().reversed()) {
+        if (isGenerated(word.group())) {
+          break;
+        }
+        String expression =
+            "%s([^%s]+)".formatted(escape(before.substring(word.start())), escape(stop));
+        Matcher found = Pattern.compile(expression).matcher(body);
+        if (found.find() && found.group(1).equals(value)) {
+          return Optional.of(Extractor.of("", "match(%s)".formatted(quoted(expression))));
+        }
+      }
     }
-    String escaped = before.replaceAll("([\\\\\\[\\](){}.*+?^$|])", "\\\\$1");
-    String stop = body.substring(end, end + 1).replaceAll("([\\\\\\[\\]^])", "\\\\$1");
-    return Optional.of(
-        ".match(%s)".formatted(JavaText.quoted("%s([^%s]+)".formatted(escaped, stop))));
+    return Optional.empty();
+  }
+
+  private static String escape(String text) {
+    return text.replaceAll("[\\\\\\[\\](){}.*+?^$|]", "\\\\$0");
   }
 }

@@ -21,6 +21,10 @@ record Visit(List<Exchange> exchanges, Map<String, Integer> leftOut, boolean isS
   private static final Pattern TOKEN =
       Pattern.compile("\"(?:access_?)?token\"\\s*:\\s*\"([^\"]{16,})\"", Pattern.CASE_INSENSITIVE);
 
+  /** The cookies that scripts copy into these headers: of Spring and Angular, Django, Tornado. */
+  private static final Map<String, String> CSRF_COOKIES =
+      Map.of("X-XSRF-TOKEN", "XSRF-TOKEN", "X-CSRFToken", "csrftoken", "X-XSRFToken", "_xsrf");
+
   /**
    * Takes a visit out of a recording: no pictures and scripts, and of other hosts only those that
    * served a page, such as a login.
@@ -32,10 +36,15 @@ record Visit(List<Exchange> exchanges, Map<String, Integer> leftOut, boolean isS
     List<String> pages = recorded.stream().filter(Exchange::isPage).map(Exchange::origin).toList();
     List<Exchange> kept = new ArrayList<>();
     for (Exchange each : recorded) {
-      Exchange last = kept.isEmpty() ? null : kept.getLast();
+      int redirected = kept.size() - 1; // other calls may have begun meanwhile
+      while (redirected >= 0 && !isRedirectOf(kept.get(redirected), each)) {
+        redirected--;
+      }
       boolean isWanted = pages.contains(each.origin()) || hosts.contains(each.uri().getHost());
-      if (last != null && isRedirectOf(last, each)) {
-        kept.set(kept.size() - 1, followed(last, each));
+      if (redirected >= 0) {
+        kept.set(redirected, followed(kept.get(redirected), each));
+      } else if (each.isStream()) {
+        leftOut.merge("WebSockets and event streams", 1, Integer::sum);
       } else if (each.isStatic()) {
         leftOut.merge("pictures, scripts and styles", 1, Integer::sum);
       } else if (!isWanted && !pages.isEmpty()) {
@@ -48,7 +57,9 @@ record Visit(List<Exchange> exchanges, Map<String, Integer> leftOut, boolean isS
     return new Visit(isSanitized ? withTokens(kept) : kept, leftOut, isSanitized);
   }
 
-  /** Has calls of an API send the token that a response gave before, as they must have done. */
+  /**
+   * Restores what calls of an API must have sent: the token of an earlier response, a CSRF cookie.
+   */
   private static List<Exchange> withTokens(List<Exchange> exchanges) {
     List<Exchange> whole = new ArrayList<>();
     String token = "";
@@ -57,6 +68,12 @@ record Visit(List<Exchange> exchanges, Map<String, Integer> leftOut, boolean isS
       if (!token.isEmpty() && each.isJson()) {
         headers.put("Authorization", "Bearer " + token);
       }
+      CSRF_COOKIES.forEach(
+          (header, cookie) -> {
+            if (each.headers().containsKey(header)) {
+              headers.put("Cookie", cookie + "=" + each.headers().get(header));
+            }
+          });
       whole.add(ExchangeBuilder.builder(each).headers(headers).build());
       Matcher given = TOKEN.matcher(each.isJson() ? each.responseBody() : "");
       token = given.find() ? given.group(1) : token;
@@ -65,28 +82,34 @@ record Visit(List<Exchange> exchanges, Map<String, Integer> leftOut, boolean isS
   }
 
   private static boolean isRedirectOf(Exchange last, Exchange next) {
-    String location = last.responseHeaders().get("Location");
     return last.status() / 100 == 3
-        && location != null
-        && last.answered().resolve(location.replace(" ", "%20")).equals(next.uri());
+        && last.responseHeaders().containsKey("Location")
+        && location(last).toString().replaceFirst("#.*", "").equals(next.uri().toString());
+  }
+
+  private static URI location(Exchange redirect) {
+    String location = redirect.responseHeaders().getOrDefault("Location", "");
+    String path = location.startsWith("?") ? redirect.answered().getRawPath() : "";
+    return redirect.answered().resolve(Exchange.parseUri(path + location));
   }
 
   private static Exchange followed(Exchange first, Exchange last) {
     return ExchangeBuilder.builder(first)
         .status(last.status())
-        .answered(last.uri())
+        .answered(location(first))
         .responseHeaders(last.responseHeaders())
         .responseBody(last.responseBody())
         .endedAt(last.endedAt())
         .build();
   }
 
-  /** Returns the address of a call as the client of the first one's host takes it. */
-  String path(Exchange exchange) {
-    URI uri = exchange.uri();
-    String path = uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
-    return exchange.origin().equals(exchanges.getFirst().origin())
-        ? path
-        : exchange.origin() + path;
+  /** Returns the origin of the first call. */
+  String target() {
+    return exchanges.getFirst().origin();
+  }
+
+  /** Tells whether calls name the target as their origin, which some servers insist on. */
+  boolean sendsOrigin() {
+    return exchanges.stream().anyMatch(each -> target().equals(each.headers().get("Origin")));
   }
 }

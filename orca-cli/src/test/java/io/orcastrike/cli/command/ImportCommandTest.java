@@ -166,11 +166,11 @@ class ImportCommandTest {
         .content()
         .contains(
             """
-                Response login = user.get("/login");
+                Response loginPage = user.get("/login");
                 it.pause(ofSeconds(3));
-                Response login2 = user.step("log in")
+                Response homePage = user.step("log in")
                     .require(LOGGED_IN)
-                    .submit(login.page().form("#login")
+                    .submit(loginPage.page().form("#login")
                         .with("user", it.row(users).text("user"))
                         .with("password", password));
             """)
@@ -201,7 +201,7 @@ class ImportCommandTest {
     assertThat(folder.resolve("MyVisitTest.java"))
         .content()
         .contains(
-            "String accessToken = token.json(\"/access_token\").orElseThrow();",
+            "String accessToken = tokenResponse.json(\"/access_token\").orElseThrow();",
             "user.request().bearer(accessToken).get(\"/stock\");");
   }
 
