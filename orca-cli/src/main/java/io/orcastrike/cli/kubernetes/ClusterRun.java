@@ -53,7 +53,7 @@ public final class ClusterRun implements AutoCloseable {
    */
   public void create(RunObjects objects) throws CliException, InterruptedException {
     Runtime.getRuntime().addShutdownHook(new Thread(this::delete, "orca-kubernetes-exit"));
-    kubectl.call(text(objects.support()), "apply", "-f", "-");
+    apply(objects.support());
     JsonNode leader = kubectl.ask(objects.leader().toString(), "create", "-o", "json", "-f", "-");
     List<ObjectNode> others = new ArrayList<>(objects.support());
     others.add(objects.drones());
@@ -66,13 +66,16 @@ public final class ClusterRun implements AutoCloseable {
           .put("name", leader.at("/metadata/name").asText())
           .put("uid", leader.at("/metadata/uid").asText());
     }
-    kubectl.call(text(others), "apply", "-f", "-");
+    apply(others);
   }
 
-  private static String text(List<ObjectNode> objects) {
-    return objects.stream()
-        .map(ObjectNode::toString)
-        .collect(joining(",", "{\"apiVersion\":\"v1\",\"kind\":\"List\",\"items\":[", "]}"));
+  /** On the server: else kubectl copies each object into an annotation, which holds 256 KB. */
+  private void apply(List<ObjectNode> objects) throws CliException, InterruptedException {
+    String list =
+        objects.stream()
+            .map(ObjectNode::toString)
+            .collect(joining(",", "{\"apiVersion\":\"v1\",\"kind\":\"List\",\"items\":[", "]}"));
+    kubectl.call(list, "apply", "--server-side", "-f", "-");
   }
 
   /** Waits until the leader's pod runs, says what keeps pods from it, and returns its name. */
@@ -194,10 +197,14 @@ public final class ClusterRun implements AutoCloseable {
                     .redirectOutput(archive.toFile()));
         if (asked.waitFor() == 0) {
           Files.createDirectories(results);
-          new ProcessBuilder("tar", "xf", archive.toString(), "-C", results.toString())
-              .inheritIO()
-              .start()
-              .waitFor();
+          int status =
+              new ProcessBuilder("tar", "xf", archive.toString(), "-C", results.toString())
+                  .inheritIO()
+                  .start()
+                  .waitFor();
+          if (status != 0) {
+            throw new IOException("tar could not unpack them into " + results);
+          }
           return;
         }
         Thread.sleep(BETWEEN_LOOKS);

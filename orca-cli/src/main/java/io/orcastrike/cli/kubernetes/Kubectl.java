@@ -1,5 +1,7 @@
 package io.orcastrike.cli.kubernetes;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.orcastrike.cli.process.CliException;
@@ -12,13 +14,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /**
- * Calls {@code kubectl}, which knows the cluster, and who asks, in each of the ways that there are.
+ * Calls {@code kubectl}, which knows the cluster and every way to log in to it.
  *
  * <p>Safe for use by many threads.
  */
 public final class Kubectl {
+  private static final int MAX_SECONDS = 60;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final List<String> options;
@@ -72,20 +76,31 @@ public final class Kubectl {
    * @throws CliException if it fails, with its own reason
    */
   String call(String input, String... arguments) throws CliException, InterruptedException {
-    List<String> bounded = new ArrayList<>(List.of("--request-timeout=30s"));
-    bounded.addAll(List.of(arguments));
     try {
       Path said = Files.createTempFile("orca-kubectl", ".log");
       try {
-        Process process =
-            start(process(bounded.toArray(String[]::new)).redirectError(said.toFile()));
+        Process process = start(process(arguments).redirectError(said.toFile()));
+        // Not by --request-timeout: with it, a kubectl in a pod ignores the pod's service account.
+        CompletableFuture<Process> ended = process.onExit().orTimeout(MAX_SECONDS, SECONDS);
+        var unused =
+            ended.exceptionally(
+                late -> {
+                  process.toHandle().destroyForcibly();
+                  return process;
+                });
         try (OutputStream in = process.getOutputStream()) {
           in.write(input.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+          // It has ended without reading, and says why.
         }
         String printed =
             new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.waitFor() != 0) {
-          throw refused(arguments[0], Files.readString(said).strip());
+          throw refused(
+              arguments[0],
+              ended.isCompletedExceptionally()
+                  ? "no answer within %s s".formatted(MAX_SECONDS)
+                  : Files.readString(said).strip());
         }
         return printed;
       } finally {
