@@ -16,7 +16,7 @@ import org.springframework.context.annotation.Bean;
 
 /** The application, and what of Orca it is made of. */
 @SpringBootApplication(proxyBeanMethods = false)
-@EnableConfigurationProperties(LeaderSettings.class)
+@EnableConfigurationProperties(OrcaProperties.class)
 public class EmbeddedLeader {
 
   /** Starts it. */
@@ -26,7 +26,7 @@ public class EmbeddedLeader {
 
   /** Finds the application's own tests by name, and others by their Maven coordinates. */
   @Bean
-  TestLoader tests(LeaderSettings settings) {
+  TestLoader tests(OrcaProperties settings) {
     MavenLoader.Builder coordinates = MavenLoader.builder();
     settings.allow().forEach(coordinates::allow);
     return new NamedTests(Map.of("echo", EchoTest::new), coordinates.build());
@@ -35,13 +35,13 @@ public class EmbeddedLeader {
   /** Connects to the Redis where the drones are; closed after the runs have ended. */
   @Bean(destroyMethod = "close")
   @ConditionalOnProperty("orca.redis")
-  RedisTransport transport(LeaderSettings settings) throws IOException {
+  RedisTransport transport(OrcaProperties settings) throws IOException {
     return RedisTransport.connect(RedisAddress.of(settings.redis()));
   }
 
   @Bean
   @ConditionalOnProperty("orca.redis")
-  Swarm swarm(RedisTransport transport, LeaderSettings settings) {
+  Swarm swarm(RedisTransport transport, OrcaProperties settings) {
     return Swarm.on(transport).namespace(settings.namespace());
   }
 }

@@ -17,7 +17,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param stopWithin how long runs may take to end when the application does
  */
 @ConfigurationProperties("orca")
-record LeaderSettings(
+record OrcaProperties(
     @DefaultValue("") String redis,
     @DefaultValue("default") String namespace,
     @DefaultValue("2") int maxRuns,

@@ -6,6 +6,7 @@ import io.orcastrike.report.RunReport;
 import io.orcastrike.report.SeriesStats;
 import io.orcastrike.report.ThresholdResult;
 import io.orcastrike.report.Totals;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param thresholds as judged up to now
  * @param drones in the order of the team
  */
+@RecordBuilder
 record RunView(
     String id,
     String state,
@@ -65,55 +67,48 @@ record RunView(
     if (report.isPresent()) {
       return ended(report.get());
     }
-    return run.progress().map(progress -> underWay(run, progress)).orElseGet(() -> starting(run));
+    return run.progress()
+        .map(progress -> underWay(run, progress))
+        .orElseGet(() -> builder(run.id(), "STARTING").build());
   }
 
-  private static RunView starting(Run run) {
-    return new RunView(
-        run.id(),
-        "STARTING",
-        null,
-        List.of(),
-        0,
-        0,
-        1,
-        false,
-        Totals.ZERO,
-        List.of(),
-        List.of(),
-        List.of());
+  /** Begins with what holds for a run that has done nothing yet. */
+  private static RunViewBuilder builder(String id, String state) {
+    return RunViewBuilder.builder()
+        .id(id)
+        .state(state)
+        .reasons(List.of())
+        .rateFactor(1)
+        .totals(Totals.ZERO)
+        .slowest(List.of())
+        .thresholds(List.of())
+        .drones(List.of());
   }
 
   private static RunView underWay(Run run, Progress progress) {
-    return new RunView(
-        run.id(),
-        progress.state().name(),
-        null,
-        List.of(),
-        seconds(progress.elapsed()),
-        seconds(progress.planned()),
-        progress.steering().factor(),
-        progress.steering().paused(),
-        progress.totals(),
-        slowest(progress.series()),
-        progress.thresholds().stream().map(Threshold::of).toList(),
-        progress.drones().stream().map(Progress.DroneStatus::name).toList());
+    return builder(run.id(), progress.state().name())
+        .elapsedSeconds(seconds(progress.elapsed()))
+        .plannedSeconds(seconds(progress.planned()))
+        .rateFactor(progress.steering().factor())
+        .paused(progress.steering().paused())
+        .totals(progress.totals())
+        .slowest(slowest(progress.series()))
+        .thresholds(progress.thresholds().stream().map(Threshold::of).toList())
+        .drones(progress.drones().stream().map(Progress.DroneStatus::name).toList())
+        .build();
   }
 
   private static RunView ended(RunReport report) {
-    return new RunView(
-        report.info().runId(),
-        "ENDED",
-        report.verdict().name(),
-        report.reasons(),
-        seconds(report.elapsed()),
-        seconds(report.info().planned()),
-        1,
-        false,
-        report.totals(),
-        slowest(report.series()),
-        report.thresholds().stream().map(Threshold::of).toList(),
-        report.info().drones());
+    return builder(report.info().runId(), "ENDED")
+        .verdict(report.verdict().name())
+        .reasons(report.reasons())
+        .elapsedSeconds(seconds(report.elapsed()))
+        .plannedSeconds(seconds(report.info().planned()))
+        .totals(report.totals())
+        .slowest(slowest(report.series()))
+        .thresholds(report.thresholds().stream().map(Threshold::of).toList())
+        .drones(report.info().drones())
+        .build();
   }
 
   private static List<Step> slowest(List<SeriesStats> series) {

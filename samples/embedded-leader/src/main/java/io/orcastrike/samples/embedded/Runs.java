@@ -29,7 +29,7 @@ final class Runs {
   private static final int MAX_REMEMBERED = 100;
   private static final Duration MAX_ABORTING = Duration.ofSeconds(10);
 
-  private final LeaderSettings settings;
+  private final OrcaProperties settings;
   private final TestLoader tests;
   private final Optional<Swarm> swarm;
   private final ReentrantLock lock = new ReentrantLock();
@@ -37,7 +37,7 @@ final class Runs {
   private int starting;
   private boolean closed;
 
-  Runs(LeaderSettings settings, TestLoader tests, Optional<Swarm> swarm) {
+  Runs(OrcaProperties settings, TestLoader tests, Optional<Swarm> swarm) {
     this.settings = settings;
     this.tests = tests;
     this.swarm = swarm;

@@ -28,9 +28,9 @@ final class RunsController {
   private static final String BY = "http";
 
   private final Runs runs;
-  private final LeaderSettings settings;
+  private final OrcaProperties settings;
 
-  RunsController(Runs runs, LeaderSettings settings) {
+  RunsController(Runs runs, OrcaProperties settings) {
     this.runs = runs;
     this.settings = settings;
   }
