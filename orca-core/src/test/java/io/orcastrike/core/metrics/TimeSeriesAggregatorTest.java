@@ -38,11 +38,12 @@ class TimeSeriesAggregatorTest {
   void joinsNeighboursAtWholeMultiplesOfTheGrain() {
     Map<Integer, Integer> grains =
         Map.of(121, 5, 600, 5, 601, 10, 1_200, 10, 1_201, 30, 3_601, 60, 7_201, 300, 86_400, 900);
+    MetricsAggregator one = counts(PAY, 1);
     grains.forEach(
         (seconds, grain) -> {
           TimeSeriesAggregator timeSeries = new TimeSeriesAggregator();
           for (int second = 0; second < seconds; second++) {
-            timeSeries.add(second, counts(PAY, 1));
+            timeSeries.add(second, one);
           }
           List<TimeSeries.Point> blocks = timeSeries.with(Map.of()).getFirst().points();
 

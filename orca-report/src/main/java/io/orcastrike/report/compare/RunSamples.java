@@ -32,6 +32,7 @@ final class RunSamples {
   private final GeneratorDelay delay;
   private final Map<SeriesKey, SeriesStats> series = new HashMap<>();
   private final Map<SeriesKey, TimeSeries> timeSeries = new HashMap<>();
+  private final Map<SeriesKey, List<Distribution>> piecesByKey = new HashMap<>();
 
   RunSamples(RunReport report) {
     this.report = report;
@@ -135,6 +136,10 @@ final class RunSamples {
 
   /** Returns how long it took piece by piece of the run, where anything ended. */
   private List<Distribution> pieces(SeriesKey key) {
+    return piecesByKey.computeIfAbsent(key, this::cut);
+  }
+
+  private List<Distribution> cut(SeriesKey key) {
     TimeSeries overTime = timeSeries.get(key);
     if (overTime == null || overTime.points().isEmpty()) {
       return List.of();

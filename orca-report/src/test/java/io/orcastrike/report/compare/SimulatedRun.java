@@ -271,10 +271,9 @@ public final class SimulatedRun {
     blocks.forEach(
         (key, its) -> {
           timeSeries.add(new TimeSeries(key, its));
-          Distribution service =
-              its.stream()
-                  .map(TimeSeries.Point::service)
-                  .reduce(Distribution.EMPTY, Distribution::plus);
+          DistributionBuilder sum = new DistributionBuilder();
+          its.forEach(point -> sum.add(point.service()));
+          Distribution service = sum.build();
           series.add(
               new SeriesStats(key, key.isIteration() ? service : Distribution.EMPTY, service, 0));
         });
