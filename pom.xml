@@ -53,6 +53,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Where the project lives; it has no public address yet, and -Prelease refuses this one. -->
     <project.home>https://orca.invalid/orca</project.home>
+    <java.program>${java.home}/bin/java</java.program>
     <!-- check, apply or skip -->
     <format>check</format>
     <!-- JVMs that run a module's tests beside each other: most of them mostly wait. -->
@@ -60,7 +61,7 @@
     <!-- Where the tests run: digits of its own, and 45 minutes beside the hours of all others. -->
     <tests.place>-Duser.language=ar -Duser.country=EG -Duser.timezone=Asia/Kathmandu</tests.place>
     <!-- So that a JVM that runs for seconds only takes less processor time. -->
-    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.jvm>
+    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=128m</tests.jvm>
     <maven.compiler.release>21</maven.compiler.release>
     <!--
       What public types are compared with when publishing. There is no release yet: the first one is named
@@ -420,32 +421,12 @@
     </pluginManagement>
 
     <plugins>
-      <!-- Compile and test on the newest JDK at hand, whatever mvn itself runs on. -->
-      <plugin>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[21,)</version>
-              <!-- Not the one mvn runs on just because it fits; and exec asks the toolchain only. -->
-              <useJdk>Never</useJdk>
-              <comparator>version,current,env,lts,vendor</comparator>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
         <configuration>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
-          <fork>true</fork>
           <annotationProcessorPaths>
             <path>
               <groupId>io.soabase.record-builder</groupId>
@@ -459,9 +440,6 @@
             <arg>-AenableWither=false</arg>
             <arg>-AenableGetters=false</arg>
             <arg>-AuseUnmodifiableCollections=true</arg>
-            <!-- A compiler that runs for seconds only is done sooner, and takes half the processor time. -->
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J-XX:+UseSerialGC</arg>
           </compilerArgs>
         </configuration>
         <executions>
@@ -521,6 +499,46 @@
   </build>
 
   <profiles>
+    <!-- An mvn on an old JDK compiles and tests with the newest one at hand. On a new one it is quicker: javac stays warm. -->
+    <profile>
+      <id>old-jdk</id>
+      <activation>
+        <jdk>(,21)</jdk>
+      </activation>
+      <properties>
+        <!-- By this name it is looked up in the toolchain. -->
+        <java.program>java</java.program>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-toolchains-plugin</artifactId>
+            <version>3.3.0</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>select-jdk-toolchain</goal>
+                </goals>
+                <configuration>
+                  <version>[21,)</version>
+                  <comparator>version,current,env,lts,vendor</comparator>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <!-- As for mvn itself: a quick start, and the inside of javac for Error Prone. -->
+                <arg>-J-XX:VMOptionsFile=${maven.multiModuleProjectDirectory}/.mvn/jvm.config</arg>
+              </compilerArgs>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <!-- What stays here: mvn -Dpublish leaves it out. -->
     <profile>
       <id>unpublished</id>
@@ -541,12 +559,6 @@
     <!-- What is checked before a change is accepted, by .ci/run, and costs more time than the tests can wait for. -->
     <profile>
       <id>checks</id>
-      <!-- By a property, too, so that MAVEN_OPTS=-Dchecks reaches the build of the launcher. -->
-      <activation>
-        <property>
-          <name>checks</name>
-        </property>
-      </activation>
       <build>
         <plugins>
           <!-- No library twice, in two versions or in two jars. -->
@@ -584,8 +596,6 @@
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <!-- Error Prone reads the inside of javac, which takes a JVM with these exports. -->
-              <fork>true</fork>
               <!-- A plugin of the compiler is found there, too. -->
               <annotationProcessorPaths combine.children="append">
                 <path>
@@ -609,16 +619,6 @@
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                     <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*.target.generated-sources.* -Xep:NullAway:ERROR -Xep:DefaultLocale:ERROR -XepOpt:NullAway:AnnotatedPackages=io.orcastrike -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExternalInitAnnotations=org.openjdk.jmh.annotations.State</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -629,16 +629,6 @@
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -687,15 +677,9 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>java</executable>
+                  <executable>${java.program}</executable>
                   <arguments>
-                    <argument>-XX:TieredStopAtLevel=1</argument>
-                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
-                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</argument>
-                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</argument>
-                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</argument>
-                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</argument>
-                    <argument>--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argument>
+                    <argument>@.mvn/jvm.config</argument>
                     <argument>-cp</argument>
                     <argument>${project.build.directory}/google-java-format.jar</argument>
                     <argument>.ci/Format.java</argument>

@@ -104,7 +104,11 @@ class CiTest {
     for (String step : job.steps()) {
       if (result.exitCode() == 0) {
         List<String> command = new ArrayList<>(List.of("env", "-C", workspace.toString()));
-        command.addAll(List.of("CI=true", "HOME=" + home, "MAVEN_OPTS=-Duser.home=" + home));
+        command.addAll(
+            List.of(
+                "CI=true",
+                "HOME=" + home,
+                "MAVEN_OPTS=-XX:TieredStopAtLevel=1 -Duser.home=" + home));
         command.addAll(job.shell());
         command.add(step);
         result = Programs.run(command);
