@@ -5,7 +5,7 @@ import java.io.IOException;
 
 /**
  * Looks whether a server is set up, before anything is written that it would keep in a wrong shape.
- * Who may not look is believed to have set it up.
+ * If the user has no right to look, the server is assumed to be set up.
  *
  * <p>Used by one thread at a time.
  */

@@ -13,9 +13,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who reads which channel. Redis is asked for a channel when the first reader comes and after each
- * new connection, and told when the last one goes. Messages are handed over by the client library's
- * own thread, which never waits here.
+ * The readers of each channel. Redis is asked for a channel when the first reader comes and after
+ * each new connection, and told when the last one goes. Messages are handed over by the client
+ * library's own thread, which never waits here.
  *
  * <p>Safe for use by many threads.
  */

@@ -16,7 +16,7 @@ public final class CompilerIdleWait {
   private static final long LOOK_NANOS = 50_000_000;
   private static final long MAX_NANOS = 2_000_000_000;
 
-  /** Who takes less of {@link #LOOK_NANOS} compiles nothing that matters. */
+  /** A process that uses less of {@link #LOOK_NANOS} compiles nothing that matters. */
   private static final long AT_REST_NANOS = 10_000_000;
 
   private CompilerIdleWait() {}

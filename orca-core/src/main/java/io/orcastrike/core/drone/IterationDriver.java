@@ -85,7 +85,7 @@ final class IterationDriver implements WorkloadDriver {
     return !stopping;
   }
 
-  /** Who waits for a pause to end learns when it does. */
+  /** Wakes the threads that wait for the end of a pause. */
   @Override
   public void steer(Schedule steered, long instant) {
     naps.rouse();

@@ -6,7 +6,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who runs iterations, one at a time, and what it keeps from one to the next.
+ * A virtual user: it runs one iteration at a time, and keeps state from one to the next.
  *
  * <p>Safe for use by many threads: those that an iteration starts act for its user.
  */

@@ -93,7 +93,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
     added.add(assignment);
   }
 
-  /** Who waits for a pause to end learns when it does. */
+  /** Wakes the threads that wait for the end of a pause. */
   @Override
   public void steer(Schedule steered, long instant) {
     naps.rouse();

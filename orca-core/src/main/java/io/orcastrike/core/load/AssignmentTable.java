@@ -4,10 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Who makes which part of a load while a team loses drones: a pure function of the team's size and
- * its losses, the same for the leader and every drone. What a lost drone made is dealt out among
- * those who are left, and nothing else moves: number n is owned by drone n mod N, and when that is
- * lost from an instant on, the one in place (n div N) mod S of the S survivors, and so on.
+ * Says which drone makes which part of a load while a team loses drones: a pure function of the
+ * team's size and its losses, the same for the leader and every drone. What a lost drone made is
+ * dealt out among those who are left, and nothing else moves: number n is owned by drone n mod N,
+ * and when that is lost from an instant on, the one in place (n div N) mod S of the S survivors,
+ * and so on.
  *
  * <p>Used by one thread at a time.
  */

@@ -31,7 +31,7 @@ final class DroneSession {
   /** Until then after T0 the start's skew is measured; later clocks have drifted. */
   private static final long SKEW_WITHIN = 10_000_000_000L;
 
-  /** Who learns of a change of the load so long before it is due begins nothing beyond it. */
+  /** A drone needs this much notice, in nanoseconds, to apply a change of the load on time. */
   private static final long IN_TIME = 200_000_000L;
 
   /** A leader that did not answer for so many heartbeats was away, and is back. */

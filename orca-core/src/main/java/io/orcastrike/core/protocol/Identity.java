@@ -4,8 +4,8 @@ import io.orcastrike.core.bundle.Sha256;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Who a drone is. All may know its process id; that it is the one of this id it shows by the secret
- * of which the id is made, and which it tells nobody but the leader, with each message.
+ * The identity of a drone. Its process id is public and derived from a secret. The drone proves the
+ * id by sending that secret to the leader with each message.
  *
  * <p>Immutable.
  */

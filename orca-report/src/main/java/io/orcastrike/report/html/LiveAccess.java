@@ -10,7 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may look at a live page and steer its run: who knows the token, and comes by the page's own
+ * Guards a live page and its steering: a request needs the token, and must come by the page's own
  * address. A foreign page in the same browser knows no token; one whose name was made to lead here
  * has another host.
  *
