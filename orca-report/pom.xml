@@ -17,8 +17,6 @@
 
   <properties>
     <module.name>io.orcastrike.report</module.name>
-    <!-- Statistics are computed for long enough to be compiled well. -->
-    <tests.jvm>-XX:+UseSerialGC</tests.jvm>
   </properties>
 
   <dependencies>

@@ -40,23 +40,10 @@ public final class SwarmProcess implements AutoCloseable {
   public static SwarmProcess start(
       Path folder, String name, Map<String, String> environment, List<String> arguments)
       throws Exception {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx128m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UnlockDiagnosticVMOptions",
-                "-XX:-BytecodeVerificationRemote", // a fifth of such a short life
-                "-cp",
-                classPath(),
-                Main.class.getName()));
-    command.addAll(arguments);
     Path out = folder.resolve(name + ".out");
     Path err = folder.resolve(name + ".err");
     ProcessBuilder builder =
-        new ProcessBuilder(command)
+        new ProcessBuilder(command(arguments))
             .directory(folder.toFile())
             .redirectOutput(out.toFile())
             .redirectError(err.toFile());
@@ -66,6 +53,25 @@ public final class SwarmProcess implements AutoCloseable {
     Process process = builder.start();
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
     return new SwarmProcess(startedAt, process, out, err);
+  }
+
+  /** Returns the command line of a JVM that starts cheaply and runs Orca. */
+  static List<String> command(List<String> arguments) {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx128m",
+                "-XX:+UseSerialGC",
+                "-XX:MetaspaceSize=128m",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote", // a fifth of such a short life
+                "-cp",
+                classPath(),
+                Main.class.getName()));
+    command.addAll(arguments);
+    return command;
   }
 
   private static String classPath() {
