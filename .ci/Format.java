@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
  */
 final class Format {
   private static final Pattern SOURCE = Pattern.compile("(.*/)?src/[^/]+/java/.*\\.java|\\.ci/.*");
-  private static final Pattern BUILT = Pattern.compile("(.*/)?target/.*");
 
   public static void main(String[] args) throws IOException {
     String mode = args[0];
@@ -24,22 +23,27 @@ final class Format {
       case "skip" -> System.exit(0);
       default -> throw new IllegalArgumentException("format is check, apply or skip, was " + mode);
     }
-    arguments.addAll(sources());
+    arguments.addAll(sources(Path.of("")));
     if (mode.equals("check")) {
       Runtime.getRuntime().addShutdownHook(new Thread(Format::hint));
     }
     Main.main(arguments.toArray(String[]::new));
   }
 
-  private static List<String> sources() throws IOException {
-    try (var files = Files.walk(Path.of(""))) {
-      return files
-          .map(file -> file.toString().replace('\\', '/'))
-          .filter(file -> file.endsWith(".java") && SOURCE.matcher(file).matches())
-          .filter(file -> !BUILT.matcher(file).matches())
-          .sorted()
-          .toList();
+  /** Does not look into what is built, where files may come and go meanwhile. */
+  private static List<String> sources(Path folder) throws IOException {
+    List<String> sources = new ArrayList<>();
+    try (var files = Files.list(folder)) {
+      for (Path file : files.sorted().toList()) {
+        String name = file.toString().replace('\\', '/');
+        if (Files.isDirectory(file) && !file.endsWith("target")) {
+          sources.addAll(sources(file));
+        } else if (name.endsWith(".java") && SOURCE.matcher(name).matches()) {
+          sources.add(name);
+        }
+      }
     }
+    return sources;
   }
 
   private static void hint() {
