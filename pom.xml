@@ -56,8 +56,8 @@
     <java.program>${java.home}/bin/java</java.program>
     <!-- check, apply or skip -->
     <format>check</format>
-    <!-- JVMs that run a module's tests beside each other: most of them mostly wait. -->
-    <forks>2</forks>
+    <!-- JVMs that run a module's tests beside each other. Each costs seconds, so only large modules have more. -->
+    <forks>1</forks>
     <!-- Where the tests run: digits of its own, and 45 minutes beside the hours of all others. -->
     <tests.place>-Duser.language=ar -Duser.country=EG -Duser.timezone=Asia/Kathmandu</tests.place>
     <!-- So that a JVM that runs for seconds only takes less processor time. -->
@@ -435,7 +435,6 @@
             </path>
           </annotationProcessorPaths>
           <compilerArgs>
-            <arg>-Xlint:all,-processing,-classfile,-serial,-try</arg>
             <arg>-AprefixEnclosingClassNames=false</arg>
             <arg>-AenableWither=false</arg>
             <arg>-AenableGetters=false</arg>
@@ -447,6 +446,7 @@
             <id>default-compile</id>
             <configuration>
               <compilerArgs combine.children="append">
+                <arg>-Xlint:all,-processing,-classfile,-serial,-try</arg>
                 <arg>-Werror</arg>
               </compilerArgs>
             </configuration>

@@ -18,7 +18,7 @@
   <properties>
     <module.name>io.orcastrike.core</module.name>
     <!-- All other modules wait for this one. -->
-    <forks>5</forks>
+    <forks>4</forks>
   </properties>
 
   <dependencies>

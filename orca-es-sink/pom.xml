@@ -17,8 +17,6 @@
 
   <properties>
     <module.name>io.orcastrike.elasticsearch</module.name>
-    <!-- They share one Elasticsearch. -->
-    <forks>1</forks>
   </properties>
 
   <dependencies>

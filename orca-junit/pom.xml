@@ -18,7 +18,7 @@
   <properties>
     <module.name>io.orcastrike.junit</module.name>
     <!-- The command line waits for this one. -->
-    <forks>3</forks>
+    <forks>4</forks>
   </properties>
 
   <dependencies>

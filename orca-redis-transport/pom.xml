@@ -17,8 +17,6 @@
 
   <properties>
     <module.name>io.orcastrike.redis</module.name>
-    <!-- The time that an answer of Redis may take is short, and not scaled in tests. -->
-    <forks>1</forks>
     <!-- Turkish has other capitals. -->
     <tests.place>-Duser.language=tr -Duser.country=TR -Duser.timezone=Asia/Kathmandu</tests.place>
   </properties>

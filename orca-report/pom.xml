@@ -17,6 +17,9 @@
 
   <properties>
     <module.name>io.orcastrike.report</module.name>
+    <forks>2</forks>
+    <!-- Statistics are computed for long enough to be compiled well. -->
+    <tests.jvm>-XX:+UseSerialGC -XX:MetaspaceSize=128m</tests.jvm>
   </properties>
 
   <dependencies>

@@ -17,8 +17,6 @@
 
   <properties>
     <module.name>io.orcastrike.testkit</module.name>
-    <!-- Some measure how good a measurement is, which a neighbour would disturb. -->
-    <forks>1</forks>
   </properties>
 
   <dependencies>

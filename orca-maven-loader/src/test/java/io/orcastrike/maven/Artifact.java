@@ -1,6 +1,9 @@
 package io.orcastrike.maven;
 
+import static java.util.stream.Collectors.joining;
+
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -204,7 +207,10 @@ public record Artifact(
   private void compile(Path work, Path classes) throws IOException {
     List<String> arguments =
         new ArrayList<>(List.of("-proc:none", "--release", "21", "-d", classes.toString(), "-cp"));
-    arguments.add(System.getProperty("java.class.path"));
+    arguments.add( // not all jars, which take longer to open than the sources to compile
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+            .filter(entry -> entry.matches(".*(orca-|jackson|slf4j).*"))
+            .collect(joining(File.pathSeparator)));
     for (Map.Entry<String, String> source : sources.entrySet()) {
       Path file = work.resolve("src").resolve(source.getKey());
       Files.createDirectories(file.getParent());

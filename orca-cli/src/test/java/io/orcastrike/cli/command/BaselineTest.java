@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -125,6 +126,7 @@ class BaselineTest {
   }
 
   @Test
+  @Tag("machine")
   void atMostTwentyAreKeptOfALoad() throws Exception {
     check(run(1).parameter("rate", "9").rate(5));
     for (int i = 2; i < 25; i++) {

@@ -10,6 +10,7 @@ import io.orcastrike.report.ThresholdResult.State;
 import io.orcastrike.report.Verdict;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -35,6 +36,7 @@ class ShopRunTest {
    * could not come in show in response.
    */
   @Test
+  @Tag("machine")
   void responseKnowsOfTheStallThatServiceDoesNotSee() throws Exception {
     RunReport report =
         run(
