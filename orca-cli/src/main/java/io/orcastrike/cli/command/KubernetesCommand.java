@@ -214,6 +214,10 @@ public final class KubernetesCommand {
       return files;
     }
 
+    private static String option(String name, @Nullable String value) {
+      return value == null || value.isEmpty() ? "" : " " + name + " " + ShellQuoting.quote(value);
+    }
+
     private void tell(Path folder) throws IOException {
       Path place = console.directory().resolve(folder);
       Path result = place.resolve("result.json");
@@ -233,8 +237,15 @@ public final class KubernetesCommand {
                 .toList();
       }
       String next =
-          "orca kubernetes run %s --drones %s --image %s%s"
-              .formatted(ShellQuoting.quote(test), drones, image, load.flags(report.info().seed()));
+          "orca kubernetes run %s --drones %s --image %s%s%s"
+              .formatted(
+                  ShellQuoting.quote(test),
+                  drones,
+                  image,
+                  option("--context", context)
+                      + option("--namespace", namespace)
+                      + option("--secret", secret),
+                  load.flags(report.info().seed()));
       console.print(Summary.text(report, console.outLook(), List.of(), "", files, next));
     }
   }

@@ -143,7 +143,9 @@ public final class ClusterRun implements AutoCloseable {
     Thread.ofVirtual().start(fetching);
     PodState leader = leader(pod);
     for (int lines = -1; !leader.hasEnded() || lines < 0; lines = 0) { // -1: from its beginning
-      show(pod, terminal && !leader.hasEnded(), lines);
+      if (lines < 0 || !fetching.isDone()) { // else it has ended, and the cluster will soon know
+        show(pod, terminal && !leader.hasEnded(), lines);
+      }
       Thread.sleep(BETWEEN_LOOKS);
       leader = leader(pod);
     }
@@ -160,7 +162,9 @@ public final class ClusterRun implements AutoCloseable {
       throws CliException, InterruptedException {
     ProcessBuilder call =
         terminal
-            ? kubectl.process("attach", "--stdin", "--tty", "--container=leader", pod).inheritIO()
+            ? kubectl
+                .process("attach", "--quiet", "--stdin", "--tty", "--container=leader", pod)
+                .inheritIO()
             : kubectl.process("logs", "--follow", "--tail=" + lines, pod).redirectErrorStream(true);
     Process shown = kubectl.start(call);
     try {
