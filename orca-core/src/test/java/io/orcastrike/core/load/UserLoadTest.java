@@ -80,6 +80,7 @@ class UserLoadTest {
                 users(0).rampTo(2, SECOND).hold(SECOND).rampTo(0, SECOND),
                 it -> {
                   running.add(it.user());
+                  begun.incrementAndGet();
                   target.acquire();
                   running.remove(it.user());
                 }));
@@ -87,9 +88,10 @@ class UserLoadTest {
     assertThat(running).isEmpty();
     bench.at(500).until(() -> running.equals(Set.of(0L)));
     bench.at(1_000).until(() -> running.equals(Set.of(0L, 1L)));
+    bench.until(() -> target.getQueueLength() == 2); // else one user may take both permits
     bench.at(2_100);
     target.release(2);
-    bench.until(() -> target.availablePermits() == 0 && running.equals(Set.of(0L)));
+    bench.until(() -> begun.get() == 3 && running.equals(Set.of(0L)));
     bench.at(2_600);
     target.release();
     bench.until(() -> bench.load.inFlight() == 0);
