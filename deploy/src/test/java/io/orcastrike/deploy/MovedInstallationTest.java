@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("machine")
+@Tag("long")
 class MovedInstallationTest {
   @TempDir Path folder;
 

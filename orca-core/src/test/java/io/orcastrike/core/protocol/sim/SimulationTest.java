@@ -46,7 +46,7 @@ class SimulationTest {
    */
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  @Tag("machine")
+  @Tag("long")
   void findsEachPlantedMistake(Mistake mistake) {
     assertThatThrownBy(() -> Simulation.run(mistake.from(), MAX_SEEDS, mistake))
         .hasCauseInstanceOf(Violation.class)
