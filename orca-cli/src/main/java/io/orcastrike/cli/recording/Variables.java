@@ -28,7 +28,7 @@ final class Variables {
       Pattern.compile("(?i).*(%s|(?<![a-z])(pass|pw|pin)(?![a-z])).*".formatted(PASSWORD_WORDS));
   private static final Pattern KEY =
       Pattern.compile(
-          "(?i).*(%s|credential|-key|-auth|authorization|^cookie$)(?!.?type).*"
+          "(?i).*(%s|credential|(?<!idempotency)-key|-auth|authorization|^cookie$)(?!.?type).*"
               .formatted(KEY_WORDS));
   private static final Pattern USER =
       Pattern.compile("(?i)(.*[^a-z])?(user|login|log|e-?mail|account)(.?name|.?id)?]?");
