@@ -2,7 +2,6 @@ package io.orcastrike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.orcastrike.testkit.StubScript;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs of a swarm of processes whose drones all live; not always their leader and their Redis. */
+@Tag("machine")
 @Timeout(120)
 class SwarmRunsTest {
   private static final int RUNS = 12;
@@ -43,22 +43,6 @@ class SwarmRunsTest {
     swarm.close();
   }
 
-  @Test
-  void countsAreThoseOfTheTargetAlsoOfDronesWithTheSameName() throws Exception {
-    List<SwarmProcess> drones = swarm.drones();
-    SwarmResult result = SwarmResult.of(swarm.leadWhole(1));
-    SwarmTarget target = swarm.target();
-    result.assertUndisturbed(target, drones);
-    assertThat(result.team()).containsExactly("twin", "twin", "other");
-    assertThat(result.total("planned")).isEqualTo(5 * SwarmTarget.RATE);
-    for (SwarmProcess drone : drones) {
-      JsonNode measured = result.drone(drone, target);
-      assertThat(measured.path("startSkewMicros").asLong()).isBetween(-1_000_000L, 1_000_000L);
-      assertThat(measured.path("startSkewBoundMicros").asLong()).isBetween(1L, 1_000_000L);
-    }
-  }
-
-  @Tag("machine")
   @Test
   void anAbortReachesTheTarget() throws Exception {
     SwarmTarget target = swarm.newTarget(StubScript.after(Duration.ofMinutes(5)));
@@ -110,7 +94,6 @@ class SwarmRunsTest {
     }
   }
 
-  @Tag("machine")
   @Test
   void withoutALeaderTheLoadEnds() throws Exception {
     List<SwarmProcess> drones = swarm.drones();

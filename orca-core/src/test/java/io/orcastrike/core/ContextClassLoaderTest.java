@@ -48,7 +48,7 @@ class ContextClassLoaderTest {
           return Plan.named("watcher")
               .load("arrivals", arrivalRate(Rate.perSecond(20)).hold(Duration.ofMillis(200)))
               .scenario("arrival", it -> iterate(it, "arrival"))
-              .load("users", users(1).hold(Duration.ofMillis(200)))
+              .load("users", users(1).hold(Duration.ofSeconds(2)))
               .scenario("user", it -> iterate(it, "user"))
               .load("shared", iterations(2).users(1))
               .scenario("shared", it -> iterate(it, "shared"))

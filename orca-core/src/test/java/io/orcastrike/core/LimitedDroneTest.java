@@ -42,7 +42,7 @@ class LimitedDroneTest {
   private final Swarm swarm =
       Swarm.on(transport)
           .namespace("tests")
-          .timing(ProtocolTiming.SWARM.scaled(0.1).withQuorumWithin(Duration.ofSeconds(5)));
+          .timing(ProtocolTiming.SWARM.scaled(0.1).withQuorumWithin(Duration.ofSeconds(30)));
   private final AtomicInteger prepared = new AtomicInteger();
   private final CountDownLatch loading = new CountDownLatch(1);
   private volatile Duration length = Duration.ofSeconds(1);
@@ -105,7 +105,8 @@ class LimitedDroneTest {
   @Test
   void refusesBeforeItPreparesAndTheLeaderSaysWhy() throws Exception {
     target = "https://shop.example";
-    RunReport report = lead(3).await();
+    Swarm hasty = swarm.timing(swarm.timing().withQuorumWithin(Duration.ofSeconds(5)));
+    RunReport report = Orca.test(loader, loader.name()).on(hasty).scale(3).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons())
         .containsExactly(

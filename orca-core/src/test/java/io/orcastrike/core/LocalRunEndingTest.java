@@ -142,7 +142,7 @@ class LocalRunEndingTest {
     Script script =
         new Script()
             .load(
-                users(1).hold(Duration.ofMillis(100)).grace(Duration.ZERO),
+                users(1).hold(Duration.ofSeconds(2)).grace(Duration.ZERO),
                 it -> {
                   while (!free.get()) {
                     LockSupport.parkNanos(1_000_000L);

@@ -1,6 +1,6 @@
 package io.orcastrike.core;
 
-import static io.orcastrike.api.LoadProfile.users;
+import static io.orcastrike.api.LoadProfile.iterations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.Progress;
@@ -57,8 +57,7 @@ class LocalRunSinksTest {
   }
 
   private static Script load() {
-    return new Script()
-        .load(users(1).hold(Duration.ofMillis(200)), it -> it.pause(Duration.ofMillis(20)));
+    return new Script().load(iterations(10).users(1), it -> it.pause(Duration.ofMillis(20)));
   }
 
   @Test

@@ -85,7 +85,8 @@ class SwarmRunTest {
   @Test
   void aQuorumThatIsNotReachedNamesWhoJoined() throws Exception {
     drone("a");
-    Swarm hasty = swarm.timing(swarm.timing().withQuorumWithin(Duration.ofSeconds(1)));
+    lead(1).start().await(); // the first preparation in a JVM can take seconds
+    Swarm hasty = swarm.timing(swarm.timing().withQuorumWithin(Duration.ofSeconds(3)));
     RunReport report = lead(2).on(hasty).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons()).containsExactly("1 of 2 drones joined (a)");

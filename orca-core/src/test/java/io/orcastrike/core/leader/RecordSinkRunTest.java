@@ -1,6 +1,6 @@
 package io.orcastrike.core.leader;
 
-import static io.orcastrike.api.LoadProfile.users;
+import static io.orcastrike.api.LoadProfile.iterations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.Orca;
@@ -37,8 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class RecordSinkRunTest {
   private final Script script =
-      new Script()
-          .load(users(1).hold(Duration.ofMillis(200)), it -> it.pause(Duration.ofMillis(20)));
+      new Script().load(iterations(10).users(1), it -> it.pause(Duration.ofMillis(20)));
   private final List<NotedRecordSink> sinks = new ArrayList<>();
   @TempDir Path folder;
 
@@ -185,9 +184,7 @@ class RecordSinkRunTest {
         new ClassPathLoader(
             () ->
                 parameters ->
-                    Script.plan(
-                        users(1).hold(Duration.ofMillis(200)),
-                        it -> it.pause(Duration.ofMillis(20))));
+                    Script.plan(iterations(10).users(1), it -> it.pause(Duration.ofMillis(20))));
     try (InProcessTransport transport = new InProcessTransport()) {
       Swarm swarm = Swarm.on(transport).timing(ProtocolTiming.SWARM.scaled(0.1));
       RunReport first;
