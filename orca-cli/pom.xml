@@ -19,8 +19,8 @@
     <module.name>io.orcastrike.cli</module.name>
     <!-- It comes as an installation, which deploy makes. -->
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- Swarms of processes mostly wait, as the protocol does. -->
-    <forks>4</forks>
+    <!-- Swarms of processes mostly wait, but more that start at once starve each other. -->
+    <forks>3</forks>
   </properties>
 
   <dependencies>

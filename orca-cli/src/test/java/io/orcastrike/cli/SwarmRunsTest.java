@@ -2,11 +2,9 @@ package io.orcastrike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.testkit.StubScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -41,27 +39,6 @@ class SwarmRunsTest {
   @AfterAll
   static void end() throws Exception {
     swarm.close();
-  }
-
-  @Test
-  void anAbortReachesTheTarget() throws Exception {
-    SwarmTarget target = swarm.newTarget(StubScript.after(Duration.ofMinutes(5)));
-    List<SwarmProcess> drones = swarm.drones();
-    SwarmProcess leader = swarm.lead("--param", "length=60s").awaitText("run=");
-    swarm.awaitLoad(1);
-    leader.signal("TERM");
-    leader.awaitText("stopping");
-    long aborted = leader.signal("TERM");
-    SwarmResult result = SwarmResult.of(leader);
-    assertThat(result.exitCode()).isEqualTo(143);
-    assertThat(result.verdict()).isEqualTo("TERMINATED");
-    assertThat(result.isComplete()).isTrue();
-    result.assertBalanced();
-    assertThat(result.total("interrupted")).isEqualTo(result.total("started"));
-    assertThat(target.numbers()).doesNotHaveDuplicates();
-    assertThat(SwarmTarget.lastNanos(target.arrivals())).isLessThan(aborted + SwarmTarget.nanos(2));
-    assertThat(target.numbers().size()).isLessThanOrEqualTo((int) result.total("started"));
-    assertThat(drones).allMatch(SwarmProcess::isAlive);
   }
 
   @Test

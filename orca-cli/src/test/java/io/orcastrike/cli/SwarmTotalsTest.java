@@ -3,33 +3,70 @@ package io.orcastrike.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.orcastrike.testkit.StubScript;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A run of real processes in which nothing goes wrong. */
+/** What real processes count is what their target saw. */
 @Timeout(120)
 class SwarmTotalsTest {
-  @Test
-  void countsAreThoseOfTheTargetAlsoOfDronesWithTheSameName(@TempDir Path folder) throws Exception {
+  private static SwarmProcesses swarm;
+
+  @BeforeAll
+  static void begin(@TempDir Path folder) throws Exception {
     // A lease of 15 s: beside another build, a leader that has just started is silent for seconds.
-    try (SwarmProcesses swarm = new SwarmProcesses(folder, 0.5)) {
-      swarm.add("one", "twin", swarm.redis().port());
-      swarm.add("two", "twin", swarm.redis().port());
-      swarm.add("three", "other", swarm.redis().port());
-      List<SwarmProcess> drones = swarm.drones();
-      SwarmResult result = SwarmResult.of(swarm.leadWhole(1));
-      SwarmTarget target = swarm.target();
-      result.assertUndisturbed(target, drones);
-      assertThat(result.team()).containsExactly("twin", "twin", "other");
-      assertThat(result.total("planned")).isEqualTo(5 * SwarmTarget.RATE);
-      for (SwarmProcess drone : drones) {
-        JsonNode measured = result.drone(drone, target);
-        assertThat(measured.path("startSkewMicros").asLong()).isBetween(-1_000_000L, 1_000_000L);
-        assertThat(measured.path("startSkewBoundMicros").asLong()).isBetween(1L, 1_000_000L);
-      }
+    swarm = new SwarmProcesses(folder, 0.5);
+    swarm.add("one", "twin", swarm.redis().port());
+    swarm.add("two", "twin", swarm.redis().port());
+    swarm.add("three", "other", swarm.redis().port());
+  }
+
+  @AfterAll
+  static void end() throws Exception {
+    swarm.close();
+  }
+
+  @Test
+  void countsAreThoseOfTheTargetAlsoOfDronesWithTheSameName() throws Exception {
+    List<SwarmProcess> drones = swarm.drones();
+    SwarmResult result = SwarmResult.of(swarm.leadWhole(1));
+    SwarmTarget target = swarm.target();
+    result.assertUndisturbed(target, drones);
+    assertThat(result.team()).containsExactly("twin", "twin", "other");
+    assertThat(result.total("planned")).isEqualTo(5 * SwarmTarget.RATE);
+    for (SwarmProcess drone : drones) {
+      JsonNode measured = result.drone(drone, target);
+      assertThat(measured.path("startSkewMicros").asLong()).isBetween(-1_000_000L, 1_000_000L);
+      assertThat(measured.path("startSkewBoundMicros").asLong()).isBetween(1L, 1_000_000L);
     }
+  }
+
+  @Tag("machine")
+  @Test
+  void anAbortReachesTheTarget() throws Exception {
+    SwarmTarget target = swarm.newTarget(StubScript.after(Duration.ofMinutes(5)));
+    List<SwarmProcess> drones = swarm.drones();
+    SwarmProcess leader = swarm.lead("--param", "length=60s").awaitText("run=");
+    swarm.awaitLoad(1);
+    leader.signal("TERM");
+    leader.awaitText("stopping");
+    long aborted = leader.signal("TERM");
+    SwarmResult result = SwarmResult.of(leader);
+    assertThat(result.exitCode()).isEqualTo(143);
+    assertThat(result.verdict()).isEqualTo("TERMINATED");
+    assertThat(result.isComplete()).isTrue();
+    result.assertBalanced();
+    assertThat(result.total("interrupted")).isEqualTo(result.total("started"));
+    assertThat(target.numbers()).doesNotHaveDuplicates();
+    assertThat(SwarmTarget.lastNanos(target.arrivals())).isLessThan(aborted + SwarmTarget.nanos(2));
+    assertThat(target.numbers().size()).isLessThanOrEqualTo((int) result.total("started"));
+    assertThat(drones).allMatch(SwarmProcess::isAlive);
   }
 }
