@@ -2,6 +2,8 @@ package io.orcastrike.http;
 
 import io.orcastrike.http.encoding.FormEncoding;
 import io.orcastrike.http.encoding.HeaderField;
+import io.orcastrike.http.encoding.RequestAddress;
+import io.orcastrike.http.wire.Origin;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,8 +45,8 @@ public final class Form {
   }
 
   /** Takes a form of a page, with its first button pressed, as the key Enter does it. */
-  Form(FormElement form) {
-    this.page = form.baseUri();
+  Form(FormElement form, String page) {
+    this.page = page;
     this.action = form.hasAttr("action") ? form.absUrl("action") : form.baseUri();
     this.isGet = !form.attr("method").equalsIgnoreCase("post");
     this.isMultipart = form.attr("enctype").toLowerCase(Locale.ROOT).startsWith("multipart/");
@@ -95,7 +97,8 @@ public final class Form {
 
   /** Returns scheme, host and port of the form's page. */
   String origin() {
-    return page.substring(0, page.indexOf('/', "https://".length()));
+    Origin origin = RequestAddress.of(page).origin();
+    return origin.scheme() + "://" + origin.authority();
   }
 
   String action() {

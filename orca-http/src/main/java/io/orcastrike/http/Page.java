@@ -39,7 +39,7 @@ public final class Page {
           "%s must find a form, found <%s>"
               .formatted(HeaderField.quoted(selector), found.tagName()));
     }
-    return new Form(form);
+    return new Form(form, document.location());
   }
 
   /**

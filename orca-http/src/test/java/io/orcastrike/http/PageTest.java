@@ -151,6 +151,14 @@ class PageTest {
   }
 
   @Test
+  void theOriginOfAFormIsItsPageWhateverItsBase() throws Exception {
+    String html = "<base href='%s'><form method=post action=/a>".formatted(target.url());
+    user.submit(new Page(html, "https://shop.example/cart").form("form"));
+
+    assertThat(target.last().header("Origin")).isEqualTo("https://shop.example");
+  }
+
+  @Test
   void aFormWithoutAMethodIsAQuery() throws Exception {
     user.submit(page().form("form[action=/search]").with("q", "red shoes"));
 
