@@ -17,15 +17,13 @@ public final class PrivateFolder {
     return run.resolve("private");
   }
 
-  /** Returns it, made when needed. */
+  /** Returns it, made when needed. Several processes may make it at the same time. */
   public static Path makeIn(Path run) throws IOException {
     Path folder = in(run);
     Files.createDirectories(run);
     if (run.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       var onlyOurs = PosixFilePermissions.fromString("rwx------");
-      if (!Files.exists(folder)) {
-        Files.createDirectory(folder, PosixFilePermissions.asFileAttribute(onlyOurs));
-      }
+      Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(onlyOurs));
       Files.setPosixFilePermissions(folder, onlyOurs);
     } else {
       Files.createDirectories(folder);
