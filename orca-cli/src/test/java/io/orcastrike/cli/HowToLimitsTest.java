@@ -1,5 +1,6 @@
 package io.orcastrike.cli;
 
+import static io.orcastrike.cli.SwarmProcesses.PATIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -24,12 +25,12 @@ class HowToLimitsTest {
   void aDroneSaysItsLimitsAndTheLeaderIsToldWhatBreaksThem() throws Exception {
     HowTo page = HowTo.read("limits.md");
     Files.writeString(folder.resolve(SOURCE), page.blocks("java").getFirst());
-    try (SwarmProcesses swarm = new SwarmProcesses(folder, 0.1)) {
+    try (SwarmProcesses swarm = new SwarmProcesses(folder, PATIENT)) {
       String on = "redis://" + swarm.redis().hostAndPort();
       List<String> command = new ArrayList<>(page.commands("orca drone").getFirst());
       command.removeFirst();
       command.set(command.indexOf("redis://redis:6379"), on);
-      command.addAll(List.of("--accept-inline", "--name", "d1", "--time-scale", "0.1"));
+      command.addAll(List.of("--accept-inline", "--name", "d1", "--time-scale", "" + PATIENT));
       // What it fetched must not stay when it is killed.
       Path temporary = Files.createDirectories(folder.resolve("temporary-drone"));
       Map<String, String> options = Map.of("JDK_JAVA_OPTIONS", "-Djava.io.tmpdir=" + temporary);

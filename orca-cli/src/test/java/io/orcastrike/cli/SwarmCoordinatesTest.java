@@ -1,5 +1,6 @@
 package io.orcastrike.cli;
 
+import static io.orcastrike.cli.SwarmProcesses.PATIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.maven.Artifact;
@@ -32,7 +33,7 @@ class SwarmCoordinatesTest {
 
   @BeforeEach
   void begin() throws Exception {
-    swarm = new SwarmProcesses(folder, 0.1);
+    swarm = new SwarmProcesses(folder, PATIENT);
     published = new PublishedCalls(folder);
   }
 

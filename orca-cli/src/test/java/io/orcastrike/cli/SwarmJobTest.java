@@ -1,5 +1,6 @@
 package io.orcastrike.cli;
 
+import static io.orcastrike.cli.SwarmProcesses.PATIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -18,7 +19,7 @@ class SwarmJobTest {
 
   @Test
   void aDroneThatComesTooLateEndsWell() throws Exception {
-    try (SwarmProcesses swarm = new SwarmProcesses(folder, 0.1)) {
+    try (SwarmProcesses swarm = new SwarmProcesses(folder, PATIENT)) {
       String on = "redis://" + swarm.redis().hostAndPort();
       SwarmProcess idle = swarm.start("drone", "--on", on, "--run-within", "1s");
       assertThat(idle.awaitEnd()).as(idle.err()).isZero();
@@ -33,7 +34,7 @@ class SwarmJobTest {
 
   @Test
   void aDroneThatIsToldToEndFinishesItsRun() throws Exception {
-    try (SwarmProcesses swarm = new SwarmProcesses(folder, 0.1)) {
+    try (SwarmProcesses swarm = new SwarmProcesses(folder, PATIENT)) {
       String port = "" + swarm.redis().port();
       swarm.add("d1", "d1", swarm.redis().port());
       SwarmProcess gentle =
@@ -44,7 +45,7 @@ class SwarmJobTest {
               "--allow",
               SwarmTarget.JAR,
               "--time-scale",
-              "0.1",
+              "" + PATIENT,
               "--finish-within",
               "60s");
       gentle.awaitText("waiting for runs");
@@ -60,7 +61,7 @@ class SwarmJobTest {
 
   @Test
   void aLeaderStaysUntilItsResultsHaveBeenFetched() throws Exception {
-    try (SwarmProcesses swarm = new SwarmProcesses(folder, 0.1)) {
+    try (SwarmProcesses swarm = new SwarmProcesses(folder, PATIENT)) {
       swarm.add("d1", "d1", swarm.redis().port());
       swarm.drones();
       Path out = folder.resolve("out");

@@ -19,6 +19,11 @@ import java.util.stream.Stream;
  * <p>Used by one thread at a time.
  */
 final class SwarmProcesses implements AutoCloseable {
+  /**
+   * Of the protocol's waits, where a test waits for none: a cold JVM on a busy machine keeps them.
+   */
+  static final double PATIENT = 0.5;
+
   private static final StubScript QUICK = StubScript.after(Duration.ofMillis(5));
 
   private static final int MAX_BEGINNINGS = 3;

@@ -1,5 +1,6 @@
 package io.orcastrike.cli;
 
+import static io.orcastrike.cli.SwarmProcesses.PATIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.redis.RedisServer;
@@ -22,10 +23,11 @@ class SwarmRefusalTest {
 
   @Test
   void theLeaderNamesWhoJoinedAndWhoRefused() throws Exception {
-    try (SwarmProcesses swarm = new SwarmProcesses(folder, 0.1)) {
+    try (SwarmProcesses swarm = new SwarmProcesses(folder, PATIENT)) {
       String on = "redis://" + swarm.redis().hostAndPort();
       swarm.add("willing", "willing", swarm.redis().port());
-      SwarmProcess wary = swarm.start("drone", "--on", on, "--name", "wary", "--time-scale", "0.1");
+      SwarmProcess wary =
+          swarm.start("drone", "--on", on, "--name", "wary", "--time-scale", "" + PATIENT);
       swarm.drones();
       wary.awaitText("waiting for runs");
       SwarmResult result =
@@ -41,7 +43,7 @@ class SwarmRefusalTest {
   @Test
   void aRedisThatDoesNotLetInOrIsNotThereIsNamed() throws Exception {
     int nobody;
-    try (SwarmProcesses swarm = new SwarmProcesses(folder, 0.1);
+    try (SwarmProcesses swarm = new SwarmProcesses(folder, PATIENT);
         RedisServer closed = RedisServer.start("--requirepass", "the-right-one")) {
       try (RedisServer gone = RedisServer.start()) {
         nobody = gone.port();
@@ -66,10 +68,10 @@ class SwarmRefusalTest {
 
   @Test
   void aDroneWaitsForARedisThatStartsLater() throws Exception {
-    try (SwarmProcesses swarm = new SwarmProcesses(folder, 0.1)) {
+    try (SwarmProcesses swarm = new SwarmProcesses(folder, PATIENT)) {
       String on = "redis://" + swarm.redis().hostAndPort();
       swarm.killRedis();
-      SwarmProcess drone = swarm.start("drone", "--on", on, "--time-scale", "0.1");
+      SwarmProcess drone = swarm.start("drone", "--on", on, "--time-scale", "" + PATIENT);
       drone.awaitText("waiting for the Redis: ");
       swarm.redis().restart();
       drone.awaitText("waiting for runs");

@@ -1,5 +1,6 @@
 package io.orcastrike.cli;
 
+import static io.orcastrike.cli.SwarmProcesses.PATIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -22,7 +23,7 @@ class SwarmTotalsTest {
   @BeforeAll
   static void begin(@TempDir Path folder) throws Exception {
     // A lease of 15 s: beside another build, a leader that has just started is silent for seconds.
-    swarm = new SwarmProcesses(folder, 0.5);
+    swarm = new SwarmProcesses(folder, PATIENT);
     swarm.add("one", "twin", swarm.redis().port());
     swarm.add("two", "twin", swarm.redis().port());
     swarm.add("three", "other", swarm.redis().port());
