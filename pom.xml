@@ -61,7 +61,7 @@
     <!-- Where the tests run: digits of its own, and 45 minutes beside the hours of all others. -->
     <tests.place>-Duser.language=ar -Duser.country=EG -Duser.timezone=Asia/Kathmandu</tests.place>
     <!-- So that a JVM that runs for seconds only takes less processor time. -->
-    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=128m</tests.jvm>
+    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.jvm>
     <maven.compiler.release>21</maven.compiler.release>
     <!--
       What public types are compared with when publishing. There is no release yet: the first one is named
@@ -451,6 +451,12 @@
               </compilerArgs>
             </configuration>
           </execution>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <proc>none</proc>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
 
@@ -532,6 +538,10 @@
               <compilerArgs combine.children="append">
                 <!-- As for mvn itself: a quick start, and the inside of javac for Error Prone. -->
                 <arg>-J-XX:VMOptionsFile=${maven.multiModuleProjectDirectory}/.mvn/jvm.config</arg>
+                <!-- The first javac keeps its classes for all that follow. -->
+                <arg>-J-XX:+AutoCreateSharedArchive</arg>
+                <arg>-J-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/.mvn/javac.jsa</arg>
+                <arg>-J-Xlog:disable</arg>
               </compilerArgs>
             </configuration>
           </plugin>
@@ -561,16 +571,9 @@
       <id>checks</id>
       <build>
         <plugins>
-          <!-- No library twice, in two versions or in two jars. -->
+          <!-- No library in two versions. -->
           <plugin>
             <artifactId>maven-enforcer-plugin</artifactId>
-            <dependencies>
-              <dependency>
-                <groupId>org.codehaus.mojo</groupId>
-                <artifactId>extra-enforcer-rules</artifactId>
-                <version>1.12.1</version>
-              </dependency>
-            </dependencies>
             <executions>
               <execution>
                 <goals>
@@ -584,9 +587,6 @@
                     <banDuplicatePomDependencyVersions/>
                     <dependencyConvergence/>
                     <requireUpperBoundDeps/>
-                    <banDuplicateClasses>
-                      <findAllDuplicates>true</findAllDuplicates>
-                    </banDuplicateClasses>
                   </rules>
                 </configuration>
               </execution>

@@ -19,7 +19,7 @@
     <module.name>io.orcastrike.report</module.name>
     <forks>2</forks>
     <!-- Statistics are computed for long enough to be compiled well. -->
-    <tests.jvm>-XX:+UseSerialGC -XX:MetaspaceSize=128m</tests.jvm>
+    <tests.jvm>-XX:+UseSerialGC -XX:MetaspaceSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.jvm>
   </properties>
 
   <dependencies>

@@ -24,7 +24,17 @@ import java.util.stream.Stream;
 public final class ElasticsearchNode implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(150);
   private static final String JVM =
-      "-Xms128m\n-Xmx256m\n-XX:+UseSerialGC\n-XX:TieredStopAtLevel=1\n-Djava.io.tmpdir=";
+      """
+      -Xms256m
+      -Xmx256m
+      -XX:+UseSerialGC
+      -XX:TieredStopAtLevel=1
+      -XX:ReservedCodeCacheSize=128m
+      -XX:MetaspaceSize=256m
+      -XX:+UnlockDiagnosticVMOptions
+      -XX:-BytecodeVerificationRemote
+      -Djava.io.tmpdir=\
+      """;
   private static final String LOGS =
       """
       status = error

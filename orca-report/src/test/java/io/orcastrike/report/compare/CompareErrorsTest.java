@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.RunReport;
 import io.orcastrike.report.compare.Comparison.Outcome;
+import java.util.List;
+import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -36,26 +38,27 @@ class CompareErrorsTest {
   }
 
   private static void assertFewAlarms(LongFunction<SimulatedRun> run) {
-    assertThat(count(Outcome.WORSE, run, run) + count(Outcome.BETTER, run, run))
-        .isLessThanOrEqualTo(5);
+    assertThat(outcomes(run, run))
+        .filteredOn(Set.of(Outcome.WORSE, Outcome.BETTER)::contains)
+        .hasSizeLessThanOrEqualTo(5);
   }
 
   @Test
   void aFactorOfTwoIsFoundInTwoHundredValues() {
     LongFunction<SimulatedRun> usual =
         seed -> new SimulatedRun(seed).waves(0.03, 0.7).rate(5).lasting(40, 1);
-    assertThat(count(Outcome.WORSE, usual, seed -> usual.apply(seed).slower(2))).isEqualTo(100);
-    assertThat(count(Outcome.WORSE, usual, seed -> usual.apply(seed).capacity(0.5))).isEqualTo(100);
+    assertThat(outcomes(usual, seed -> usual.apply(seed).slower(2))).containsOnly(Outcome.WORSE);
+    assertThat(outcomes(usual, seed -> usual.apply(seed).capacity(0.5)))
+        .containsOnly(Outcome.WORSE);
   }
 
-  private static long count(
-      Outcome outcome, LongFunction<SimulatedRun> before, LongFunction<SimulatedRun> after) {
+  private static List<Outcome> outcomes(
+      LongFunction<SimulatedRun> before, LongFunction<SimulatedRun> after) {
     return LongStream.range(0, 100)
-        .filter(
+        .mapToObj(
             pair ->
-                compared(before.apply(2 * pair + 1).report(), after.apply(2 * pair + 2).report())
-                    == outcome)
-        .count();
+                compared(before.apply(2 * pair + 1).report(), after.apply(2 * pair + 2).report()))
+        .toList();
   }
 
   private static Outcome compared(RunReport before, RunReport after) {
