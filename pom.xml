@@ -957,7 +957,7 @@
       <id>machine</id>
       <properties>
         <tests.left.out>long</tests.left.out>
-        <tests.cases>3</tests.cases>
+        <tests.cases>6</tests.cases>
         <elasticsearch-server.skip>false</elasticsearch-server.skip>
       </properties>
     </profile>
@@ -965,7 +965,7 @@
       <id>long</id>
       <properties>
         <tests.left.out></tests.left.out>
-        <tests.cases>15</tests.cases>
+        <tests.cases>30</tests.cases>
         <elasticsearch-server.skip>false</elasticsearch-server.skip>
       </properties>
     </profile>

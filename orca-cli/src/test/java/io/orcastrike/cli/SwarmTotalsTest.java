@@ -22,7 +22,6 @@ class SwarmTotalsTest {
 
   @BeforeAll
   static void begin(@TempDir Path folder) throws Exception {
-    // A lease of 15 s: beside another build, a leader that has just started is silent for seconds.
     swarm = new SwarmProcesses(folder, PATIENT);
     swarm.add("one", "twin", swarm.redis().port());
     swarm.add("two", "twin", swarm.redis().port());

@@ -1,6 +1,6 @@
 package io.orcastrike.core;
 
-/** How many random cases a test tries: three times as many in CI, fifteen before a release. */
+/** How many random cases a test tries: six times as many in CI, thirty before a release. */
 public final class RandomCases {
   private RandomCases() {}
 

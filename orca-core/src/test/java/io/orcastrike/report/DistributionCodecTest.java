@@ -119,7 +119,7 @@ class DistributionCodecTest {
   @Test
   void neverFailsOtherwiseThanByRefusingWhateverIsDeflated() {
     int read = 0;
-    int cases = RandomCases.times(1_000);
+    int cases = RandomCases.times(500);
     for (long seed = 0; seed < cases; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       Histogram histogram = histogram(seed % 50);

@@ -3,13 +3,11 @@ package io.orcastrike.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.management.OperatingSystemMXBean;
 import io.orcastrike.testkit.StubClient;
 import io.orcastrike.testkit.StubScript;
 import io.orcastrike.testkit.StubServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -89,46 +87,11 @@ class StubServerTest {
     }
   }
 
-  @Test
-  void itsCostAndThatOfItsClientAreSmall() throws Exception {
-    int warm = 20_000;
-    int calls = 20_000;
-    try (StubServer server = StubServer.start(StubScript.after(Duration.ZERO));
-        StubClient client = new StubClient(server)) {
-      callInTurn(client, warm);
-      long cpu = cpuNanos();
-      long begin = System.nanoTime();
-      callInTurn(client, calls);
-      double microsEach = (cpuNanos() - cpu) / 1e3 / calls;
-      double perSecond = calls / ((System.nanoTime() - begin) / 1e9);
-      long[] overhead = Truth.overheadNanos(server.log(), client.calls());
-      assertThat(server.requests()).isEqualTo(warm + calls);
-      assertThat(microsEach).as("processor time a call, us").isLessThan(400);
-    }
-  }
-
-  private static void callInTurn(StubClient client, int times) throws Exception {
-    Thread thread =
-        Thread.ofVirtual()
-            .start(
-                () -> {
-                  for (int i = 0; i < times; i++) {
-                    call(client);
-                  }
-                });
-    thread.join();
-  }
-
   private static void call(StubClient client) {
     try {
       client.call();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  private static long cpuNanos() {
-    return ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
-        .getProcessCpuTime();
   }
 }

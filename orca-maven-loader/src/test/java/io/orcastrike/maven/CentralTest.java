@@ -8,10 +8,12 @@ import io.orcastrike.spi.TestBundle;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real libraries, from Central as this machine's own settings reach it. */
+@Tag("machine")
 class CentralTest {
   @TempDir Path folder;
 

@@ -17,7 +17,7 @@ class EvenArrivalsTest {
 
   @Test
   void areDueWhereTheIntegralReachesTheirNumber() {
-    for (long seed = 0; seed < RandomCases.times(330); seed++) {
+    for (long seed = 0; seed < RandomCases.times(165); seed++) {
       ArrivalRate profile = RandomProfiles.of(seed);
       double scale = seed % 3 == 0 ? 0.5 + seed % 7 : 1;
       Arrivals arrivals = Arrivals.of(profile, scale, seed);
@@ -36,7 +36,7 @@ class EvenArrivalsTest {
 
   @Test
   void neverFallAndEndBeforeTheEnd() {
-    for (long seed = 0; seed < RandomCases.times(330); seed++) {
+    for (long seed = 0; seed < RandomCases.times(165); seed++) {
       ArrivalRate profile = RandomProfiles.of(seed);
       Arrivals arrivals = Arrivals.of(profile, 1, seed);
       long[] due = new long[(int) arrivals.total()];

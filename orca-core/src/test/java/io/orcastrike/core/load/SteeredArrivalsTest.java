@@ -14,7 +14,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class SteeredArrivalsTest {
-  private static final int SEEDS = RandomCases.times(20);
+  private static final int SEEDS = RandomCases.times(10);
 
   private static final long SECOND = 1_000_000_000L;
   private static final double[] FACTORS = {0.1, 0.5, 1, 1.5, 7};

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Whatever comes, and in whatever order, it stands in exactly one interval of its drone. */
 class DroneIntervalMergerTest {
-  private static final int SEEDS = RandomCases.times(10);
+  private static final int SEEDS = RandomCases.times(5);
 
   private record Sent(MetricsSnapshot snapshot, boolean closes) {}
 

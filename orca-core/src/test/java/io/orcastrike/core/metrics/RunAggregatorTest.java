@@ -31,7 +31,7 @@ class RunAggregatorTest {
 
   @Test
   void comesToTheSameWhateverTheOrderOfDrones() {
-    for (int seed = 0; seed < RandomCases.times(10); seed++) {
+    for (int seed = 0; seed < RandomCases.times(5); seed++) {
       int team = 1 + seed % 5;
       Plan plan = Slices.plan(SLOW, Metric.errorRate().below(0.5).over(Duration.ofSeconds(2)));
       List<List<MetricsSnapshot>> sent = sent(team, seed);

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 /** The codec against bytes of somebody who means harm. */
 class CodecFuzzTest {
-  private static final int INPUTS = RandomCases.times(13_000);
+  private static final int INPUTS = RandomCases.times(6_500);
 
   @Test
   void hostileBytesAreReadOrRefusedInBoundedMemory() {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 /** A leader against a drone that means harm. */
 class HostileRunTest {
-  private static final int SEEDS = RandomCases.times(130);
+  private static final int SEEDS = RandomCases.times(65);
 
   @Test
   void aHostileDroneSpoilsItsOwnNumbersAndNothingElse() {

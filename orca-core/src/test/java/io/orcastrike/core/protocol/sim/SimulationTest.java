@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Both machines in virtual time, with everything going wrong that may. */
 class SimulationTest {
-  private static final int SEEDS = RandomCases.times(170);
+  private static final int SEEDS = RandomCases.times(85);
 
   /** Seeds in which a mistake shows soon enough. */
   private static final int MAX_SEEDS = 500;
