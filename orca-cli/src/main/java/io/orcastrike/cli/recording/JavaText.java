@@ -1,21 +1,36 @@
 package io.orcastrike.cli.recording;
 
+import static java.util.stream.Collectors.joining;
+
 import io.orcastrike.cli.source.ProjectTemplate;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import javax.lang.model.SourceVersion;
 
 /** Pieces of Java source. */
 final class JavaText {
+  /** A literal has at most 65,535 bytes, and a character takes up to six. */
+  private static final int MAX_LITERAL_LENGTH = 10_000;
+
+  private static final Pattern LITERAL = Pattern.compile("(?s).{1," + MAX_LITERAL_LENGTH + "}");
+
   private JavaText() {}
 
-  /** Returns a string literal. */
+  /** Returns a string literal; of a long text, several that are joined. */
   static String quoted(String text) {
-    return '"' + escaped(text) + '"';
+    if (text.length() <= MAX_LITERAL_LENGTH) {
+      return '"' + escaped(text) + '"';
+    }
+    return LITERAL
+        .matcher(text)
+        .results()
+        .map(piece -> escaped(piece.group()))
+        .collect(joining("\",\n\"", "String.join(\"\",\n\"", "\")"));
   }
 
   /** Returns a text block, in which quotes need no backslash; long lines are continued. */
   static String block(String text) {
-    if (!text.contains("\"")) {
+    if (!text.contains("\"") || text.length() > MAX_LITERAL_LENGTH) {
       return quoted(text);
     }
     String content = escaped(text.strip()).replace("\\\"", "\"").replace("\"\"\"", "\"\"\\\"");
