@@ -66,7 +66,7 @@ public final class Form {
   }
 
   /**
-   * Returns the form with a value in a field, or with another button pressed.
+   * Returns the form with this one value in a field, or with another button pressed.
    *
    * @throws NoSuchElementException if the page has no such field, naming those that there are
    */
@@ -81,10 +81,10 @@ public final class Form {
     if (buttons.contains(name)) {
       changed.removeIf(field -> buttons.contains(field.name()));
     }
-    changed.replaceAll(field -> field.name().equals(name) ? filled : field);
-    if (!changed.contains(filled)) { // a button, or a box that was not ticked
-      changed.add(filled);
-    }
+    // A button, or a box that was not ticked, has no place yet.
+    int place = changed.stream().map(Field::name).toList().indexOf(name);
+    changed.removeIf(field -> field.name().equals(name));
+    changed.add(place < 0 ? changed.size() : place, filled);
     return new Form(this, changed);
   }
 
@@ -93,6 +93,11 @@ public final class Form {
     List<Field> more = new ArrayList<>(fields);
     more.add(new Field(name, FormEncoding.text(value)));
     return new Form(this, more);
+  }
+
+  /** Returns the form without any value of a field, as when its boxes are unticked. */
+  public Form without(String name) {
+    return new Form(this, fields.stream().filter(field -> !field.name().equals(name)).toList());
   }
 
   /** Returns scheme, host and port of the form's page. */

@@ -91,6 +91,7 @@ final class CallWriter {
         new StringBuilder(
             ".submit(%s.page().form(%s)"
                 .formatted(variables.response(form.page()), quoted(form.selector())));
+    form.cleared().forEach(each -> code.append(BREAK + ".without(%s)".formatted(quoted(each))));
     Set<String> unfilled = new HashSet<>(form.fields());
     for (Field field : form.filled()) {
       code.append(BREAK)

@@ -15,9 +15,11 @@ import org.jsoup.select.Elements;
  * @param page the place of the page among the exchanges
  * @param selector finds the form there
  * @param fields names of all that the form has
+ * @param cleared names of boxes and lists from which the user has taken a choice away
  * @param filled what the user, or a script, has changed
  */
-record RecordedForm(int page, String selector, Set<String> fields, List<Field> filled) {
+record RecordedForm(
+    int page, String selector, Set<String> fields, List<String> cleared, List<Field> filled) {
   private static final String BUTTONS =
       "input[type=submit], input[type=image], button:not([type=button], [type=reset])";
 
@@ -35,7 +37,8 @@ record RecordedForm(int page, String selector, Set<String> fields, List<Field> f
         if (leadsTo(form, request, sent)) {
           String selector = forms.size() == 1 && form.id().isEmpty() ? "form" : selector(form);
           Set<String> names = Set.copyOf(form.elements().eachAttr("name"));
-          found.add(new RecordedForm(i, selector, names, changed(form, sent)));
+          List<String> cleared = cleared(form, sent);
+          found.add(new RecordedForm(i, selector, names, cleared, changed(form, sent, cleared)));
         }
       }
     }
@@ -67,12 +70,23 @@ record RecordedForm(int page, String selector, Set<String> fields, List<Field> f
         && sent.stream().map(Field::name).anyMatch(names::contains);
   }
 
+  private static List<String> cleared(FormElement form, List<Field> sent) {
+    List<String> choices = form.select("input[type=checkbox], select[multiple]").eachAttr("name");
+    return form.formData().stream()
+        .map(field -> new Field(field.key(), field.value()))
+        .filter(field -> choices.contains(field.name()) && !sent.contains(field))
+        .map(Field::name)
+        .distinct()
+        .toList();
+  }
+
   /** Returns what differs from the form as the page has it, with its first button pressed. */
-  private static List<Field> changed(FormElement form, List<Field> sent) {
+  private static List<Field> changed(FormElement form, List<Field> sent, List<String> cleared) {
     Elements buttons = form.select(BUTTONS);
     List<Field> given = new ArrayList<>();
     form.formData().forEach(field -> given.add(new Field(field.key(), field.value())));
     given.removeIf(field -> buttons.eachAttr("name").contains(field.name()));
+    given.removeIf(field -> cleared.contains(field.name()));
     buttons.stream()
         .limit(1)
         .forEach(button -> given.add(new Field(button.attr("name"), button.attr("value"))));

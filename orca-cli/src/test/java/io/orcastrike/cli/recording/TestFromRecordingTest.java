@@ -57,6 +57,36 @@ class TestFromRecordingTest {
   }
 
   @Test
+  void boxesAreSentAsTheUserLeftThem() throws Exception {
+    String source =
+        replay(
+            """
+            GET /
+            200 | $HTML | <form method=post action=/save><input type=checkbox name=news checked>\
+            <input type=checkbox name=size value=s checked><input type=checkbox name=size value=m checked>\
+            <input type=checkbox name=size value=l>\
+            <input type=checkbox name=tag value=x checked><input type=checkbox name=tag value=y checked></form>
+            POST /save | $FORM | size=s&size=m&size=l&tag=y
+            200
+            """);
+
+    assertThat(source).contains(".without(\"news\")");
+  }
+
+  @Test
+  void aBodyMayBeLongerThanAStringLiteral() throws Exception {
+    String text = "an orca: 🐋 ".repeat(8_000);
+    replay(
+        """
+        POST /notes | Content-Type: application/json | {"text":"%s","password":"$P"}
+        200
+        POST /notes | Content-Type: text/plain | %s
+        200
+        """
+            .formatted(text, text));
+  }
+
+  @Test
   void valuesAreFoundWhereverAndHoweverTheyCame() throws Exception {
     replay(
         """
