@@ -61,7 +61,7 @@ public final class DemoCommand implements Callable<Integer> {
   @Option(names = "--duration", paramLabel = "TIME", description = "Of the load; 20s by default.")
   private @Nullable String duration;
 
-  @Mixin private ValidityOptions trust = new ValidityOptions();
+  @Mixin private ValidityOptions validity = new ValidityOptions();
   @Mixin private OutputOptions output = new OutputOptions();
   @Mixin private CommonOptions common = new CommonOptions();
 
@@ -80,7 +80,7 @@ public final class DemoCommand implements Callable<Integer> {
     }
     LogbackSetup.verbose(common.verbose);
     LoadOptions load = new LoadOptions();
-    load.trust = trust;
+    load.validity = validity;
     give(load, "stall", stall);
     give(load, "latency", latency);
     give(load, "errors", errors == null ? null : errors.toString());

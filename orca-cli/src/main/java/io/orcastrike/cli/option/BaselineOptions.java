@@ -1,6 +1,5 @@
 package io.orcastrike.cli.option;
 
-import io.orcastrike.cli.process.ShellQuoting;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -21,8 +20,6 @@ public final class BaselineOptions {
 
   /** Returns the flags that do the same. */
   public String flags() {
-    return folder == null
-        ? ""
-        : " --baseline " + ShellQuoting.quote(folder.toString()) + compare.flags();
+    return folder == null ? "" : Flags.of(this, new BaselineOptions());
   }
 }

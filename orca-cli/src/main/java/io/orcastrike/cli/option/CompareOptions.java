@@ -27,17 +27,4 @@ public final class CompareOptions {
       throw LoadOptions.slip("--" + e.getMessage(), "orca compare --help");
     }
   }
-
-  /** Returns the flags that judge the same. */
-  String flags() {
-    CompareSettings usual = CompareSettings.DEFAULT;
-    StringBuilder flags = new StringBuilder();
-    if (minChange != usual.minChange()) {
-      flags.append(" --min-change ").append(PercentConverter.text(minChange));
-    }
-    if (!minDifference.equals(usual.minDifference())) {
-      flags.append(" --min-difference ").append(DurationConverter.text(minDifference));
-    }
-    return flags.toString();
-  }
 }

@@ -22,6 +22,6 @@ public final class DronesOption {
 
   /** Returns the flags that divide it the same. */
   public String flags() {
-    return drones == 1 ? "" : " --drones " + drones;
+    return Flags.of(this, new DronesOption());
   }
 }

@@ -1,7 +1,6 @@
 package io.orcastrike.cli.option;
 
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.TestEnvironment;
 import io.orcastrike.elasticsearch.ElasticsearchAddress;
@@ -105,12 +104,5 @@ public final class ElasticsearchOptions {
           "ls -l " + certificates);
     }
     return file;
-  }
-
-  /** Returns the flags that say the same. */
-  String flags() {
-    return certificates == null
-        ? ""
-        : " --es-certificates " + ShellQuoting.quote(certificates.toString());
   }
 }

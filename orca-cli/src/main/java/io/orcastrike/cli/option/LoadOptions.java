@@ -1,13 +1,10 @@
 package io.orcastrike.cli.option;
 
-import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.core.Orca;
-import io.orcastrike.report.RunInfo;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +49,7 @@ public final class LoadOptions {
   @Option(names = "--note", paramLabel = "TEXT", description = "Keep a note in the result.")
   String note = "";
 
-  @Mixin public ValidityOptions trust = new ValidityOptions();
+  @Mixin public ValidityOptions validity = new ValidityOptions();
 
   /** Adds the parameters and tags of environment and file that no flag gave. */
   public void addFrom(Configuration configuration) {
@@ -73,7 +70,7 @@ public final class LoadOptions {
       Optional.ofNullable(maxDuration).ifPresent(builder::maxDuration);
       Optional.ofNullable(seed).ifPresent(builder::seed);
       tags.forEach(builder::tag);
-      trust.applyTo(builder);
+      validity.applyTo(builder);
     } catch (IllegalArgumentException e) {
       throw wrong(String.valueOf(e.getMessage()), test);
     }
@@ -99,12 +96,6 @@ public final class LoadOptions {
         remedy);
   }
 
-  /** Takes up what a run was made with. */
-  void takeUp(RunInfo info) {
-    parameters.putAll(info.parameters());
-    scale = info.scale();
-  }
-
   /** Returns the flags that make the same load with the same seed. */
   public String flags(long usedSeed) {
     return flags() + " --seed " + usedSeed;
@@ -112,32 +103,11 @@ public final class LoadOptions {
 
   /** Returns the flags that make the same load. */
   public String flags() {
-    return ofLoad().stream().map(word -> " " + ShellQuoting.quote(word)).collect(joining());
-  }
-
-  private List<String> ofLoad() {
-    List<String> words = new ArrayList<>();
-    parameters.forEach((name, value) -> words.addAll(List.of("--param", name + "=" + value)));
-    if (scale != 1) {
-      words.addAll(List.of("--scale", "" + scale));
-    }
-    if (maxDuration != null) {
-      words.addAll(List.of("--max-duration", DurationConverter.text(maxDuration)));
-    }
-    words.addAll(trust.words());
-    return words;
+    return Flags.of(this, new LoadOptions(), "--tag", "--note", "--seed");
   }
 
   /** Returns all of them, as a command elsewhere takes them. */
   public List<String> words() {
-    List<String> words = ofLoad();
-    tags.forEach((name, value) -> words.addAll(List.of("--tag", name + "=" + value)));
-    if (!note.isEmpty()) {
-      words.addAll(List.of("--note", note));
-    }
-    if (seed != null) {
-      words.addAll(List.of("--seed", "" + seed));
-    }
-    return words;
+    return Flags.words(this, new LoadOptions());
   }
 }

@@ -1,12 +1,10 @@
 package io.orcastrike.cli.option;
 
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.cli.terminal.TerminalText;
 import io.orcastrike.maven.MavenLoader;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,27 +70,11 @@ public final class MavenOptions {
 
   /** Returns what holds on another machine, too, as a command there takes it. */
   public List<String> words() {
-    List<String> words = new ArrayList<>();
-    repositories.forEach((id, url) -> words.addAll(List.of("--repository", id + "=" + url)));
-    if (snapshots) {
-      words.add("--snapshots");
-    }
-    return words;
+    return Flags.words(this, new MavenOptions(), "--settings", "--local-repository", "--offline");
   }
 
   /** Returns the flags that look in the same places. */
   public String flags() {
-    StringBuilder flags = new StringBuilder();
-    words().forEach(word -> flags.append(' ').append(ShellQuoting.quote(word)));
-    if (settings != null) {
-      flags.append(" --settings ").append(ShellQuoting.quote(settings.toString()));
-    }
-    if (localRepository != null) {
-      flags.append(" --local-repository ").append(ShellQuoting.quote(localRepository.toString()));
-    }
-    if (offline) {
-      flags.append(" --offline");
-    }
-    return flags.toString();
+    return Flags.of(this, new MavenOptions());
   }
 }

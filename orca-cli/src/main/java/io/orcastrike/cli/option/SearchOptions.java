@@ -5,7 +5,6 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.cli.option.PercentConverter.ShareConverter;
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.terminal.TerminalText;
 import io.orcastrike.core.SteadyLoad;
 import io.orcastrike.report.capacity.CapacitySearch;
@@ -14,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -167,26 +165,7 @@ public final class SearchOptions {
 
   /** Returns the flags that search the same. */
   public String flags() {
-    StringBuilder flags = new StringBuilder();
-    thresholds.forEach(
-        each -> flags.append(" --threshold ").append(ShellQuoting.quote(each.toString())));
-    OptionalDouble begin = from == null ? OptionalDouble.empty() : OptionalDouble.of(from);
-    begin.ifPresent(rate -> flags.append(" --from ").append(rate));
-    if (to != MAX_PER_SECOND) {
-      flags.append(" --to ").append(to);
-    }
-    return flags
-        .append(" --precision ")
-        .append(precision)
-        .append(" --hold ")
-        .append(DurationConverter.text(hold))
-        .append(" --settle ")
-        .append(DurationConverter.text(settle))
-        .append(" --trials ")
-        .append(trials)
-        .append(" --repeats ")
-        .append(repeats)
-        .toString();
+    return Flags.of(this, new SearchOptions());
   }
 
   private static CliException wrong(String rule, String remedy) {

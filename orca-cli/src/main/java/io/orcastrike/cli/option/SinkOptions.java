@@ -1,7 +1,6 @@
 package io.orcastrike.cli.option;
 
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.elasticsearch.ElasticsearchSink;
 import io.orcastrike.spi.IntervalSink;
@@ -97,21 +96,6 @@ public final class SinkOptions {
 
   /** Returns the flags that bring results to the same places. */
   public String flags() {
-    StringBuilder flags = new StringBuilder();
-    addresses.forEach(address -> flags.append(" --sink ").append(ShellQuoting.quote(address)));
-    if (addresses.isEmpty()) {
-      return "";
-    }
-    add(flags, "--es-namespace", namespace.equals("default") ? "" : namespace);
-    add(flags, "--service", service);
-    add(flags, "--service-version", serviceVersion);
-    add(flags, "--environment", environment);
-    return flags + (ownTemplates ? " --es-own-templates" : "") + servers.flags();
-  }
-
-  private static void add(StringBuilder flags, String name, String value) {
-    if (!value.isEmpty()) {
-      flags.append(' ').append(name).append(' ').append(ShellQuoting.quote(value));
-    }
+    return addresses.isEmpty() ? "" : Flags.of(this, new SinkOptions());
   }
 }

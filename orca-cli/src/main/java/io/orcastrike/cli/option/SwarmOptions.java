@@ -1,6 +1,5 @@
 package io.orcastrike.cli.option;
 
-import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.core.ProtocolTiming;
 import io.orcastrike.core.Swarm;
 import io.orcastrike.redis.RedisAddress;
@@ -44,14 +43,6 @@ public final class SwarmOptions {
 
   /** Returns the flags that lead to the same swarm; who connects there is told by no flag. */
   public String flags() {
-    StringBuilder flags =
-        new StringBuilder(" --on ").append(ShellQuoting.quote(String.valueOf(on)));
-    if (!namespace.equals(Swarm.DEFAULT_NAMESPACE)) {
-      flags.append(" --namespace ").append(namespace);
-    }
-    if (certificates != null) {
-      flags.append(" --trust-certificates ").append(ShellQuoting.quote(certificates.toString()));
-    }
-    return flags.toString();
+    return Flags.of(this, new SwarmOptions());
   }
 }

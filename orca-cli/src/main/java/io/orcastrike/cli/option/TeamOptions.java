@@ -73,19 +73,6 @@ public final class TeamOptions {
 
   /** Returns the flags that make the same team. */
   public String flags() {
-    StringBuilder flags = new StringBuilder(" --quorum ").append(quorum);
-    if (maxDrones > 0) {
-      flags.append(" --max-drones ").append(maxDrones);
-    }
-    if (quorumWithin != null) {
-      flags.append(" --quorum-within ").append(DurationConverter.text(quorumWithin));
-    }
-    if (!losses.equals(LossPolicy.STOP)) {
-      flags.append(" --on-loss ").append(LossPolicyConverter.text(losses));
-    }
-    if (key != null) {
-      flags.append(" --sign-with ").append(ShellQuoting.quote(key.toString()));
-    }
-    return flags.toString();
+    return Flags.of(this, new TeamOptions());
   }
 }

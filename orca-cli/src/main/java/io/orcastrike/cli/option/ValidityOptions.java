@@ -2,7 +2,6 @@ package io.orcastrike.cli.option;
 
 import io.orcastrike.core.Orca;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -19,10 +18,5 @@ public final class ValidityOptions {
 
   void applyTo(Orca.Builder builder) {
     Optional.ofNullable(maxLag).ifPresent(builder::maxLag);
-  }
-
-  /** Returns the flags that judge the same. */
-  List<String> words() {
-    return maxLag == null ? List.of() : List.of("--max-lag", DurationConverter.text(maxLag));
   }
 }

@@ -1,0 +1,58 @@
+package io.orcastrike.cli.option;
+
+import static java.util.stream.Collectors.joining;
+
+import io.orcastrike.cli.process.ShellQuoting;
+import io.orcastrike.core.LossPolicy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Writes options back as a command line: to repeat a run, or to start it elsewhere. */
+final class Flags {
+  private Flags() {}
+
+  /** Returns {@link #words} quoted for a shell, each after a blank. */
+  static <T> String of(T options, T defaults, String... except) {
+    return words(options, defaults, except).stream()
+        .map(word -> " " + ShellQuoting.quote(word))
+        .collect(joining());
+  }
+
+  /** Returns the arguments for each field with {@code @Option} that differs from its default. */
+  static <T> List<String> words(T options, T defaults, String... except) {
+    CommandSpec usual = CommandSpec.forAnnotatedObject(defaults);
+    List<String> words = new ArrayList<>();
+    for (OptionSpec option : CommandSpec.forAnnotatedObject(options).options()) {
+      String name = option.longestName();
+      Object value = option.getValue();
+      if (value == null
+          || value.equals(usual.findOption(name).getValue())
+          || List.of(except).contains(name)) {
+        continue;
+      }
+      switch (value) {
+        case Boolean isSet -> words.add(isSet ? name : name + "=false");
+        case Map<?, ?> map ->
+            map.forEach((key, each) -> words.addAll(List.of(name, key + "=" + each)));
+        case List<?> list -> list.forEach(each -> words.addAll(List.of(name, text(option, each))));
+        default -> words.addAll(List.of(name, text(option, value)));
+      }
+    }
+    return words;
+  }
+
+  private static String text(OptionSpec option, Object value) {
+    boolean isPercent = Stream.of(option.converters()).anyMatch(PercentConverter.class::isInstance);
+    return switch (value) {
+      case Duration time -> DurationConverter.text(time);
+      case LossPolicy policy -> LossPolicyConverter.text(policy);
+      case Double share when isPercent -> PercentConverter.text(share);
+      default -> value.toString();
+    };
+  }
+}

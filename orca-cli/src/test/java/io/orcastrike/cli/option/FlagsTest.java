@@ -1,0 +1,47 @@
+package io.orcastrike.cli.option;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.core.LossPolicy;
+import java.time.Duration;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+class FlagsTest {
+  @Test
+  void optionsAreWrittenAsTheyWereTyped() {
+    assertRepeats(
+        new TeamOptions(),
+        TeamOptions::flags,
+        "--quorum 3 --max-drones 5 --quorum-within 90s --on-loss respread:0.3 --sign-with a.key");
+    assertRepeats(
+        new SinkOptions(),
+        SinkOptions::flags,
+        "--sink es://a --sink es://b --sink-required --es-certificates ca.pem");
+    assertRepeats(
+        new BaselineOptions(), BaselineOptions::flags, "--baseline runs --min-change 30%");
+    assertRepeats(new SearchOptions(), SearchOptions::flags, "--precision 0.1 --hold 7s");
+    assertRepeats(new SwarmOptions(), SwarmOptions::flags, "--on redis://a:7 --namespace shop");
+  }
+
+  @Test
+  void defaultsAndLabelsAreNotRepeated() {
+    LoadOptions load = parse(new LoadOptions(), "--scale", "1", "--param", "q=a b", "--note", "x");
+
+    assertThat(load.flags()).isEqualTo(" --param 'q=a b'");
+    assertThat(load.words()).containsExactly("--param", "q=a b", "--note", "x");
+  }
+
+  private static <T> void assertRepeats(T options, Function<T, String> flags, String typed) {
+    assertThat(flags.apply(parse(options, typed.split(" ")))).isEqualTo(" " + typed);
+  }
+
+  private static <T> T parse(T options, String... arguments) {
+    new CommandLine(options)
+        .registerConverter(Duration.class, new DurationConverter())
+        .registerConverter(LossPolicy.class, new LossPolicyConverter())
+        .parseArgs(arguments);
+    return options;
+  }
+}
