@@ -1,5 +1,6 @@
 package io.orcastrike.report.compare;
 
+import static io.orcastrike.report.format.NumberFormatter.threeDigits;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** Says in plain words what changed. */
@@ -79,10 +79,11 @@ final class ChangeSummary {
               .formatted(change.figure(), time(change.before()), time(change.after()));
       case "%" -> "from %s to %s".formatted(percent(change.before()), percent(change.after()));
       case "/s" ->
-          "from %s to %s a second".formatted(digits(change.before()), digits(change.after()));
+          "from %s to %s a second"
+              .formatted(threeDigits(change.before()), threeDigits(change.after()));
       default ->
           "p50 is %s times as long in the last third of the run as in the first"
-              .formatted(digits(change.after()));
+              .formatted(threeDigits(change.after()));
     };
   }
 
@@ -115,15 +116,10 @@ final class ChangeSummary {
   }
 
   private static String time(double millis) {
-    return millis < 1_000 ? digits(millis) + " ms" : digits(millis / 1_000) + " s";
+    return millis < 1_000 ? threeDigits(millis) + " ms" : threeDigits(millis / 1_000) + " s";
   }
 
   private static String percent(double share) {
-    return (share == 0 ? "0" : digits(100 * share)) + " %";
-  }
-
-  private static String digits(double value) {
-    String format = value >= 99.95 ? "%.0f" : value >= 9.995 ? "%.1f" : "%.2f";
-    return String.format(Locale.ROOT, format, value);
+    return threeDigits(100 * share) + " %";
   }
 }

@@ -1,11 +1,11 @@
 package io.orcastrike.report.file;
 
-import static io.orcastrike.report.format.MarkdownFormatter.millis;
-import static io.orcastrike.report.format.MarkdownFormatter.number;
-import static io.orcastrike.report.format.MarkdownFormatter.percent;
 import static io.orcastrike.report.format.MarkdownFormatter.place;
 import static io.orcastrike.report.format.MarkdownFormatter.plain;
 import static io.orcastrike.report.format.MarkdownFormatter.row;
+import static io.orcastrike.report.format.NumberFormatter.millis;
+import static io.orcastrike.report.format.NumberFormatter.percent;
+import static io.orcastrike.report.format.NumberFormatter.threeDigits;
 
 import io.orcastrike.report.Distribution;
 import io.orcastrike.report.ErrorGroup;
@@ -53,7 +53,7 @@ record MarkdownTables(RunReport report) {
   }
 
   private static String figure(double value, String unit) {
-    return unit.equals("%") ? percent(value) : (number(value) + " " + unit).strip();
+    return unit.equals("%") ? percent(value) : (threeDigits(value) + " " + unit).strip();
   }
 
   /** The steps, or scenarios where there are no steps, with the longest 99th percentile. */

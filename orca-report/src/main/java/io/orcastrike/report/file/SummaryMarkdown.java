@@ -1,7 +1,7 @@
 package io.orcastrike.report.file;
 
-import static io.orcastrike.report.format.MarkdownFormatter.percent;
 import static io.orcastrike.report.format.MarkdownFormatter.plain;
+import static io.orcastrike.report.format.NumberFormatter.percent;
 
 import io.orcastrike.report.Delivery;
 import io.orcastrike.report.DroneResult;
@@ -12,6 +12,7 @@ import io.orcastrike.report.Totals;
 import io.orcastrike.report.Validity;
 import io.orcastrike.report.Verdict;
 import io.orcastrike.report.format.MarkdownFormatter;
+import io.orcastrike.report.format.NumberFormatter;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -95,7 +96,7 @@ public final class SummaryMarkdown implements ResultSink {
             .filter(each -> each.state() == ThresholdResult.State.PASSED)
             .count();
     String lag =
-        MarkdownFormatter.millis(
+        NumberFormatter.millis(
             report.drones().stream()
                 .map(DroneResult::lag)
                 .mapToLong(each -> each.percentile(99))

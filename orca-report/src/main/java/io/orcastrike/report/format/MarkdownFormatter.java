@@ -1,6 +1,5 @@
 package io.orcastrike.report.format;
 
-import java.util.Locale;
 
 /** Words Markdown as GitHub shows it. */
 public final class MarkdownFormatter {
@@ -29,23 +28,6 @@ public final class MarkdownFormatter {
   /** Returns text for between backticks. */
   public static String code(String text) {
     return text.replaceAll("[`\\p{Cntrl}|]", " ");
-  }
-
-  public static String number(double value) {
-    return String.format(Locale.ROOT, Math.abs(value) >= 100 ? "%.0f" : "%.2f", value);
-  }
-
-  /** Returns microseconds as milliseconds. */
-  public static String millis(long micros) {
-    return number(micros / 1e3);
-  }
-
-  /** Returns a share, 0 to 1, in percent. */
-  public static String percent(double share) {
-    double percent = share * 100;
-    return percent == 0
-        ? "0 %"
-        : String.format(Locale.ROOT, percent >= 10 ? "%.0f %%" : "%.2f %%", percent);
   }
 
   /** Returns where in a test something is. */
