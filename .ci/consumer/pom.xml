@@ -121,7 +121,7 @@
                 <argument>--module-path</argument>
                 <modulepath/>
                 <argument>--module</argument>
-                <argument>com.example.consumer/com.example.consumer.EmbeddedLeader</argument>
+                <argument>com.example.consumer/com.example.consumer.ConsumerLeader</argument>
               </arguments>
             </configuration>
           </execution>
@@ -135,7 +135,7 @@
               <arguments>
                 <argument>--class-path</argument>
                 <classpath/>
-                <argument>com.example.consumer.EmbeddedLeader</argument>
+                <argument>com.example.consumer.ConsumerLeader</argument>
               </arguments>
             </configuration>
           </execution>

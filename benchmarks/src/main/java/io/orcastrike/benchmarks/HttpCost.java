@@ -59,7 +59,7 @@ public final class HttpCost {
   private static void measure(int port) throws Exception {
     String target = "http://127.0.0.1:" + port;
     try (WireClient wire = new WireClient(WireSettings.standard());
-        Http steps = Http.to(target).sharedConnections(USERS).withoutParts().open();
+        Http steps = Http.to(target).sharedConnections(USERS).withoutPhases().open();
         Http parts = Http.to(target).sharedConnections(USERS).open()) {
       Map<String, Call> ways = new LinkedHashMap<>();
       ways.put("the wire alone", bare(wire, port));

@@ -1,7 +1,7 @@
 package io.orcastrike.benchmarks;
 
 import io.orcastrike.benchmarks.peers.FastTarget;
-import io.orcastrike.benchmarks.peers.Target;
+import io.orcastrike.benchmarks.peers.TargetProcess;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ public final class HttpEngines {
   public static void main(String... arguments) throws Exception {
     int rounds = Programs.rounds(arguments);
     Map<HttpEngine, List<Double>> ratios = new EnumMap<>(HttpEngine.class);
-    try (Target target = Target.start(FastTarget.class, Redirect.INHERIT)) {
+    try (TargetProcess target = TargetProcess.start(FastTarget.class, Redirect.INHERIT)) {
       String port = "" + target.port();
       System.out.printf("%-16s %10s %10s %8s%n", "", "requests/s", "CPU us", "x wrk");
       for (int round = 0; round < rounds; round++) {

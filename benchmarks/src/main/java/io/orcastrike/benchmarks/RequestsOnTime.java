@@ -1,6 +1,6 @@
 package io.orcastrike.benchmarks;
 
-import io.orcastrike.benchmarks.peers.Target;
+import io.orcastrike.benchmarks.peers.TargetProcess;
 import io.orcastrike.benchmarks.peers.TruthTarget;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.List;
@@ -35,7 +35,8 @@ public final class RequestsOnTime {
   }
 
   private static String cpu(RequestsOnTimeLoad.Way way, int rate) throws Exception {
-    try (Target target = Target.start(TruthTarget.class, Redirect.INHERIT, "constant", "5")) {
+    try (TargetProcess target =
+        TargetProcess.start(TruthTarget.class, Redirect.INHERIT, "constant", "5")) {
       String port = "" + target.port();
       return FreshJvm.runPinned(RequestsOnTimeLoad.class, way.name(), port, "" + rate);
     }

@@ -1,4 +1,9 @@
-/** Measurements of Orca itself, run by hand; their figures stand in docs/performance.md. */
+/**
+ * Measurements of Orca itself, run by hand; their figures are in docs/performance.md.
+ *
+ * <p>The package has more than 32 files, because {@code benchmarks/run NAME} finds every program
+ * here. Each can be read alone.
+ */
 @NullMarked
 package io.orcastrike.benchmarks;
 

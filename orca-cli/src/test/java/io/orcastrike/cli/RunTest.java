@@ -77,7 +77,7 @@ class RunTest {
         JournalFile.create(PrivateFolder.makeIn(out).resolve(JournalFile.NAME))) {
       assertThat(console.run("run", "Small.java", "--out", "out")).isEqualTo(2);
     }
-    assertThat(console.err()).contains("in use by another leader", out.toString());
+    assertThat(console.err()).contains("in use by a running leader", out.toString());
     assertThat(folder.resolve("out.1")).doesNotExist();
   }
 

@@ -111,7 +111,7 @@ class SwarmRunsTest {
     awaitLapsed(drones, again);
     assertStopped(gone, killed, target, drones);
     assertThat(gone.isComplete()).isFalse();
-    assertThat(gone.reasons()).contains("the bus has been away for 6 s");
+    assertThat(gone.reasons()).contains("the transport has been down for 6 s");
 
     swarm.redis().restart();
     target = swarm.newTarget();

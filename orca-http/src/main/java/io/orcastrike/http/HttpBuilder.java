@@ -159,7 +159,7 @@ public final class HttpBuilder {
   }
 
   /** Records steps only, and not what their parts took. */
-  public HttpBuilder withoutParts() {
+  public HttpBuilder withoutPhases() {
     parts = false;
     return this;
   }

@@ -27,7 +27,7 @@ class AccessTokenTest {
 
   AccessTokenTest() throws IOException {
     target = new Target();
-    http = Http.to(target.url()).sharedConnections(5).withoutParts().open();
+    http = Http.to(target.url()).sharedConnections(5).withoutPhases().open();
     user = http.user(it);
     login = new OAuth(http, target.url() + "/token", "load test", "se:cret", nanos::get);
     target.on(

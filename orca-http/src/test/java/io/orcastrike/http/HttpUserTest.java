@@ -116,7 +116,7 @@ class HttpUserTest {
   @Test
   void partsAreLeftOutWhenToldSo() throws Exception {
     http.close();
-    http = Http.to(target.url()).sharedConnections(1).withoutParts().open();
+    http = Http.to(target.url()).sharedConnections(1).withoutPhases().open();
 
     http.user(it).get("/");
 
@@ -126,7 +126,7 @@ class HttpUserTest {
   @Test
   void aBasePathStandsBeforeEachPath() throws Exception {
     http.close();
-    http = Http.to(target.url() + "/api/v1/").sharedConnections(1).withoutParts().open();
+    http = Http.to(target.url() + "/api/v1/").sharedConnections(1).withoutPhases().open();
 
     http.user(it).get("/items/{item}?a={b}", "x y", "z&");
 

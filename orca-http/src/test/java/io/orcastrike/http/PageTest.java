@@ -42,7 +42,7 @@ class PageTest {
 
   PageTest() throws IOException {
     target = new Target();
-    http = Http.to(target.url()).sharedConnections(5).withoutParts().open();
+    http = Http.to(target.url()).sharedConnections(5).withoutPhases().open();
     user = http.user(it);
     target.on(
         "/auth/login",

@@ -38,7 +38,7 @@ record HighestRate(int seconds) implements Case {
   public Map<String, Double> ask(Peer peer, Site site) throws IOException, InterruptedException {
     Duration length = Duration.ofSeconds(2L * seconds + SLACK);
     Work work = new Work(work(), 0, CONNECTIONS, Duration.ZERO, length);
-    try (Target target = site.target(FastTarget.class);
+    try (TargetProcess target = site.target(FastTarget.class);
         ProcessTree tree = peer.start(work, target.port())) {
       Patience patience = new Patience(peer, tree);
       patience.untilFirst(() -> target.count() > 0);

@@ -35,8 +35,8 @@ record Site(Path root, Path out) {
   }
 
   /** Starts a target; what it complains of goes to a file. */
-  Target target(Class<?> main, String... arguments) throws IOException {
-    return Target.start(main, Redirect.to(out.resolve("target.log").toFile()), arguments);
+  TargetProcess target(Class<?> main, String... arguments) throws IOException {
+    return TargetProcess.start(main, Redirect.to(out.resolve("target.log").toFile()), arguments);
   }
 
   /** Starts a peer on the generator's processor; what it prints goes to a file. */

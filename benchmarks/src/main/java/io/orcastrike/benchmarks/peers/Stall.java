@@ -45,7 +45,8 @@ record Stall() implements Case {
     int lead = peer.lead(work());
     Duration length = Duration.ofSeconds(lead + SECONDS);
     Work work = new Work(work(), RATE, CONNECTIONS, Duration.ZERO, length);
-    try (Target target = site.target(TruthTarget.class, latency(lead).text().split(" ", -1));
+    try (TargetProcess target =
+            site.target(TruthTarget.class, latency(lead).text().split(" ", -1));
         ProcessTree tree = peer.start(work, target.port())) {
       Patience patience = new Patience(peer, tree);
       patience.untilFirst(() -> target.truth(0, 0).firstMillis() != 0);

@@ -54,7 +54,7 @@ public final class JournalFile implements AutoCloseable {
   /**
    * Opens a journal, to be read with {@link #next}.
    *
-   * @throws IOException if there is no such file, or it is in use by another leader
+   * @throws IOException if there is no such file, or it is in use by a running leader
    */
   public static JournalFile open(Path file) throws IOException {
     FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
@@ -123,7 +123,7 @@ public final class JournalFile implements AutoCloseable {
       lock = null;
     }
     if (lock == null) {
-      throw new IOException("the journal is in use by another leader: " + file);
+      throw new IOException("the journal is in use by a running leader: " + file);
     }
   }
 

@@ -372,7 +372,7 @@ public final class LeaderStateMachine {
     long away = ownHeartbeats.away(now);
     long limit = timing.unacknowledged().toNanos();
     if (away >= timing.busAway().toNanos()) {
-      giveUpTeam("the bus has been away for %s s".formatted(seconds(away)), now);
+      giveUpTeam("the transport has been down for %s s".formatted(seconds(away)), now);
     } else if (order == Order.ABORT && now.nanos() - abortedAt >= limit) {
       giveUpTeam("it did not end within %s s of the abort".formatted(seconds(limit)), now);
     }

@@ -50,7 +50,7 @@ final class LoadChanges {
    */
   void add(LoadChange change, long elapsed, boolean goes, boolean unsure) {
     if (!goes) {
-      throw new IllegalStateException("the load of a run must change while the run goes on");
+      throw new IllegalStateException("the load of a run can change only while the run goes on");
     }
     if (unsure) {
       throw new IllegalStateException(

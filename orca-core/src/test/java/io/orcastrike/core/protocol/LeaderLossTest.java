@@ -105,7 +105,7 @@ class LeaderLossTest extends LeaderFixture {
     running();
     busCarries = false;
     pass(61);
-    assertThat(leader.failure().orElseThrow()).contains("the bus has been away for 60 s");
+    assertThat(leader.failure().orElseThrow()).contains("the transport has been down for 60 s");
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.OVER);
   }
 

@@ -16,7 +16,7 @@ import java.net.http.HttpResponse.BodyHandlers;
  *
  * <p>Used as the drone uses a test.
  */
-public final class JdkClientTest implements LoadTest {
+public final class JdkClientLoad implements LoadTest {
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 

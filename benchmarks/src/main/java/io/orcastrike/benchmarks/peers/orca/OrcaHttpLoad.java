@@ -13,7 +13,7 @@ import io.orcastrike.http.HttpBuilder;
  *
  * <p>Used as the drone uses a test.
  */
-public final class HttpTest implements LoadTest {
+public final class OrcaHttpLoad implements LoadTest {
   @SuppressWarnings("NullAway.Init") // a drone prepares first
   private Http http;
 

@@ -7,10 +7,11 @@ import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 
 /**
- * A server that remembers its visits: {@code GET /visit/TEST/NUMBER}. {@code GET /seen} returns them, one a line, as
- * the time in ms, the visitor's address, the test and the number. Run it as it is: {@code java Target.java PORT}.
+ * A server that remembers its visits: {@code GET /visit/TEST/NUMBER}. {@code GET /seen} returns
+ * them, one a line, as the time in ms, the visitor's address, the test and the number. Run it as it
+ * is: {@code java LoggingTarget.java PORT}.
  */
-public final class Target {
+public final class LoggingTarget {
   private static final int BACKLOG = 1024;
 
   private record Visit(long millis, String address, String path) {
@@ -19,13 +20,12 @@ public final class Target {
     }
   }
 
-  private Target() {}
+  private LoggingTarget() {}
 
   /** Serves on a port until it is stopped. */
   public static void main(String[] arguments) throws Exception {
     Queue<Visit> visits = new ConcurrentLinkedQueue<>();
-    var server =
-        HttpServer.create(new InetSocketAddress(Integer.parseInt(arguments[0])), BACKLOG);
+    var server = HttpServer.create(new InetSocketAddress(Integer.parseInt(arguments[0])), BACKLOG);
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     server.createContext(
         "/",

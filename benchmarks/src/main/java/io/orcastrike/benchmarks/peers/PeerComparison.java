@@ -15,7 +15,7 @@ import java.util.Map;
  * Asks Orca and its peers the same questions, in turn, and prints the answers as Markdown; started
  * by {@code benchmarks/peers/run}.
  */
-public final class Comparison {
+public final class PeerComparison {
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT);
 
@@ -24,7 +24,7 @@ public final class Comparison {
   private final List<Peer> peers = new ArrayList<>();
   private final List<String> missing = new ArrayList<>();
 
-  private Comparison(Site site, Options options) {
+  private PeerComparison(Site site, Options options) {
     this.site = site;
     this.options = options;
   }
@@ -41,12 +41,13 @@ public final class Comparison {
       System.exit(2);
       return;
     }
-    Runtime.getRuntime().addShutdownHook(new Thread(Comparison::endChildren));
+    Runtime.getRuntime().addShutdownHook(new Thread(PeerComparison::endChildren));
     Path root = Path.of(System.getProperty("orca.root"));
     Path out =
         root.resolve("benchmarks/target/peers-out")
             .resolve(LocalDateTime.now(ZoneId.systemDefault()).format(STAMP));
-    Comparison comparison = new Comparison(new Site(root, Files.createDirectories(out)), options);
+    PeerComparison comparison =
+        new PeerComparison(new Site(root, Files.createDirectories(out)), options);
     comparison.install();
     comparison.run(cases);
   }

@@ -17,7 +17,7 @@ import java.util.List;
  *
  * <p>Used by one thread.
  */
-public final class Target implements AutoCloseable {
+public final class TargetProcess implements AutoCloseable {
   private final Process process;
   private final BufferedReader said;
   private final Writer asked;
@@ -31,18 +31,18 @@ public final class Target implements AutoCloseable {
    * @param complaints where what it complains of goes
    * @param arguments what follows the port
    */
-  public static Target start(Class<?> main, ProcessBuilder.Redirect complaints, String... arguments)
-      throws IOException {
+  public static TargetProcess start(
+      Class<?> main, ProcessBuilder.Redirect complaints, String... arguments) throws IOException {
     List<String> command = new ArrayList<>(List.of("taskset", "-c", "1"));
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(
         List.of("-XX:+UseSerialGC", "-Xms1g", "-Xmx1g", "-Xmn600m", "-XX:+AlwaysPreTouch"));
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName(), "0"));
     command.addAll(List.of(arguments));
-    return new Target(new ProcessBuilder(command).redirectError(complaints).start());
+    return new TargetProcess(new ProcessBuilder(command).redirectError(complaints).start());
   }
 
-  private Target(Process process) throws IOException {
+  private TargetProcess(Process process) throws IOException {
     this.process = process;
     this.said = new BufferedReader(new InputStreamReader(process.getInputStream(), UTF_8));
     this.asked = new OutputStreamWriter(process.getOutputStream(), UTF_8);

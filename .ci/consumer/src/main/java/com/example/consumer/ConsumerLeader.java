@@ -5,8 +5,8 @@ import io.orcastrike.report.RunReport;
 import io.orcastrike.report.Totals;
 
 /** An application with a leader in it: says what came of a run, and on which path Orca was. */
-public final class EmbeddedLeader {
-  private EmbeddedLeader() {}
+public final class ConsumerLeader {
+  private ConsumerLeader() {}
 
   /** Runs a test, and fails unless all of its load was made. */
   public static void main(String[] arguments) throws Exception {
