@@ -1,4 +1,4 @@
-/** What the author of a load test imports. */
+/** The API for writing load tests. */
 module io.orcastrike.api {
   requires static org.jspecify;
 

@@ -1,4 +1,4 @@
-/** Load tests as tests of JUnit. */
+/** Runs load tests as JUnit tests. */
 module io.orcastrike.junit {
   requires transitive io.orcastrike.core;
   requires transitive org.junit.jupiter.api;

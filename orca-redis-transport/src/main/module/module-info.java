@@ -1,4 +1,4 @@
-/** Messages between leader and drones over the channels of a Redis. */
+/** Messages between leader and drones over Redis pub/sub. */
 @SuppressWarnings("requires-automatic") // Lettuce has a name and no descriptor
 module io.orcastrike.redis {
   requires transitive io.orcastrike.core;

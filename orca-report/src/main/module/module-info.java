@@ -1,5 +1,6 @@
-/** After a run: its files, its page, what changed between runs, and the search for the highest rate. */
-@SuppressWarnings("requires-automatic") // the annotations for builders have no module name of their own
+/** Result files, the HTML report, run comparison and capacity search. */
+@SuppressWarnings(
+    "requires-automatic") // the annotations for builders have no module name of their own
 module io.orcastrike.report {
   requires transitive io.orcastrike.core;
   requires com.fasterxml.jackson.databind;

@@ -4,16 +4,16 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The open model: iterations start at a rate, whatever the responses do.
+ * The open model: iterations start at a given rate, regardless of response times.
  *
  * <p>Immutable. Values are checked by {@link Plan.Builder#build()}.
  *
  * @param start the rate at the start
- * @param stages the pieces of the curve, in order
- * @param spacing how arrivals lie between each other
- * @param maxInFlight iterations that may run at once in the whole swarm; 0: 10,000 a drone
- * @param whenFull what becomes of an arrival that meets the limit
- * @param bounds the times that bound the load
+ * @param stages the stages of the curve, in order
+ * @param spacing how arrivals are spaced in time
+ * @param maxInFlight iterations that may run at once in the whole swarm; 0 means 10,000 per drone
+ * @param whenFull what happens to an arrival when that limit is reached
+ * @param bounds the workload's time limits
  */
 public record ArrivalRate(
     Rate start,
@@ -24,15 +24,15 @@ public record ArrivalRate(
     Bounds bounds)
     implements LoadProfile {
 
-  /** How arrivals lie between each other. */
+  /** How arrivals are spaced in time. */
   public enum Spacing {
-    /** As the curve gives them: at a constant rate, evenly. */
+    /** Arrivals follow the rate exactly, so a constant rate spaces them evenly. */
     EVEN,
-    /** At random times with the curve's rate, as users who know nothing of each other arrive. */
+    /** Arrivals come at random times, like independent users, and match the rate on average. */
     POISSON
   }
 
-  /** What becomes of an arrival that meets the limit of iterations in flight. */
+  /** What happens to an arrival when the limit on iterations in flight is reached. */
   public enum WhenFull {
     /** It is not started, and counted as dropped. */
     DROP,
@@ -49,12 +49,12 @@ public record ArrivalRate(
     return new ArrivalRate(start, List.of(), Spacing.EVEN, 0, WhenFull.DROP, Bounds.DEFAULT);
   }
 
-  /** Goes on to a rate in a straight line. */
+  /** Ramps linearly to the target rate. */
   public ArrivalRate rampTo(Rate target, Duration duration) {
     return then(new Stage(target.perSecond(), duration));
   }
 
-  /** Keeps the rate reached. */
+  /** Holds the current rate. */
   public ArrivalRate hold(Duration duration) {
     return then(new Stage(rateReached(), duration));
   }
@@ -86,7 +86,7 @@ public record ArrivalRate(
     return then(steps);
   }
 
-  /** Places arrivals at random times with the curve's rate. */
+  /** Spaces arrivals randomly, keeping the same average rate. */
   public ArrivalRate poisson() {
     return new ArrivalRate(start, stages, Spacing.POISSON, maxInFlight, whenFull, bounds);
   }

@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The times that bound a workload.
+ * The time limits of a workload.
  *
  * <p>Immutable.
  *
- * @param maxDuration when the load ends at the latest; empty: with its profile
+ * @param maxDuration when the load ends at the latest; if empty, it ends with its profile
  * @param grace how long iterations that still run at the end of the load may take to finish
- * @param warmUp the time from the start whose iterations are shown but not judged
+ * @param warmUp the initial period, whose iterations are reported but not evaluated
  */
 public record Bounds(Optional<Duration> maxDuration, Duration grace, Duration warmUp) {
 

@@ -10,7 +10,7 @@ import java.util.Map;
  */
 public interface DroneContext {
 
-  /** Returns the drone's name, for people; several drones may have the same. */
+  /** Returns the drone's display name, which need not be unique. */
   String drone();
 
   /** Returns the run's parameters. */
@@ -20,15 +20,14 @@ public interface DroneContext {
   Map<String, String> values();
 
   /**
-   * Returns for how long a client may warm itself up before the load begins, without touching the
-   * target. Nothing where the plan begins with a few iterations per second; 6 s at most.
+   * Returns how long a client may warm up before the load begins, without touching the target. It
+   * is at most 6 s, and zero if the plan starts with only a few iterations per second.
    */
   Duration warmUp();
 
   /**
-   * Runs iterations of a client's own, against something that stands in for the target, as the
-   * drone will run those of the load: some at a time, one after another, for so long. Nothing of
-   * them is counted anywhere.
+   * Runs a client's warm-up iterations against a stand-in for the target. The drone runs them like
+   * real iterations, a few at a time, back to back, for the given time. They are not recorded.
    *
    * @param length no longer than {@link #warmUp()}, so that the drone joins in time
    */
@@ -43,8 +42,8 @@ public interface DroneContext {
   void requirePermitted(Target target);
 
   /**
-   * Hands back a free-form result of this drone, which stands in the run's result under the drone's
-   * name. The last value of a name counts; later than {@link LoadTest#cleanup()} it is ignored.
+   * Reports a free-form result, which appears under this drone's name in the run's result. The last
+   * value for a name wins. Calls after {@link LoadTest#cleanup()} are ignored.
    *
    * @throws IllegalArgumentException if this drone's results would exceed 32 KB
    */

@@ -3,33 +3,33 @@ package io.orcastrike.api;
 import java.util.List;
 
 /**
- * Test data for a scenario, picked by iteration number: whatever the number of drones, no row is
- * given out again before all have been, unless {@link #random} or {@link #sameOnEveryDrone} asks
- * for it. Declared by {@link Plan.Builder#feed}, read by {@link Iteration#row}. Told apart by
- * identity, so keep it in a field of the test: {@code feed(users.once())} declares another.
+ * Test data for a scenario, picked by iteration number. Across all drones, no row repeats until
+ * every row has been used, except with {@link #random} or {@link #sameOnEveryDrone}. Declare it
+ * with {@link Plan.Builder#feed} and read it with {@link Iteration#row}. Feeders are compared by
+ * identity, so keep yours in a field: {@code feed(users.once())} declares a different feeder.
  *
  * <p>Immutable.
  *
- * @param <T> what a row is
+ * @param <T> the row type
  */
 public final class Feeder<T> {
 
-  /** In which order rows are given out. */
+  /** The order in which rows are used. */
   public enum Order {
-    /** One after another, from the start again after the last. */
+    /** In order, starting over after the last row. */
     CIRCULAR,
-    /** One after another, each once; they must last for the load. */
+    /** In order, each row once. There must be enough rows for the whole workload. */
     ONCE,
-    /** One after another, each once; the load ends with the last. */
+    /** In order, each row once. The workload ends after the last row. */
     UNTIL_USED_UP,
-    /** Any row each time, seeded by the run. */
+    /** A random row each time, based on the run's seed. */
     RANDOM
   }
 
   /**
    * Where rows come from.
    *
-   * @param <T> what a row is
+   * @param <T> the row type
    */
   public sealed interface Source<T> {
 
@@ -39,7 +39,7 @@ public final class Feeder<T> {
     /** A resource beside the test's classes, one JSON object a line, read as UTF-8. */
     record JsonLines(String resource) implements Source<Row> {}
 
-    /** Rows that the test made itself, equal on every drone. */
+    /** Rows that the test supplies itself, identical on every drone. */
     record Rows<T>(List<T> rows) implements Source<T> {
       /** Copies the rows. */
       public Rows {
@@ -70,36 +70,35 @@ public final class Feeder<T> {
     return new Feeder<>(resource, new Source.JsonLines(resource), Order.CIRCULAR, false);
   }
 
-  /** Returns the elements of a list, which every drone must make alike. */
+  /** Returns a feeder over a list, which must be identical on every drone. */
   public static <T> Feeder<T> of(String name, List<T> rows) {
     return new Feeder<>(name, new Source.Rows<>(rows), Order.CIRCULAR, false);
   }
 
   /**
-   * Gives each row out once. There must be enough for the whole load: one that ends before its time
-   * for lack of rows makes the run one that was not completed. Where the load is meant to end with
-   * its rows, say {@link #untilUsedUp} instead.
+   * Uses each row once. If the rows run out before the workload ends, the run counts as not
+   * completed. To end the workload with the last row on purpose, use {@link #untilUsedUp} instead.
    */
   public Feeder<T> once() {
     return new Feeder<>(name, source, Order.ONCE, sameOnEveryDrone);
   }
 
-  /** Gives each row out once, and ends the load when all are used up, if its time is not over. */
+  /** Uses each row once, and ends the workload early if the rows run out. */
   public Feeder<T> untilUsedUp() {
     return new Feeder<>(name, source, Order.UNTIL_USED_UP, sameOnEveryDrone);
   }
 
-  /** Gives out any row each time, the same for the same seed and iteration. */
+  /** Picks a random row each time. The same seed and iteration give the same row. */
   public Feeder<T> random() {
     return new Feeder<>(name, source, Order.RANDOM, sameOnEveryDrone);
   }
 
-  /** Gives every drone the same rows, instead of each its own. */
+  /** Gives every drone the same rows instead of splitting them. */
   public Feeder<T> sameOnEveryDrone() {
     return new Feeder<>(name, source, order, true);
   }
 
-  /** Returns the name, for people. */
+  /** Returns the display name. */
   public String name() {
     return name;
   }

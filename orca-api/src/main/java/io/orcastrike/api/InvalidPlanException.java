@@ -2,7 +2,7 @@ package io.orcastrike.api;
 
 import java.util.List;
 
-/** Says every mistake of a plan at once, each with the rule, the value and the place. */
+/** Reports all mistakes in a plan at once, each with its rule, value and location. */
 public final class InvalidPlanException extends IllegalArgumentException {
   private final List<String> mistakes;
 

@@ -14,37 +14,36 @@ import org.jspecify.annotations.Nullable;
  * needs; but {@link #random}, {@link #row} and {@link #pause} are for the iteration's own thread.
  */
 public interface Iteration {
-  /** Stands between the name of a step and that of a part of it. */
+  /** The separator between the names of a step and its sub-step. */
   String PART = " > ";
 
-  /** Returns this iteration's number in its load, unique in the whole swarm, from 0. */
+  /** Returns this iteration's number in its workload, unique in the whole swarm, from 0. */
   long number();
 
   /**
-   * Returns the number of the user that runs this iteration, from 0: with users, the slot, which
-   * runs its iterations one after another; with arrivals, the iteration's own number, since each
-   * arrival is a new user.
+   * Returns the number of the user running this iteration, from 0. In the closed model, this is the
+   * user's slot. In the open model, each arrival is a new user, so it is the iteration number.
    */
   long user();
 
-  /** Returns random numbers seeded by the run's seed, the load and {@link #number()}. */
+  /** Returns random numbers seeded by the run's seed, the workload and {@link #number()}. */
   RandomGenerator random();
 
   /**
    * Returns this iteration's row of a feeder that its scenario declares with {@link
-   * Plan.Builder#feed}. The same row however often it is asked for.
+   * Plan.Builder#feed}. Repeated calls return the same row.
    *
    * @throws IllegalArgumentException if the scenario does not declare the feeder
    */
   <T> T row(Feeder<T> feeder);
 
   /**
-   * Runs and times a named action. With {@value #PART} in its name it is a part of another step:
-   * {@code "catalog > first byte"} stands below {@code "catalog"} in reports, and its time is not
-   * counted a second time where they tell where time went.
+   * Runs and times a named action. A name containing {@value #PART} marks a sub-step. Reports show
+   * {@code "catalog > first byte"} below {@code "catalog"}, and do not count its time twice in the
+   * time breakdown.
    *
    * @return what the action returned
-   * @throws Exception what the action threw, after counting the step as a failed one
+   * @throws Exception what the action threw, after counting the step as failed
    */
   <T extends @Nullable Object> T step(String name, Callable<T> action) throws Exception;
 
@@ -59,36 +58,36 @@ public interface Iteration {
   }
 
   /**
-   * Records a step that was timed elsewhere: it has succeeded, ended now and took this long.
+   * Records a successful step that was timed elsewhere and has just ended.
    *
-   * @throws IllegalArgumentException if it took less than nothing
+   * @throws IllegalArgumentException if the duration is negative
    */
   void timed(String name, Duration took);
 
   /**
-   * Tells the id under which the system under test traces what is being done. It is kept with the
-   * step under way, else with the iteration, and shown with the slowest iterations and with errors,
-   * so that they can be looked up there. The last one told counts; an empty one takes it back.
+   * Sets the trace id that the system under test uses for the current work. The id is attached to
+   * the current step, or else to the iteration. Reports show it with errors and the slowest
+   * iterations, so you can look up their traces. The last id wins, and an empty id clears it.
    *
    * @param id at most 200 characters of it are kept
    */
   void trace(String id);
 
   /**
-   * Tells what was sent and what came back, for whoever debugs the test: {@code orca check --once
-   * -v} shows it, and {@code orca run --http-log} writes that of the first iterations to a file.
+   * Logs a request and its response for debugging. {@code orca check --once -v} shows the text, and
+   * {@code orca run --http-log} writes it to a file for the first iterations.
    *
-   * @param text asked for where somebody will read it, and only there
+   * @param text called only if the text will be shown or logged
    */
   default void exchange(Supplier<String> text) {}
 
   /**
-   * Returns what the user keeps from one of its iterations to the next, such as a connection or its
-   * cookies: made when first asked for, closed when the user has ended. With arrivals, where each
-   * iteration is a new user, that is after the iteration; the time it takes is not part of it.
+   * Returns state that the user keeps across iterations, such as a connection or cookies. It is
+   * created on first use and closed when the user ends. In the open model, that happens after each
+   * iteration, and closing does not count towards the iteration's time.
    *
-   * @param key tells the things that a user keeps apart
-   * @return what {@code maker} made for this user and key
+   * @param key identifies this piece of the user's state
+   * @return what {@code maker} created for this user and key
    */
   <T extends AutoCloseable> T ofUser(Object key, Supplier<T> maker);
 
@@ -100,7 +99,7 @@ public interface Iteration {
   boolean check(String name, boolean passed);
 
   /**
-   * Counts an assertion and, when it did not pass, ends the iteration as a failed one.
+   * Counts an assertion. If it did not pass, the iteration ends and fails.
    *
    * @throws RequirementException if not {@code passed}
    */
@@ -110,15 +109,14 @@ public interface Iteration {
     }
   }
 
-  /** Waits as a user would. The time is taken out of response and service time. */
+  /** Waits to simulate think time, which is excluded from response and service time. */
   void pause(Duration duration) throws InterruptedException;
 
-  /** Adds to a counter of the author's own; counters of the same name are summed over the swarm. */
+  /** Adds to a custom counter; counters of the same name are summed over the swarm. */
   void count(String counter, long amount);
 
   /**
-   * Records a value of a distribution of the author's own, such as a size or an age; the unit is
-   * the author's.
+   * Records a value, such as a size or an age, in a custom distribution. You choose the unit.
    *
    * @param value 0 or more
    */

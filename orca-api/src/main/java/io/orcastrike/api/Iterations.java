@@ -9,7 +9,7 @@ import java.time.Duration;
  *
  * @param total iterations in the whole swarm
  * @param users users in the whole swarm that share them
- * @param bounds the times that bound the load; without a maximum it ends after 10 minutes
+ * @param bounds the workload's time limits; without a maximum it ends after 10 minutes
  */
 public record Iterations(long total, int users, Bounds bounds) implements LoadProfile {
 

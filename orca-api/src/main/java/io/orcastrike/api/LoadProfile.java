@@ -3,20 +3,20 @@ package io.orcastrike.api;
 import java.time.Duration;
 
 /**
- * How much load a workload makes over time: iterations that arrive whatever the responses do (open
- * model), users that run iterations one after another (closed model), or a fixed number of
+ * How much load a workload generates over time: iterations that arrive regardless of response times
+ * (open model), users that run iterations one after another (closed model), or a fixed number of
  * iterations.
  *
  * <p>Immutable. Values are checked by {@link Plan.Builder#build()}, which reports all mistakes.
  */
 public sealed interface LoadProfile permits ArrivalRate, Users, Iterations {
 
-  /** Returns arrivals that begin at a rate; add stages to give them a duration. */
+  /** Returns an open model that starts at the given rate. Add stages to give it a duration. */
   static ArrivalRate arrivalRate(Rate start) {
     return ArrivalRate.startingAt(start);
   }
 
-  /** Returns a number of users from the start; add stages to give them a duration. */
+  /** Returns a closed model that starts with this many users. Add stages to give it a duration. */
   static Users users(int start) {
     return Users.startingWith(start);
   }
@@ -26,18 +26,18 @@ public sealed interface LoadProfile permits ArrivalRate, Users, Iterations {
     return new Iterations(total, 1, Bounds.DEFAULT);
   }
 
-  /** Returns the times that bound the load. */
+  /** Returns the workload's time limits. */
   Bounds bounds();
 
-  /** Returns when the load ends at the latest, from its start. */
+  /** Returns the longest time that the load can last. */
   Duration duration();
 
-  /** Returns this profile ending after a time at the latest. */
+  /** Returns a copy of this profile with a maximum duration. */
   LoadProfile maxDuration(Duration maximum);
 
-  /** Returns this profile with a time for iterations that still run at the end of the load. */
+  /** Returns a copy with a grace period for iterations still running when the load ends. */
   LoadProfile grace(Duration grace);
 
-  /** Returns this profile whose first time is shown, but not judged. */
+  /** Returns a copy with a warm-up period, which is reported but not evaluated. */
   LoadProfile warmUp(Duration warmUp);
 }

@@ -3,7 +3,8 @@ package io.orcastrike.api;
 import java.time.Duration;
 
 /**
- * What a threshold looks at. The methods {@code below} and {@code above} make the threshold.
+ * A measurement that a threshold checks. Call {@code below} or {@code above} to create the
+ * threshold.
  *
  * <p>Immutable.
  */
@@ -113,22 +114,22 @@ public sealed interface Metric {
     return new Dropped();
   }
 
-  /** Returns the total of a counter of the author's own. */
+  /** Returns the total of a custom counter. */
   static Counter counter(String name) {
     return new Counter(name);
   }
 
-  /** Returns a percentile of a distribution of the author's own. */
+  /** Returns a percentile of a custom distribution. */
   static Distribution percentileOf(String distribution, double percent) {
     return new Distribution(new Statistic.Percentile(percent), distribution);
   }
 
-  /** Returns the mean of a distribution of the author's own. */
+  /** Returns the mean of a custom distribution. */
   static Distribution meanOf(String distribution) {
     return new Distribution(Statistic.Mean.MEAN, distribution);
   }
 
-  /** Returns the largest value of a distribution of the author's own. */
+  /** Returns the largest value of a custom distribution. */
   static Distribution maxOf(String distribution) {
     return new Distribution(Statistic.Max.MAX, distribution);
   }
@@ -136,23 +137,23 @@ public sealed interface Metric {
   /**
    * Response time of iterations, or service time of a step.
    *
-   * @param statistic what of the distribution
-   * @param of what is selected
-   * @param failuresToo whether failed ones are judged with the successful ones
+   * @param statistic the statistic to compute
+   * @param of the scenario or step to measure
+   * @param failuresToo whether failures are included
    */
   record Latency(Statistic statistic, Selector of, boolean failuresToo) implements Metric {
 
-    /** Returns the same of a step of the scenario, or of every step of that name. */
+    /** Narrows this metric to the named step, in the selected scenario or else in all. */
     public Latency step(String step) {
       return new Latency(statistic, of.step(step), failuresToo);
     }
 
-    /** Returns the same over successful and failed ones. */
+    /** Returns this metric over both successes and failures. */
     public Latency includingFailures() {
       return new Latency(statistic, of, true);
     }
 
-    /** Passes while less than a time. */
+    /** Passes if the metric is below the bound. */
     public Threshold below(Duration bound) {
       return Threshold.below(this, bound.getSeconds() * 1e3 + bound.getNano() / 1e6);
     }
@@ -166,12 +167,12 @@ public sealed interface Metric {
   /** The share of failed iterations, or of a step's failures. */
   record ErrorRate(Selector of) implements Metric {
 
-    /** Returns the same of a step of the scenario, or of every step of that name. */
+    /** Narrows this metric to the named step, in the selected scenario or else in all. */
     public ErrorRate step(String step) {
       return new ErrorRate(of.step(step));
     }
 
-    /** Passes while less than a share, 0 to 1. */
+    /** Passes if the metric is below the given share, 0 to 1. */
     public Threshold below(double share) {
       return Threshold.below(this, share);
     }
@@ -182,10 +183,10 @@ public sealed interface Metric {
     }
   }
 
-  /** The share of passed checks of a name. */
+  /** The pass rate of the named check. */
   record CheckRate(String check) implements Metric {
 
-    /** Passes while more than a share, 0 to 1. */
+    /** Passes if the metric is above the given share, 0 to 1. */
     public Threshold above(double share) {
       return Threshold.above(this, share);
     }
@@ -199,17 +200,17 @@ public sealed interface Metric {
   /** Successes per second. */
   record Throughput(Selector of) implements Metric {
 
-    /** Returns the same of a step of the scenario, or of every step of that name. */
+    /** Narrows this metric to the named step, in the selected scenario or else in all. */
     public Throughput step(String step) {
       return new Throughput(of.step(step));
     }
 
-    /** Passes while more than a rate. */
+    /** Passes if throughput is above the given rate. */
     public Threshold above(Rate rate) {
       return Threshold.above(this, rate.perSecond());
     }
 
-    /** Passes while less than a rate. */
+    /** Passes if throughput is below the given rate. */
     public Threshold below(Rate rate) {
       return Threshold.below(this, rate.perSecond());
     }
@@ -223,7 +224,7 @@ public sealed interface Metric {
   /** The share of planned iterations that were dropped. */
   record Dropped() implements Metric {
 
-    /** Passes while less than a share, 0 to 1. */
+    /** Passes if the metric is below the given share, 0 to 1. */
     public Threshold below(double share) {
       return Threshold.below(this, share);
     }
@@ -234,15 +235,15 @@ public sealed interface Metric {
     }
   }
 
-  /** The total of a counter of the author's own. */
+  /** The total of a custom counter. */
   record Counter(String name) implements Metric {
 
-    /** Passes while less than a number. */
+    /** Passes if the metric is below the bound. */
     public Threshold below(double bound) {
       return Threshold.below(this, bound);
     }
 
-    /** Passes while more than a number. */
+    /** Passes if the metric is above the bound. */
     public Threshold above(double bound) {
       return Threshold.above(this, bound);
     }
@@ -253,15 +254,15 @@ public sealed interface Metric {
     }
   }
 
-  /** A distribution of the author's own. */
+  /** A custom distribution. */
   record Distribution(Statistic statistic, String name) implements Metric {
 
-    /** Passes while less than a value. */
+    /** Passes if the metric is below the bound. */
     public Threshold below(double bound) {
       return Threshold.below(this, bound);
     }
 
-    /** Passes while more than a value. */
+    /** Passes if the metric is above the bound. */
     public Threshold above(double bound) {
       return Threshold.above(this, bound);
     }

@@ -3,15 +3,15 @@ package io.orcastrike.api;
 import java.util.List;
 
 /**
- * Collects what is wrong with a plan, each mistake with its place.
+ * Collects a plan's mistakes, each with its location.
  *
- * @param found every mistake so far, those of other places too
+ * @param found every mistake so far, from all locations
  * @param place where the rules are being checked, such as {@code load "shoppers", stage 2}
  */
 record Mistakes(List<String> found, String place) {
   private static final int MAX_NAME_LENGTH = 200;
 
-  /** Returns the same collection for a place within this one. */
+  /** Returns a view of this collection for a nested location. */
   Mistakes at(String part) {
     return new Mistakes(found, place.isEmpty() ? part : place + ", " + part);
   }
@@ -47,7 +47,7 @@ record Mistakes(List<String> found, String place) {
     }
   }
 
-  /** Asked only where it is a mistake: decimal numbers take a young JVM long to make. */
+  /** Builds the message. Called only on a mistake, as formatting decimals is slow in a cold JVM. */
   private static String outOfRange(
       String what, String relation, double bound, String unit, double value) {
     return "%s must be %s %s%s, was %s"

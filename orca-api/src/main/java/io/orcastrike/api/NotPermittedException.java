@@ -1,10 +1,10 @@
 package io.orcastrike.api;
 
-/** Says that a drone may not send load to where it was told to. */
+/** Thrown when a drone is not permitted to send load to a target. */
 public final class NotPermittedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** Makes the exception with a message that names the rule, the target and what to do. */
+  /** Creates the exception with a message that names the rule, the target and what to do. */
   public NotPermittedException(String message) {
     super(message);
   }

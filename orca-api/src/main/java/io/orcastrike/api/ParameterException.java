@@ -1,8 +1,8 @@
 package io.orcastrike.api;
 
-/** Says that a parameter has no value, or none of the type asked for. */
+/** Thrown when a parameter is missing or has the wrong type. */
 public final class ParameterException extends IllegalArgumentException {
-  /** Makes one, as a source of secrets may that has none of a name. */
+  /** Creates the exception. A secret source may throw it for an unknown name. */
   public ParameterException(String message) {
     super(message);
   }

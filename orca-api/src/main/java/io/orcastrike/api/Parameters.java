@@ -39,7 +39,7 @@ public final class Parameters {
   }
 
   /**
-   * Returns a text.
+   * Returns a required string parameter.
    *
    * @throws ParameterException if it was not given
    */
@@ -52,24 +52,24 @@ public final class Parameters {
                         .formatted(name, name)));
   }
 
-  /** Returns a text, or a default where it was not given. */
+  /** Returns a string, or the default if none was given. */
   public String text(String name, String otherwise) {
     return given(name).orElse(otherwise);
   }
 
   /**
-   * Returns a number, or a default where it was not given.
+   * Returns a number, or the default if none was given.
    *
-   * @throws ParameterException if it is no finite number
+   * @throws ParameterException if it is not a finite number
    */
   public double number(String name, double otherwise) {
     return parsed(name, otherwise, "a number such as 200 or 0.5", Parameters::finite);
   }
 
   /**
-   * Returns a whole number, or a default where it was not given.
+   * Returns an integer, or the default if none was given.
    *
-   * @throws ParameterException if it is no whole number
+   * @throws ParameterException if it is not an integer
    */
   public int integer(String name, int otherwise) {
     String type = "a whole number such as 200, at most " + Integer.MAX_VALUE;
@@ -77,9 +77,9 @@ public final class Parameters {
   }
 
   /**
-   * Returns a time, or a default where it was not given.
+   * Returns a duration, or the default if none was given.
    *
-   * @throws ParameterException if it is no time
+   * @throws ParameterException if it is not a duration
    */
   public Duration duration(String name, Duration otherwise) {
     String type = "a time such as 250ms, 2s, 1.5m, 1h or PT2S";
@@ -87,7 +87,7 @@ public final class Parameters {
   }
 
   /**
-   * Returns true or false, or a default where it was not given.
+   * Returns a boolean, or the default if none was given.
    *
    * @throws ParameterException if it is neither {@code true} nor {@code false}
    */
@@ -100,7 +100,7 @@ public final class Parameters {
    * ({@code ORCA_SECRET_<NAME>} or {@code ORCA_SECRET_<NAME>_FILE}), never sent, and masked
    * wherever it would be shown.
    *
-   * @throws ParameterException if there is none of that name, or an empty one
+   * @throws ParameterException if the secret is missing or empty
    */
   public Secret secret(String name) {
     return revealed.computeIfAbsent(

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What a load test asks for: workloads and thresholds. Made by {@link #named}.
+ * The workloads and thresholds of a load test. Start building one with {@link #named}.
  *
  * <p>Immutable.
  */
@@ -34,7 +34,7 @@ public final class Plan {
     return name;
   }
 
-  /** Returns where the load goes, in the order they were added; none: the plan does not say. */
+  /** Returns the declared targets in the order they were added; may be empty. */
   public List<Target> targets() {
     return targets;
   }
@@ -49,7 +49,7 @@ public final class Plan {
     return thresholds;
   }
 
-  /** Returns when the last load ends at the latest, from the start of the run, grace apart. */
+  /** Returns the maximum duration of the longest workload, excluding the grace period. */
   public Duration duration() {
     return workloads.stream()
         .map(workload -> workload.profile().duration())
@@ -58,7 +58,7 @@ public final class Plan {
   }
 
   /**
-   * Collects a plan. Nothing is refused before {@link #build()}, which reports every mistake.
+   * Builds a plan. Validation waits until {@link #build()}, which reports every mistake.
    *
    * <p>Used by one thread at a time.
    */
@@ -74,10 +74,10 @@ public final class Plan {
     }
 
     /**
-     * Declares where the load goes; may be repeated. A drone that was told which targets it may
-     * load takes part in no run whose plan declares another, or none.
+     * Declares a target of the load; may be repeated. A drone that is restricted to certain targets
+     * refuses a plan that declares any other target, or no target.
      *
-     * @param target a URL, of which scheme, host and port count, or {@code host:port}
+     * @param target a URL (only scheme, host and port are used) or {@code host:port}
      */
     public Builder target(String target) {
       try {
@@ -94,12 +94,12 @@ public final class Plan {
       return this;
     }
 
-    /** Adds a scenario of weight 1 to the workload before. */
+    /** Adds a scenario of weight 1 to the most recently added workload. */
     public Builder scenario(String name, Scenario.Body body) {
       return scenario(name, 1, body);
     }
 
-    /** Adds a scenario to the workload before. */
+    /** Adds a scenario to the most recently added workload. */
     public Builder scenario(String name, int weight, Scenario.Body body) {
       if (workloads.isEmpty()) {
         mistaken.add("a scenario must follow its load(...), was \"%s\"".formatted(name));
@@ -110,7 +110,7 @@ public final class Plan {
       return replaceMix(mix);
     }
 
-    /** Gives the scenario before a feeder to take rows from. */
+    /** Adds a feeder to the most recently added scenario. */
     public Builder feed(Feeder<?> feeder) {
       if (workloads.isEmpty() || lastWorkload().scenarios().isEmpty()) {
         mistaken.add("feed(...) must follow its scenario(...), was " + feeder);
@@ -124,7 +124,7 @@ public final class Plan {
       return replaceMix(mix);
     }
 
-    /** Adds a pass rule. */
+    /** Adds a threshold. */
     public Builder threshold(Threshold threshold) {
       thresholds.add(threshold);
       return this;

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The rules a plan as a whole must keep; profiles and thresholds have their own. */
+/** Validates a plan and its load profiles. Thresholds have their own rules. */
 final class PlanRules {
   private static final double MAX_PER_SECOND = 10_000_000;
   private static final double MAX_USERS = 100_000_000;
   private static final Duration MAX_DURATION = Duration.ofDays(30);
 
-  /** A block of the mix holds as many numbers as the weights sum to. */
+  /** Limits the sum of the weights, which is the size of one block of the mix. */
   private static final int MAX_WEIGHT = 10_000;
 
   private PlanRules() {}
@@ -139,7 +139,7 @@ final class PlanRules {
         "maxDuration must be above 0 s and at most 30 days, was " + ValueFormat.text(maximum));
   }
 
-  /** Where a profile made of stages goes. */
+  /** The starting value and stages of a load profile. */
   private record Curve(double start, List<Stage> stages) {
 
     void check(String what, double max, String unit, Mistakes mistakes) {

@@ -1,8 +1,8 @@
 package io.orcastrike.api;
 
 /**
- * How often something happens in a time. Checked where it is used: a plan reports a bad rate with
- * its place.
+ * A number of events per unit of time. It is validated by the plan that uses it, which reports
+ * where a bad rate is.
  *
  * <p>Immutable.
  */

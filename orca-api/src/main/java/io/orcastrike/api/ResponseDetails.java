@@ -1,14 +1,13 @@
 package io.orcastrike.api;
 
 /**
- * What an exception tells of the response that it was thrown for. An exception of any client may
- * implement it: the errors of a run are then counted apart by their status, and the beginning of
- * one response of each kind stands in the result.
+ * Details of the response that caused an exception. Any client's exception may implement this.
+ * Errors are then grouped by status, and the result includes the start of one response per group.
  *
- * <p>Asked by the thread of the iteration, for few of the exceptions.
+ * <p>Called on the iteration's thread, for only a few of the exceptions.
  */
 public interface ResponseDetails {
-  /** Returns the status, such as 503; 0: there is none. Asked for each exception. */
+  /** Returns the status, such as 503, or 0 if there is none. Called for every exception. */
   int status();
 
   /**

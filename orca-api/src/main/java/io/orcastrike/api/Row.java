@@ -33,7 +33,7 @@ public record Row(Map<String, String> fields) {
   /**
    * Returns a field as a whole number.
    *
-   * @throws IllegalArgumentException if there is none of that name, or it is no whole number
+   * @throws IllegalArgumentException if the field is missing or is not a whole number
    */
   public long number(String field) {
     String value = text(field);

@@ -24,7 +24,7 @@ public record Selector(Optional<String> scenario, Optional<String> step) {
   }
 
   /**
-   * Returns the selection as it stands behind a metric's name, such as {@code (pay, step card)}.
+   * Returns the selection as it appears after a metric's name, such as {@code (pay, step card)}.
    */
   @Override
   public String toString() {

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A linear piece of a load profile: from where the piece before ended to a target, over a duration;
- * a duration of zero is a jump.
+ * A linear segment of a load profile, from the previous stage's level to a target. A duration of
+ * zero is a jump.
  *
  * <p>Immutable.
  *
@@ -36,7 +36,7 @@ public record Stage(double target, Duration duration) {
     return bounds.maxDuration().filter(max -> max.compareTo(total) < 0).orElse(total);
   }
 
-  /** A sum that no time can hold is reported by the rules, with its place. */
+  /** Adds durations, saturating on overflow so that validation can report it. */
   private static Duration plus(Duration sum, Duration next) {
     try {
       return sum.plus(next);

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where a test sends its load: a host and a port.
  *
- * <p>Immutable. Two are equal if they name the same: in small letters, without a dot at the end,
- * addresses of IPv6 in their short form.
+ * <p>Immutable. Hosts are normalized for comparison: lower case, no trailing dot, IPv6 addresses in
+ * one canonical form.
  *
- * @param host a name or an address, of IPv6 without brackets
+ * @param host a name or an address; IPv6 without brackets
  * @param port 1 to 65,535
  */
 public record Target(String host, int port) {
@@ -23,9 +23,9 @@ public record Target(String host, int port) {
   private static final Pattern NAME = Pattern.compile("[a-z0-9_-]+(\\.[a-z0-9_-]+)*");
 
   /**
-   * Checks the parts, and writes the host as others do.
+   * Validates host and port, and normalizes the host.
    *
-   * @throws IllegalArgumentException if one is wrong
+   * @throws IllegalArgumentException if either is invalid
    */
   public Target {
     host = host.contains(":") ? shortened(host) : host.toLowerCase(Locale.ROOT);
@@ -41,7 +41,7 @@ public record Target(String host, int port) {
   }
 
   /**
-   * Reads a URL, of which scheme, host and port count, or {@code host:port}.
+   * Parses {@code host:port} or a URL. Only a URL's scheme, host and port are used.
    *
    * @throws IllegalArgumentException if it is neither
    */
@@ -67,7 +67,7 @@ public record Target(String host, int port) {
     };
   }
 
-  /** What has a colon is an address, so no name is looked up. */
+  /** Normalizes an IPv6 address. A host with a colon causes no DNS lookup. */
   private static String shortened(String address) {
     try {
       return InetAddress.getByName(address).getHostAddress();
@@ -77,7 +77,7 @@ public record Target(String host, int port) {
     }
   }
 
-  /** Returns {@code host:port}, with an address of IPv6 in brackets. */
+  /** Returns {@code host:port}, with an IPv6 address in brackets. */
   @Override
   public String toString() {
     return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;

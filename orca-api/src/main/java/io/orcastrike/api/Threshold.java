@@ -4,17 +4,18 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A pass rule on the merged results: a metric on the right side of a bound, over the run or at the
- * end of every sliding window. Made by {@code below} and {@code above} of a {@link Metric}.
+ * A pass/fail rule on the merged results. It compares a metric with a bound, over the whole run or
+ * at the end of every sliding window. Create one with {@code below} or {@code above} on a {@link
+ * Metric}.
  *
  * <p>Immutable. Values are checked by {@link Plan.Builder#build()}.
  *
- * @param metric what is looked at
+ * @param metric the metric to check
  * @param comparison on which side of the bound it passes
  * @param bound milliseconds for latencies, per second for throughput, 0 to 1 for shares
  * @param over the length of the sliding window; empty: the whole run
- * @param holdingFor how long it must be broken without a pause to count as broken
- * @param aborts whether the run ends as soon as it is broken
+ * @param holdingFor how long a breach must last without interruption to count
+ * @param aborts whether the run ends as soon as it is breached
  */
 public record Threshold(
     Metric metric,
@@ -49,7 +50,8 @@ public record Threshold(
   }
 
   /**
-   * Judges every sliding window of that length instead of the whole run; it fails when one does.
+   * Evaluates every sliding window of this length instead of the whole run. Fails if any window
+   * fails.
    *
    * @param window whole seconds
    */
@@ -58,7 +60,7 @@ public record Threshold(
   }
 
   /**
-   * Counts as broken only when broken that long without a pause.
+   * Counts a breach only if it lasts this long without interruption.
    *
    * @param time whole seconds
    */
@@ -66,7 +68,7 @@ public record Threshold(
     return new Threshold(metric, comparison, bound, over, time, aborts);
   }
 
-  /** Ends the run as soon as this is broken. */
+  /** Aborts the run as soon as this threshold is breached. */
   public Threshold abort() {
     return new Threshold(metric, comparison, bound, over, holdingFor, true);
   }

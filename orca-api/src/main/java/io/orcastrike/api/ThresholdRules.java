@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The rules a threshold must keep in its plan. */
+/** Validates a threshold against its plan. */
 final class ThresholdRules {
   private final Threshold threshold;
   private final Plan plan;
@@ -81,7 +81,7 @@ final class ThresholdRules {
     }
   }
 
-  /** What is never negative cannot pass below 0, nor fail above less. */
+  /** Rejects a bound that a non-negative metric would always pass or always fail. */
   private void checkNotNegative(String what) {
     switch (threshold.comparison()) {
       case BELOW -> checkBound(threshold.bound() > 0, what + " to stay below must be > 0");

@@ -9,9 +9,9 @@ import java.util.List;
  * <p>Immutable. Values are checked by {@link Plan.Builder#build()}.
  *
  * @param start users at the start
- * @param stages the pieces of the curve, in order
- * @param pacing the least time from one start of a user to its next; zero: as fast as it can
- * @param bounds the times that bound the load
+ * @param stages the stages of the curve, in order
+ * @param pacing the minimum time between a user's iteration starts; zero means no pacing
+ * @param bounds the workload's time limits
  */
 public record Users(int start, List<Stage> stages, Duration pacing, Bounds bounds)
     implements LoadProfile {
@@ -25,12 +25,12 @@ public record Users(int start, List<Stage> stages, Duration pacing, Bounds bound
     return new Users(start, List.of(), Duration.ZERO, Bounds.DEFAULT);
   }
 
-  /** Goes on to a number of users in a straight line. */
+  /** Ramps linearly to the target number of users. */
   public Users rampTo(int target, Duration duration) {
     return then(new Stage(target, duration));
   }
 
-  /** Keeps the number reached. */
+  /** Holds the current number of users. */
   public Users hold(Duration duration) {
     return then(new Stage(Stage.reached(start, stages), duration));
   }
@@ -60,7 +60,7 @@ public record Users(int start, List<Stage> stages, Duration pacing, Bounds bound
     return Stage.duration(stages, bounds);
   }
 
-  /** Returns the most users that are active at once. */
+  /** Returns the peak number of concurrent users. */
   public int maxUsers() {
     return (int) Math.ceil(stages.stream().mapToDouble(Stage::target).reduce(start, Math::max));
   }

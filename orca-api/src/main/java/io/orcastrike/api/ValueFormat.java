@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /** Times as people write them: {@code 250ms}, {@code 2s}, {@code 1.5m}, {@code 1h}. */
 final class ValueFormat {
-  /** Ample for people, and short of where 0.07 * 100 shows that it is no 7. */
+  /** Precise enough to read, but hides floating-point error such as that of 0.07 * 100. */
   private static final MathContext DIGITS = new MathContext(12);
 
   private static final Pattern SHORT = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)\\s*(ms|s|m|h)");
@@ -26,10 +26,10 @@ final class ValueFormat {
   }
 
   /**
-   * Reads the short form or ISO-8601; what is finer than a nanosecond is cut off.
+   * Parses the short form or ISO-8601, truncating to nanoseconds.
    *
    * @throws ArithmeticException if it is longer than 292 years
-   * @throws DateTimeParseException if it is neither of the short form nor ISO-8601
+   * @throws DateTimeParseException if it is neither the short form nor ISO-8601
    */
   static Duration parse(String text) {
     Matcher matcher = SHORT.matcher(text);

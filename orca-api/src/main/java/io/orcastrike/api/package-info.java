@@ -1,7 +1,7 @@
 /**
- * What the author of a load test imports: a test is a {@link io.orcastrike.api.LoadTest}, what it
- * asks for a {@link io.orcastrike.api.Plan}, what its code meets while it runs an {@link
- * io.orcastrike.api.Iteration}. Needs the JDK only.
+ * The API for writing load tests. A {@link io.orcastrike.api.LoadTest} returns a {@link
+ * io.orcastrike.api.Plan}, whose scenarios receive an {@link io.orcastrike.api.Iteration}. Needs
+ * only the JDK.
  */
 @NullMarked
 package io.orcastrike.api;

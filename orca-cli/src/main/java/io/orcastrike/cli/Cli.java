@@ -41,9 +41,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Finds the command that is meant, runs it, and turns what comes of it into an exit code. */
+/** Parses the command line, runs the command, and maps its outcome to an exit code. */
 final class Cli {
-  /** Tells of all commands. */
+  /** The one command that needs all the others loaded. */
   private static final String COMPLETION = "completion";
 
   private final Console console;
@@ -69,7 +69,7 @@ final class Cli {
     }
   }
 
-  /** A result that nobody got is no success. */
+  /** Turns success into an error if printing failed. */
   private int printed(int exitCode) {
     if (!console.out().checkError()) {
       return exitCode;
@@ -79,7 +79,7 @@ final class Cli {
     return exitCode == 0 ? Verdict.INTERNAL_ERROR.exitCode() : exitCode;
   }
 
-  /** Returns the command that is asked for, or all of them where none is. */
+  /** Builds a parser for the requested command, or else for all commands. */
   CommandLine commandLine(Configuration configuration, List<String> arguments) {
     CommandLine line = new CommandLine(new Root());
     Map<String, Supplier<Object>> commands = commands(configuration);
@@ -145,7 +145,7 @@ final class Cli {
     return Verdict.USAGE.exitCode();
   }
 
-  /** Mends what picocli says in its own words. */
+  /** Rewords picocli's error messages. */
   private static String plain(ParameterException exception) {
     String message =
         String.valueOf(exception.getMessage())

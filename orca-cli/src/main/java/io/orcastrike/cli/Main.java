@@ -34,9 +34,7 @@ public final class Main {
     System.exit(exitCode); // a test may leave threads behind, which must not keep the process
   }
 
-  /**
-   * What a run needs soon, and after it what it needs later: at the start processors are scarce.
-   */
+  /** Warms up what a run needs, the most urgent first, because CPU is scarce at startup. */
   private static void warmUp(String command) {
     CodecWarmUp.run();
     if (WITH_LOAD.contains(command)) {

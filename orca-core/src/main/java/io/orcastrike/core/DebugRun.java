@@ -25,18 +25,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Each scenario of a test, run once, one after another. All is done as in a run with one drone, by
- * the same code: leader and drone have an object of the test each, and what would fail in every
- * iteration fails here.
+ * Runs each scenario of a test once, in order. It uses the same code as a run with one drone, with
+ * separate test instances for leader and drone. Anything that would fail in every iteration also
+ * fails here.
  *
  * <p>Immutable.
  *
- * @param scenes in the order of the plan; none where there would be no load
- * @param failure why there would be none, as the run would say it; empty: there would
- * @param warnings what would go wrong later in the run, and what did at the end of this
+ * @param scenes in plan order; empty if the load could not start
+ * @param failure why the load could not start, as a run would report it; empty if it could
+ * @param warnings problems that would occur later in a real run, and failures during cleanup
  */
 public record DebugRun(List<Scene> scenes, Optional<String> failure, List<String> warnings) {
-  /** Its author may be looking at it with a debugger. */
+  /** Long, because the author may be using a debugger. */
   private static final Duration MAX_TIME = Duration.ofHours(1);
 
   /** Copies the lists. */
@@ -50,7 +50,7 @@ public record DebugRun(List<Scene> scenes, Optional<String> failure, List<String
    *
    * <p>Immutable.
    *
-   * @param errors as a run tells them; also such as did not end the iteration
+   * @param errors as a run reports them, including those that did not end the iteration
    */
   public record Scene(
       String workload,
@@ -69,7 +69,7 @@ public record DebugRun(List<Scene> scenes, Optional<String> failure, List<String
   /**
    * Runs each scenario once.
    *
-   * @param asked the run of which this is the rehearsal
+   * @param asked the configuration of the run to debug
    * @throws TestNotFoundException if there is no such test
    * @throws RuntimeException what {@link Orca.Builder#start} throws for a plan that is wrong
    */
@@ -156,7 +156,7 @@ public record DebugRun(List<Scene> scenes, Optional<String> failure, List<String
     }
   }
 
-  /** Those of steps, and what ended the iteration if it came from none of them. */
+  /** Returns the errors of steps, plus the iteration's failure if no step caused it. */
   private static List<ErrorGroup> errors(
       String scenario,
       List<IterationEvent> events,

@@ -15,7 +15,7 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /**
- * Collects what a drone of a swarm needs.
+ * Configures and starts a drone for a swarm.
  *
  * <p>Used by one thread at a time.
  */
@@ -36,7 +36,7 @@ public final class DroneBuilder {
     this.swarm = swarm;
   }
 
-  /** Ends after so many runs, for whoever starts it anew; by default never. */
+  /** Stops the drone after this many runs, so that it can be restarted. Unlimited by default. */
   public DroneBuilder maxRuns(int count) {
     if (count < 1) {
       throw new IllegalArgumentException("maxRuns must be at least 1, was " + count);
@@ -45,44 +45,44 @@ public final class DroneBuilder {
     return this;
   }
 
-  /** Names the drone, for people; by default after its process. */
+  /** Sets the display name. The default is derived from the drone's process id. */
   public DroneBuilder name(String text) {
     name = text;
     return this;
   }
 
-  /** Says where the tests' secrets come from, by name. */
+  /** Sets the function that looks up secrets by name. */
   public DroneBuilder secrets(Function<String, Optional<String>> source) {
     secrets = source;
     return this;
   }
 
-  /** Keeps results that no leader acknowledged in a folder; by default they are given up. */
+  /** Sets a folder for results that no leader acknowledged. By default they are discarded. */
   public DroneBuilder folder(Path path) {
     folder = Optional.of(path);
     return this;
   }
 
-  /** Runs whatever test a leader sends, also one that its own loader would not find. */
+  /** Accepts any test that a leader sends, even one that the drone's loader would not find. */
   public DroneBuilder acceptInline() {
     acceptsInline = true;
     return this;
   }
 
-  /** Takes part in no run beyond these limits; by default in any. */
+  /** Refuses runs that exceed these limits. Unlimited by default. */
   public DroneBuilder limits(DroneLimits max) {
     limits = max;
     return this;
   }
 
-  /** Takes time from another clock than the machine's. */
+  /** Replaces the system clock. */
   public DroneBuilder clock(Clock other) {
     clock = other;
     return this;
   }
 
   /**
-   * Starts the drone: from now on it hears announcements.
+   * Starts the drone, which then listens for announcements.
    *
    * @throws IOException if the swarm's transport cannot be subscribed to
    */

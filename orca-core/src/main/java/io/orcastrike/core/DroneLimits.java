@@ -14,15 +14,15 @@ import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
 /**
- * What a drone takes part in, whatever a leader asks for. Rates and users are those of a whole run,
- * not of this drone's part of it.
+ * Limits on the runs that a drone joins, whatever a leader requests. Rates and users apply to the
+ * whole run, not to this drone's share.
  *
  * <p>Immutable.
  *
  * @param targets where load may go; empty: anywhere
- * @param maxRate the highest rate of all arrivals together, per second; empty: any
- * @param maxUsers the most users of all loads together; empty: any
- * @param maxDuration the longest load, pauses apart, in which none is made; empty: any
+ * @param maxRate the maximum total arrival rate per second; empty: unlimited
+ * @param maxUsers the maximum users across all workloads; empty: unlimited
+ * @param maxDuration the maximum load duration, excluding pauses; empty: unlimited
  */
 public record DroneLimits(
     List<TargetPattern> targets,
@@ -30,7 +30,7 @@ public record DroneLimits(
     OptionalInt maxUsers,
     Optional<Duration> maxDuration) {
 
-  /** Takes part in whatever is asked for. */
+  /** No limits. */
   public static final DroneLimits NONE =
       new DroneLimits(List.of(), OptionalDouble.empty(), OptionalInt.empty(), Optional.empty());
 
@@ -59,7 +59,7 @@ public record DroneLimits(
     return targets.isEmpty() || targets.stream().anyMatch(pattern -> pattern.permits(target));
   }
 
-  /** Throws, before anything is looked up or connected to, unless load may go there. */
+  /** Throws if the target is not permitted. No lookup or connection happens first. */
   public void requirePermitted(Target target) {
     if (!permits(target)) {
       throw new NotPermittedException(
@@ -72,7 +72,7 @@ public record DroneLimits(
     return targets.stream().map(TargetPattern::toString).collect(Collectors.joining(", "));
   }
 
-  /** Returns a rate per second as people write it. */
+  /** Formats a rate per second for display. */
   public static String text(double perSecond) {
     return BigDecimal.valueOf(perSecond)
             .round(new MathContext(6))
@@ -81,12 +81,12 @@ public record DroneLimits(
         + "/s";
   }
 
-  /** Returns a time in seconds, as people write it. */
+  /** Formats a duration in seconds for display. */
   public static String text(Duration time) {
     return BigDecimal.valueOf(time.toMillis(), 3).stripTrailingZeros().toPlainString() + " s";
   }
 
-  /** Says it for whoever started the drone. */
+  /** Describes the limits for the drone's operator. */
   @Override
   public String toString() {
     List<String> said = new ArrayList<>();

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What happened within an iteration.
+ * An event within an iteration.
  *
  * <p>Immutable.
  */
@@ -17,16 +17,16 @@ public sealed interface IterationEvent {
   /** A check was counted. */
   record Check(String name, boolean passed) implements IterationEvent {}
 
-  /** Something was sent, and perhaps answered; its text is made when somebody reads it. */
+  /** A request was sent and possibly answered. The text is built on demand. */
   record Exchange(Supplier<String> text) implements IterationEvent {}
 
-  /** The id of a trace was told. */
+  /** A trace id was set. */
   record Trace(String id) implements IterationEvent {}
 
-  /** The iteration paused; a rehearsal does not wait. */
+  /** The iteration paused. A debug run does not wait. */
   record Pause(Duration duration) implements IterationEvent {}
 
-  /** A counter was added to. */
+  /** A counter was incremented. */
   record Count(String name, long amount) implements IterationEvent {}
 
   /** A value of a distribution was recorded. */

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The drones of a run that has its own, in this process.
+ * The in-process drones of a local run.
  *
  * <p>Used by one thread at a time: the leader's.
  */
@@ -40,7 +40,7 @@ final class LocalDrones implements AutoCloseable {
     return local;
   }
 
-  /** Returns what a drone of a run needs. */
+  /** Returns the settings for a local drone. */
   DroneSettings settings(Orca.Builder asked, int number, DroneWarmUp warmUp) {
     Swarm swarm = swarm();
     return DroneSettingsBuilder.builder()
@@ -67,7 +67,7 @@ final class LocalDrones implements AutoCloseable {
     }
   }
 
-  /** Ends the drones and waits until they have. */
+  /** Stops the drones and waits for them to end. */
   @Override
   public void close() throws InterruptedException {
     drones.forEach(Drone::close);

@@ -1,12 +1,13 @@
 package io.orcastrike.core;
 
 /**
- * What becomes of a run that loses drones.
+ * Decides what happens when a run loses drones.
  *
  * <p>Immutable.
  *
- * @param kind what is done
- * @param tolerated the largest lost share of the team with which the run goes on, 0 to below 1
+ * @param kind the action to take
+ * @param tolerated the largest fraction of the team that may be lost without ending the run, 0 to
+ *     below 1
  */
 public record LossPolicy(Kind kind, double tolerated) {
   /** The run ends with the first loss. */

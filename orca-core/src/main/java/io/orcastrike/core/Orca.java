@@ -27,42 +27,48 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Runs load tests: by default in this process, a leader and its drones over the in-process
- * transport, or as the leader of a swarm of drones elsewhere: the same classes and the same bytes.
- * Any number may run at once; nothing is shared.
+ * Runs load tests. By default the leader and its drones run in this process. The leader can also
+ * control a remote swarm, with the same classes and messages. Runs share nothing, so any number may
+ * run at once.
  */
 public final class Orca {
   private Orca() {}
 
   /**
-   * Begins a run of a test that a loader finds.
+   * Returns a builder for running a test that a loader finds.
    *
-   * @param test what the loader understands
+   * @param test an address that the loader understands
    */
   public static Builder test(TestLoader loader, String test) {
     return new Builder(loader, test);
   }
 
-  /** Begins a run of a test that the leader sends to its drones, which must accept that. */
+  /**
+   * Returns a builder for running a test that the leader sends. The drones must accept inline
+   * tests.
+   */
   public static Builder test(InlineBundle bundle) {
     Builder builder = new Builder(InlineBundleLoader.of(bundle), bundle.address().toString());
     builder.bundle = Optional.of(bundle);
     return builder;
   }
 
-  /** Begins a run of a test on the class path; the supplier is asked once by each participant. */
+  /**
+   * Returns a builder for running a test on the class path. Each participant calls the supplier
+   * once.
+   */
   public static Builder test(Supplier<? extends LoadTest> test) {
     ClassPathLoader loader = new ClassPathLoader(test);
     return new Builder(loader, loader.name());
   }
 
   /**
-   * Begins the report of a run whose leader ended in the middle of it: of what that leader had
-   * received, and of what drones have kept since nobody took it, where such files were put into the
-   * folder. Nothing is led and no load is made; the result is one that was not completed.
+   * Returns a builder that recovers the report of a run whose leader died. It uses the data that
+   * the leader received, plus any files of unacknowledged drone results copied into the folder. No
+   * load is generated, and the run is reported as not completed.
    *
    * @param folder of that run
-   * @throws IOException if its journal cannot be read, or its leader is still there
+   * @throws IOException if the journal cannot be read, or the leader is still running
    */
   public static Builder report(TestLoader loader, Path folder) throws IOException {
     RunRecovery recovery = RunRecovery.of(folder);
@@ -73,13 +79,13 @@ public final class Orca {
     return builder;
   }
 
-  /** Begins a drone that serves the runs of a swarm with tests that its own loader finds. */
+  /** Returns a builder for a swarm drone that finds tests with its own loader. */
   public static DroneBuilder drone(TestLoader loader, Swarm swarm) {
     return new DroneBuilder(loader, swarm);
   }
 
   /**
-   * Collects what a run needs.
+   * Configures and starts a run.
    *
    * <p>Used by one thread at a time.
    */
@@ -123,15 +129,15 @@ public final class Orca {
     }
 
     /**
-     * Leads drones of a swarm, instead of some in this process. The run begins with as many as
-     * {@link #drones} says, within the time that the swarm's {@link Swarm#timing} allows.
+     * Uses a swarm instead of in-process drones. The number set by {@link #drones} must join within
+     * the time that {@link Swarm#timing} allows.
      */
     public Builder on(Swarm where) {
       swarm = Optional.of(where);
       return this;
     }
 
-    /** Takes further drones of a swarm into the team, up to a number, if they are ready in time. */
+    /** Lets extra drones join the team, up to this total, if they are ready in time. */
     public Builder maxDrones(int count) {
       if (count < 0 || count > 1_000) {
         throw new IllegalArgumentException("maxDrones must be 0 to 1,000, was " + count);
@@ -140,41 +146,40 @@ public final class Orca {
       return this;
     }
 
-    /** Says what becomes of the run when a drone is lost; by default it ends. */
+    /** Sets what happens when a drone is lost. By default the run ends. */
     public Builder onLoss(LossPolicy policy) {
       losses = policy;
       return this;
     }
 
-    /** Runs exactly those files, as a result holds them, and none if they are others now. */
+    /**
+     * Requires exactly these files, as listed in a result. The run does not start if they differ.
+     */
     public Builder lock(List<LockedFile> files) {
       lock = Optional.of(List.copyOf(files));
       return this;
     }
 
-    /** Gives a parameter. */
+    /** Sets a parameter. */
     public Builder parameter(String name, String value) {
       parameters.put(name, value);
       return this;
     }
 
-    /** Gives parameters. */
+    /** Sets several parameters. */
     public Builder parameters(Map<String, String> values) {
       parameters.putAll(values);
       return this;
     }
 
-    /**
-     * Says where the test's secrets come from, by name; may be repeated: the first source that has
-     * one counts.
-     */
+    /** Adds a function that looks up secrets by name. The first source that has a secret wins. */
     public Builder secrets(Function<String, Optional<String>> source) {
       Function<String, Optional<String>> before = secrets;
       secrets = name -> before.apply(name).or(() -> source.apply(name));
       return this;
     }
 
-    /** Multiplies every load; 1 by default. */
+    /** Scales every workload; 1 by default. */
     public Builder scale(double factor) {
       if (!(factor > 0) || Double.isInfinite(factor)) {
         throw new IllegalArgumentException("scale must be above 0, was " + factor);
@@ -183,7 +188,7 @@ public final class Orca {
       return this;
     }
 
-    /** Ends every load after a time at the latest. */
+    /** Limits the duration of every workload. */
     public Builder maxDuration(Duration maximum) {
       if (maximum.isNegative() || maximum.isZero()) {
         throw new IllegalArgumentException("maxDuration must be above 0, was " + maximum);
@@ -193,46 +198,46 @@ public final class Orca {
     }
 
     /**
-     * Keeps a rate instead of the plan's own curves. All arrivals together reach it in a straight
-     * line, and each load has the share of it that its highest rate has in the plan; users stay as
-     * many as the plan has at most.
+     * Replaces the plan's load profiles with a steady rate. The total arrival rate ramps up
+     * linearly and is split among workloads in proportion to their peak rates. User counts stay at
+     * the plan's maximum.
      *
-     * @param settle the time in which the rate is reached, as warm-up: not judged
-     * @param hold the time for which it is kept
+     * @param settle the ramp-up time, which is warm-up and not evaluated
+     * @param hold how long the rate is held
      */
     public Builder steady(Rate rate, Duration settle, Duration hold) {
       steady = Optional.of(new SteadyLoad(rate.perSecond(), settle, hold));
       return this;
     }
 
-    /** Judges by these thresholds instead of the plan's own; none: by the plan's. */
+    /** Replaces the plan's thresholds. An empty list keeps them. */
     public Builder thresholds(List<Threshold> others) {
       thresholds = List.copyOf(others);
       return this;
     }
 
-    /** Seeds everything random; by default a new seed, which stands in the result. */
+    /** Sets the seed for all randomness. The default is a new seed, recorded in the result. */
     public Builder seed(long value) {
       seed = OptionalLong.of(value);
       return this;
     }
 
-    /** Keeps a tag in the result. */
+    /** Adds a tag to the result. */
     public Builder tag(String name, String value) {
       tags.put(name, value);
       return this;
     }
 
-    /** Keeps a note in the result. */
+    /** Sets the note in the result. */
     public Builder note(String text) {
       note = text;
       return this;
     }
 
     /**
-     * Takes times as they were measured, although the generator was late, while the 99th percentile
-     * of its delays is at most this; above a second also what it dropped for being too late is left
-     * out of account. By default, zero, what the generator may have changed counts.
+     * Sets the tolerated drone delay. Timings are accepted as measured if the 99th percentile of
+     * the delays is within this limit. A limit above one second also ignores iterations that a
+     * drone dropped for being late. The default, zero, takes all drone delay into account.
      */
     public Builder maxLag(Duration time) {
       maxLag = time;
@@ -240,16 +245,16 @@ public final class Orca {
     }
 
     /**
-     * Keeps the leader's journal in a folder, in a part of it that only this user may enter; by
-     * default in memory.
+     * Writes the leader's journal to a subfolder that only this user can access. By default no
+     * journal is kept.
      */
     public Builder folder(Path path) {
       return folder(run -> path);
     }
 
     /**
-     * Keeps the leader's journal in a folder that depends on the run's id. The journal of an
-     * earlier run in the same folder is replaced, unless that run goes on.
+     * Writes the leader's journal to a folder chosen by run id. It replaces an earlier run's
+     * journal there, unless that run is still active.
      */
     public Builder folder(Function<String, Path> ofRun) {
       folder = Optional.of(ofRun);
@@ -262,7 +267,7 @@ public final class Orca {
       return this;
     }
 
-    /** Takes time from another clock than the machine's. */
+    /** Replaces the system clock. */
     public Builder clock(Clock clock) {
       this.clock = clock;
       return this;

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a plan would do, without running it.
+ * A preview of a plan's load, computed without running it.
  *
  * <p>Immutable.
  *
@@ -24,11 +24,11 @@ public record Preview(List<WorkloadPreview> workloads) {
   }
 
   /**
-   * What a workload would do.
+   * A preview of one workload.
    *
    * @param name the workload's name
    * @param unit {@code iterations/s} or {@code users}
-   * @param duration of its load, grace apart
+   * @param duration of its load, excluding the grace period
    * @param curve the target at equally spaced times, from the start to just before the end
    * @param planned iterations; empty with users, who run as many as they can
    * @param tooFewRows which feeders will run out of rows before the load's end, and when

@@ -6,18 +6,18 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
- * The part of a run's folder that no other user may enter: for its journal, and whatever else may
- * hold a secret.
+ * The owner-only subfolder of a run's folder. It holds the journal and anything else that may
+ * contain secrets.
  */
 public final class PrivateFolder {
   private PrivateFolder() {}
 
-  /** Returns where it is in a run's folder. */
+  /** Returns the path of a run's private folder. */
   public static Path in(Path run) {
     return run.resolve("private");
   }
 
-  /** Returns it, made when needed. Several processes may make it at the same time. */
+  /** Returns the private folder, creating it if needed. Several processes may call this at once. */
   public static Path makeIn(Path run) throws IOException {
     Path folder = in(run);
     Files.createDirectories(run);

@@ -5,28 +5,29 @@ import java.time.Duration;
 import java.util.function.UnaryOperator;
 
 /**
- * The times of the protocol.
+ * The protocol's intervals and timeouts.
  *
  * <p>Immutable.
  *
- * @param repeat how often what is not answered is said again
- * @param heartbeat how often leader and drones give a sign of life
+ * @param repeat how often unanswered messages are retransmitted
+ * @param heartbeat how often leader and drones send heartbeats
  * @param startLead how far ahead T0 is set
  * @param confirmBy how long before T0 all must have confirmed
- * @param goRepeat how often GO is said until T0
+ * @param goRepeat how often GO is sent until T0
  * @param late how long after T0 a drone that learns of GO still begins
- * @param joinCounts how long a JOIN counts
- * @param quorumWithin when the run is given up without a quorum
- * @param unanswered after how long without an answer a drone without load is free
+ * @param joinCounts how long a JOIN stays valid
+ * @param quorumWithin how long to wait for a quorum
+ * @param unanswered how long a drone without load waits for a response before leaving the run
  * @param lease how long after the leader sent its last answer a drone may start iterations
- * @param unacknowledged after how long without an acknowledgement a drone stops its load, and after
- *     how long an aborted drone that does not end is given up
- * @param busAway after how long without its own heartbeats a leader ends the run
- * @param suspectAfterHeartbeats after how many of its own heartbeats without a sign of life the
- *     leader counts a drone as late
- * @param lostAfterHeartbeats after how many of them as lost
+ * @param unacknowledged how long a drone continues its load without an acknowledgement; also how
+ *     long to wait for an aborted drone to end
+ * @param busAway how long the leader may miss its own heartbeats on the transport before it ends
+ *     the run
+ * @param suspectAfterHeartbeats the number of leader heartbeats after which a silent drone counts
+ *     as late
+ * @param lostAfterHeartbeats the number after which it counts as lost
  * @param keep how long a drone keeps data that nobody acknowledges
- * @param steerAhead how long before a change of the load every drone is to know of it
+ * @param steerAhead how far in advance every drone should know of a load change
  */
 @RecordBuilder
 public record ProtocolTiming(
@@ -47,7 +48,7 @@ public record ProtocolTiming(
     Duration keep,
     Duration steerAhead) {
 
-  /** Between processes. */
+  /** The timing for separate processes. */
   public static final ProtocolTiming SWARM =
       ProtocolTimingBuilder.builder()
           .repeat(Duration.ofMillis(250))
@@ -68,7 +69,7 @@ public record ProtocolTiming(
           .steerAhead(Duration.ofSeconds(5))
           .build();
 
-  /** In one process: no longer than needed. */
+  /** The timing within one process, without unnecessary waits. */
   public static final ProtocolTiming IN_PROCESS =
       ProtocolTimingBuilder.builder()
           .repeat(SWARM.repeat)
@@ -89,14 +90,15 @@ public record ProtocolTiming(
           .steerAhead(Duration.ofSeconds(1))
           .build();
 
-  /** Returns how long a leader waits for drones to say that they are released. */
+  /** Returns how long a leader waits for drones to confirm their release. */
   public Duration releaseWithin() {
     return lease.plus(joinCounts);
   }
 
   /**
-   * Returns the same times, longer or shorter by a factor. Slices stay whole seconds, and a machine
-   * on which many processes begin at once needs its second to hear of the start.
+   * Returns a copy with the durations scaled by a factor. Snapshots still cover whole seconds.
+   * {@code late} stays at least one second, which a machine needs when many processes start at
+   * once.
    */
   public ProtocolTiming scaled(double factor) {
     UnaryOperator<Duration> scale =
@@ -126,12 +128,12 @@ public record ProtocolTiming(
     return scaled.compareTo(second) < 0 ? second : scaled;
   }
 
-  /** Returns the same times with another limit for finding a quorum. */
+  /** Returns a copy with another quorum timeout. */
   public ProtocolTiming withQuorumWithin(Duration limit) {
     return with(startLead, limit);
   }
 
-  /** Returns the same times with T0 that far ahead, if it would be nearer. */
+  /** Returns this timing with T0 set at least the given time ahead. */
   public ProtocolTiming withStartLead(Duration min) {
     return startLead.compareTo(min) < 0 ? with(min, quorumWithin) : this;
   }

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A run under way. It keeps no JVM alive: who forgets it loses it when the program ends, and drones
- * of a swarm notice by themselves that their leader is gone.
+ * A run in progress. It does not keep the JVM alive, so it ends when the program exits. Swarm
+ * drones then detect that their leader is gone.
  *
  * <p>Safe for use by many threads.
  */
@@ -18,45 +18,48 @@ public interface Run {
   String id();
 
   /**
-   * Returns how the run stands, at most about a second old; empty until its load is about to begin.
-   * After the end, how it stood last: what came of it is the report's to say.
+   * Returns the run's status, at most about a second old. It is empty until the load is about to
+   * start. After the run, it is the last status; see the report for the result.
    */
   Optional<Progress> progress();
 
-  /** Returns what the run came to; empty until its end, the last sink closed. Does not wait. */
+  /**
+   * Returns the report without waiting. It is empty until the run has ended and all sinks are
+   * closed.
+   */
   Optional<RunReport> report();
 
   /**
-   * Ends the load gently: nothing more is started, what runs may finish within its grace. Does not
-   * wait. Without effect on a run that has ended.
+   * Stops the load gracefully, without waiting. No new iterations start, and running ones may
+   * finish within the grace period. Does nothing if the run has ended.
    *
-   * @param verdict what the run comes to by this, such as {@link Verdict#INTERRUPTED}
+   * @param verdict the resulting verdict, such as {@link Verdict#INTERRUPTED}
    * @param reason in plain words, for the report
    */
   void stop(Verdict verdict, String reason);
 
-  /** As {@link #stop}, but interrupts what runs. Also after {@code stop}. */
+  /** Like {@link #stop}, but interrupts running iterations. May be called after {@code stop}. */
   void abort(Verdict verdict, String reason);
 
   /**
-   * Changes the load: of a swarm within 6 s, in one process within 2 s, always at a whole second of
-   * the run and at the same everywhere; stopping and aborting within 2 s. Waits for the leader's
-   * answer, some seconds at most. Every command stands in the result, obeyed or not.
+   * Changes the load, within 6 s in a swarm or 2 s in one process. All drones apply the change at
+   * the same whole second of the run. Stop and abort take effect within 2 s. Waits a few seconds at
+   * most for the leader's response. The result lists both accepted and refused commands.
    *
-   * @param by who wants it, for the result, such as {@code terminal}
+   * @param by the sender to show in the result, such as {@code terminal}
    */
   SteeringResponse steer(SteeringCommand command, String by) throws InterruptedException;
 
   /**
-   * Waits for the run's end, the last sink closed.
+   * Waits until the run has ended and all sinks are closed.
    *
-   * @return what it came to, also where it never began to load
+   * @return the report, even if the load never started
    * @throws InterruptedException if the calling thread is interrupted; the run goes on
    */
   RunReport await() throws InterruptedException;
 
   /**
-   * As {@link #await()}, but not for longer than a time.
+   * Like {@link #await()}, but with a timeout.
    *
    * @return empty if the run had not ended by then
    */

@@ -15,10 +15,10 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An iteration on its own: it belongs to no run, does not wait in pauses, and remembers what
- * happened. In all else it is as one of a run.
+ * An iteration outside of any run. It skips pauses and records its events. Otherwise it behaves
+ * like a normal iteration.
  *
- * <p>Used as {@link Iteration} says.
+ * <p>The usage rules of {@link Iteration} apply.
  */
 public final class StandaloneIteration implements Iteration, AutoCloseable {
   private final LoneIteration lone;
@@ -27,7 +27,7 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
   private final List<IterationEvent> events = Collections.synchronizedList(new ArrayList<>());
 
   /**
-   * Makes an iteration of no plan: any feeder gives it the row at its number.
+   * Creates an iteration without a plan. Its number selects the row of each feeder.
    *
    * @param tests where feeders find their files
    */
@@ -35,7 +35,7 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
     this(LoneIteration.of(number), Optional.of(tests));
   }
 
-  /** Makes one of a plan. */
+  /** Creates an iteration that belongs to a plan. */
   StandaloneIteration(LoneIteration lone) {
     this(lone, Optional.empty());
   }
@@ -115,7 +115,7 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
     return real.ofUser(key, maker);
   }
 
-  /** Ends the user: closes what it kept. */
+  /** Ends the user and closes its resources. */
   @Override
   public void close() {
     lone.close();

@@ -35,7 +35,7 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A run that a leader in this process leads: drones of its own, or those of a swarm. */
+/** A run whose leader is in this process, with local drones or a swarm. */
 final class StartedRun implements Run {
   private static final Logger LOG = LoggerFactory.getLogger(StartedRun.class);
 
@@ -106,7 +106,7 @@ final class StartedRun implements Run {
     return new StartedRun(id, leader, result);
   }
 
-  /** Returns what was chosen for a run. */
+  /** Returns the settings for a run. */
   static RunSettings options(Orca.Builder asked, TestBundle found) {
     return RunSettingsBuilder.builder()
         .test(found.address())
@@ -206,7 +206,7 @@ final class StartedRun implements Run {
     return new IllegalStateException("the leader failed: " + cause, cause);
   }
 
-  /** Ids of runs: their time, so that they sort, and some random digits. */
+  /** Generates run ids from a sortable timestamp and random digits. */
   private static final class RunIds {
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);

@@ -11,16 +11,16 @@ import io.orcastrike.api.Workload;
 import java.time.Duration;
 
 /**
- * A load that stays as it is, instead of a plan's own curves. All arrivals together reach a rate in
- * a straight line, which is warm-up, and then keep it. Each load has the share of it that its own
- * highest rate has among those of the plan. Users stay as many as the plan has at most, and a fixed
- * number of iterations stays what it is: they are the surroundings, and not what is searched.
+ * A constant load that replaces a plan's load profiles. The total arrival rate ramps up linearly as
+ * warm-up and is then held. It is split among workloads in proportion to their peak rates. User
+ * counts stay at the plan's maximum and fixed iteration counts are unchanged, because both are
+ * background load for the search.
  *
  * <p>Immutable.
  *
- * @param perSecond of all arrivals together
- * @param settle the time in which the rate is reached, which is not judged
- * @param hold the time for which it is kept
+ * @param perSecond the total arrival rate
+ * @param settle the ramp-up time, which is not evaluated
+ * @param hold how long the rate is held
  */
 public record SteadyLoad(double perSecond, Duration settle, Duration hold) {
   /** Checks the values. */
@@ -38,12 +38,12 @@ public record SteadyLoad(double perSecond, Duration settle, Duration hold) {
     }
   }
 
-  /** Returns the sum of the highest rates of a plan's loads; 0 where none has an arrival rate. */
+  /** Returns the sum of the workloads' peak rates; 0 if none has an arrival rate. */
   public static double highest(Plan plan) {
     return plan.workloads().stream().mapToDouble(SteadyLoad::highest).sum();
   }
 
-  /** Returns the share of the arrivals of a plan, 0 to 1, that a load of it has. */
+  /** Returns a workload's share of the plan's arrivals, 0 to 1. */
   public static double share(Workload workload, Plan plan) {
     return highest(workload) / highest(plan);
   }
@@ -57,9 +57,9 @@ public record SteadyLoad(double perSecond, Duration settle, Duration hold) {
   }
 
   /**
-   * Returns the profile of a plan's load under this one.
+   * Returns a workload's profile under this steady load.
    *
-   * @throws IllegalArgumentException if no load of the plan has an arrival rate
+   * @throws IllegalArgumentException if no workload has an arrival rate
    */
   public LoadProfile of(Workload workload, Plan plan) {
     if (highest(plan) == 0) {

@@ -4,7 +4,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody wants of a run's load while it is made.
+ * A command that changes the load during a run.
  *
  * <p>Immutable.
  */
@@ -15,14 +15,14 @@ public sealed interface SteeringCommand {
   /** The highest factor of a rate. */
   double MAX_FACTOR = 100;
 
-  /** Begin nothing more for now; the plan goes on where it was. */
+  /** Pauses the start of new iterations. The plan later continues where it left off. */
   record Pause() implements SteeringCommand {}
 
-  /** Go on after a pause. */
+  /** Resumes after a pause. */
   record Resume() implements SteeringCommand {}
 
   /**
-   * Make every arrival rate another.
+   * Scales every arrival rate.
    *
    * @param factor of the plan's own rate: 1 is as planned
    */
@@ -41,17 +41,17 @@ public sealed interface SteeringCommand {
     }
   }
 
-  /** Begin nothing more; what runs may finish within its grace. */
+  /** Starts no more iterations. Running ones may finish within the grace period. */
   record Stop() implements SteeringCommand {}
 
-  /** Begin nothing more, and interrupt what runs. */
+  /** Starts no more iterations and interrupts running ones. */
   record Abort() implements SteeringCommand {}
 
   /**
-   * Reads a command as people write it: {@code pause}, {@code resume}, {@code rate 1.5}, {@code
-   * stop}, {@code abort}.
+   * Parses a command: {@code pause}, {@code resume}, {@code rate 1.5}, {@code stop} or {@code
+   * abort}.
    *
-   * @throws IllegalArgumentException if it is none
+   * @throws IllegalArgumentException if the text is not a valid command
    */
   static SteeringCommand parse(String text) {
     String[] words = text.strip().split("\\s+", 3);

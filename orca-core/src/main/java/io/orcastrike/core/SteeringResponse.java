@@ -1,11 +1,11 @@
 package io.orcastrike.core;
 
 /**
- * What a run says to a command.
+ * A run's response to a steering command.
  *
  * <p>Immutable.
  *
- * @param accepted whether it obeys
+ * @param accepted whether the command was accepted
  * @param text in plain words: when the command takes effect, or why it is refused
  */
 public record SteeringResponse(boolean accepted, String text) {

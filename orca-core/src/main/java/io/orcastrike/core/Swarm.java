@@ -4,16 +4,16 @@ import io.orcastrike.spi.Transport;
 import java.util.regex.Pattern;
 
 /**
- * Where leader and drones of different processes meet.
+ * The connection settings shared by a leader and drones in different processes.
  *
- * <p>Immutable; the transport belongs to whoever made it.
+ * <p>Immutable. The caller keeps ownership of the transport.
  *
  * @param transport carries the messages
  * @param namespace keeps swarms on one transport apart
- * @param timing the times of the protocol; the same everywhere
+ * @param timing the protocol timing; must be the same for all participants
  */
 public record Swarm(Transport transport, String namespace, ProtocolTiming timing) {
-  /** The namespace where none is chosen. */
+  /** The default namespace. */
   public static final String DEFAULT_NAMESPACE = "default";
 
   private static final Pattern NAMESPACE = Pattern.compile("[A-Za-z0-9._-]{1,64}");
@@ -24,9 +24,9 @@ public record Swarm(Transport transport, String namespace, ProtocolTiming timing
   }
 
   /**
-   * Returns a namespace, once it is checked.
+   * Validates a namespace and returns it.
    *
-   * @throws IllegalArgumentException if it has other characters than those of a namespace
+   * @throws IllegalArgumentException if its characters or length are invalid
    */
   public static String requireNamespace(String namespace) {
     if (!NAMESPACE.matcher(namespace).matches()) {
@@ -37,17 +37,17 @@ public record Swarm(Transport transport, String namespace, ProtocolTiming timing
     return namespace;
   }
 
-  /** Returns the swarm that meets on a transport. */
+  /** Returns a swarm on the transport, with default settings. */
   public static Swarm on(Transport transport) {
     return new Swarm(transport, DEFAULT_NAMESPACE, ProtocolTiming.SWARM);
   }
 
-  /** Returns a swarm apart from others on the same transport. */
+  /** Returns a copy with another namespace, separate from other swarms on the transport. */
   public Swarm namespace(String name) {
     return new Swarm(transport, name, timing);
   }
 
-  /** Returns the same swarm with other times. */
+  /** Returns a copy with another protocol timing. */
   public Swarm timing(ProtocolTiming times) {
     return new Swarm(transport, namespace, times);
   }

@@ -3,15 +3,15 @@ package io.orcastrike.core;
 import java.time.Duration;
 
 /**
- * A drone that serves one run after another. Like a {@link Run}, it keeps no JVM alive.
+ * A drone that serves one run after another. Like a {@link Run}, it does not keep the JVM alive.
  *
  * <p>Safe for use by many threads.
  */
 public interface SwarmDrone extends AutoCloseable {
 
   /**
-   * Waits until the drone has ended: closed, or unfit for further runs because iterations of a test
-   * did not end although interrupted. Then its process should be started anew.
+   * Waits until the drone is closed or unfit for further runs. It is unfit if iterations keep
+   * running after an interrupt. Its process should then be restarted.
    *
    * @return whether it is unfit
    */
@@ -21,19 +21,19 @@ public interface SwarmDrone extends AutoCloseable {
   boolean isBusy();
 
   /**
-   * Ends the drone gently: it takes part in no further run, carries out the one that it has begun
-   * to prepare or to load, and ends. Waits for that; after a time it is closed all the same, and
-   * waited for no longer than handing over takes.
+   * Shuts the drone down gracefully and waits for it. The drone joins no new runs, but finishes the
+   * one it is preparing or running. After the timeout it is closed anyway, with a short wait to
+   * hand over results.
    *
-   * @param max how long a run may go on
+   * @param max how long the current run may continue
    * @throws InterruptedException if the calling thread is interrupted; the drone is drained, but
    *     not closed
    */
   void drain(Duration max) throws InterruptedException;
 
   /**
-   * Ends the drone; returns at once. A run under way loses it: its load is interrupted, what was
-   * recorded is handed over, for a few seconds at most.
+   * Stops the drone and returns at once. A run in progress loses this drone. Its load is
+   * interrupted, and it spends at most a few seconds handing over results.
    */
   @Override
   void close();

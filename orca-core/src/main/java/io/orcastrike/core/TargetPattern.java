@@ -5,12 +5,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Which targets are meant: a host, or all whose names are below one, on a port or on any.
+ * A pattern that matches a host or its subdomains, on one port or any.
  *
  * <p>Immutable.
  *
- * @param host as a {@link Target} has it
- * @param below whether names below the host are meant, and not the host itself
+ * @param host normalized as in {@link Target}
+ * @param below whether to match subdomains instead of the host itself
  * @param port 0: any
  */
 public record TargetPattern(String host, boolean below, int port) {
@@ -19,10 +19,10 @@ public record TargetPattern(String host, boolean below, int port) {
   private static final Pattern IPV4 = Pattern.compile("[0-9.]+");
 
   /**
-   * Reads {@code host}, {@code host:port}, or the same with {@code *.} before it; an address of
-   * IPv6 stands in brackets.
+   * Parses {@code host} or {@code host:port}, with an optional {@code *.} prefix. IPv6 addresses go
+   * in brackets.
    *
-   * @throws IllegalArgumentException if it is none of these
+   * @throws IllegalArgumentException if the text has another form
    */
   public static TargetPattern of(String text) {
     Matcher parts = FORM.matcher(text);
@@ -47,7 +47,7 @@ public record TargetPattern(String host, boolean below, int port) {
     return isHost && (port == 0 || port == target.port());
   }
 
-  /** Returns it as {@link #of} reads it. */
+  /** Returns the pattern in the form that {@link #of} parses. */
   @Override
   public String toString() {
     return (below ? "*." : "")

@@ -11,9 +11,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * What a process's environment has for tests. A parameter is in {@code ORCA_PARAM_<name>}. A secret
- * is in {@code ORCA_SECRET_<NAME>}, or in the file that {@code ORCA_SECRET_<NAME>_FILE} names,
- * without a line break at its end; its name matches as it is, or in upper case with underscores.
+ * Reads test parameters and secrets from environment variables. A parameter is in {@code
+ * ORCA_PARAM_<name>}. A secret is in {@code ORCA_SECRET_<NAME>}, or in the file named by {@code
+ * ORCA_SECRET_<NAME>_FILE}, minus a trailing line break. A secret's name matches as is, or in upper
+ * case with underscores.
  *
  * <p>As a function it returns secrets by name, for {@link Orca.Builder#secrets}.
  *
@@ -25,7 +26,7 @@ public final class TestEnvironment implements Function<String, Optional<String>>
 
   private final Map<String, String> variables;
 
-  /** Makes it of the environment's variables. */
+  /** Creates an instance from environment variables. */
   public TestEnvironment(Map<String, String> variables) {
     this.variables = Map.copyOf(variables);
   }
@@ -35,7 +36,7 @@ public final class TestEnvironment implements Function<String, Optional<String>>
     return named(PARAMETER);
   }
 
-  /** Returns the variables that begin with a prefix, by what follows it. */
+  /** Returns the variables with a prefix, keyed by the rest of their name. */
   public Map<String, String> named(String prefix) {
     Map<String, String> found = new TreeMap<>();
     variables.forEach(
@@ -82,7 +83,7 @@ public final class TestEnvironment implements Function<String, Optional<String>>
     }
   }
 
-  /** Returns what a file holds, without a line break at its end, which editors put there. */
+  /** Returns a file's content without the trailing line break that editors add. */
   public static String content(Path file) throws IOException {
     return Files.readString(file).replaceFirst("\\R$", "");
   }

@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a threshold as {@link Threshold#toString} writes it. Blanks around {@code <}, {@code >} and
- * units may be left out, and a time may be in seconds. What has no unit is a number of the author's
- * own: {@code p95(size) < 800} looks at a distribution, {@code p95(size) < 800 ms} at a scenario.
+ * Parses a threshold in the format of {@link Threshold#toString}. Spaces around {@code <}, {@code
+ * >} and units are optional, and times may be in seconds. A bound without a unit refers to a custom
+ * metric: {@code p95(size) < 800} checks a distribution, {@code p95(size) < 800 ms} a scenario.
  */
 public final class ThresholdParser {
   private static final String TIME = "(\\d{1,9}(?:\\.\\d{1,9})?) ?(ms|s|m|h)";
@@ -123,7 +123,7 @@ public final class ThresholdParser {
     };
   }
 
-  /** Only the unit tells a time from what an author measures. */
+  /** Only the unit distinguishes a latency from a custom distribution. */
   private Metric statistic(Statistic statistic) {
     if (unit().isEmpty() && of != null) {
       return new Metric.Distribution(statistic, of);

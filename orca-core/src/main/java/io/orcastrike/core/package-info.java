@@ -1,7 +1,6 @@
 /**
- * Leads and carries out runs, for programs that embed them: {@link io.orcastrike.core.Orca} starts
- * a leader, with drones of its own in this process or with those of a swarm, or a drone that serves
- * the leaders of a swarm.
+ * The API for embedding Orca. {@link io.orcastrike.core.Orca} starts a leader, with in-process
+ * drones or a swarm. It can also start a drone that joins a swarm.
  *
  * <pre>{@code
  * Run run = Orca.test(ShopTest::new)
@@ -19,15 +18,12 @@
  * }</pre>
  *
  * <p>From any thread, {@link io.orcastrike.core.Run#steer} changes the load and {@link
- * io.orcastrike.core.Run#stop} ends it early, with a whole report of what there was. What a run
- * comes to is always a report, never an exception; what cannot begin at all says so when it is
- * started.
+ * io.orcastrike.core.Run#stop} ends it early, with a full report up to that point. A run's outcome
+ * is a report, not an exception. If a run cannot start at all, {@code start} throws.
  *
- * <p>Nothing here is global. Runs and drones of one JVM share no state, however many there are at
- * once. All threads are daemons or virtual, and are gone when a run has ended or a drone is closed:
- * a program that should outlive its {@code main} until a run has ended awaits it. Nothing exits the
- * JVM, adds shutdown hooks, prints, or reads the environment; what there is to say while a run goes
- * on is said to SLF4J.
+ * <p>Runs and drones in one JVM share no state. All threads are daemon or virtual threads, and end
+ * with their run or drone. To keep the JVM alive during a run, await the run. Nothing exits the
+ * JVM, adds shutdown hooks, prints, or reads the environment. Logging goes to SLF4J.
  */
 @NullMarked
 package io.orcastrike.core;

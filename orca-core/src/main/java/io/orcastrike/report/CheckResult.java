@@ -1,11 +1,11 @@
 package io.orcastrike.report;
 
 /**
- * How a check came out, warm-up apart.
+ * The pass and fail counts of a check, excluding warm-up.
  *
  * <p>Immutable.
  *
- * @param scenario where it stands
+ * @param scenario the scenario that contains the check
  * @param name the check's name
  * @param passed how often it passed
  * @param failed how often it did not

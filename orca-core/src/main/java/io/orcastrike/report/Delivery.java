@@ -1,12 +1,12 @@
 package io.orcastrike.report;
 
 /**
- * What became of a run's results on their way to a place outside.
+ * The outcome of delivering a run's results to an external system.
  *
  * <p>Immutable.
  *
  * @param sink the sink's name
- * @param complete whether all of them arrived
- * @param text how many did, and what became of the others, in plain words
+ * @param complete whether all results arrived
+ * @param text how many arrived and what happened to the rest
  */
 public record Delivery(String sink, boolean complete, String text) {}

@@ -9,9 +9,9 @@ import org.HdrHistogram.HistogramIterationValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The distribution of whole, non-negative numbers, such as microseconds, kept to three digits: the
- * one type for latencies everywhere. Adding two is exact: the sum is bit for bit the distribution
- * of all values.
+ * A distribution of non-negative integers, such as microseconds, with three significant digits. All
+ * latencies use this type. Adding two distributions is exact: the result is identical to recording
+ * all values in one.
  *
  * <p>Immutable.
  */
@@ -39,10 +39,9 @@ public final class Distribution {
   }
 
   /**
-   * Reads a distribution that {@link #encoded()} wrote. Safe on hostile bytes: everything is
-   * bounded before it is read.
+   * Decodes the output of {@link #encoded()}. Safe on hostile input: all sizes are checked first.
    *
-   * @throws IllegalArgumentException if the bytes are no such distribution
+   * @throws IllegalArgumentException if the bytes are not a valid distribution
    */
   public static Distribution decode(byte[] encoded) {
     return new Distribution(DistributionCodec.decode(encoded));
@@ -59,8 +58,7 @@ public final class Distribution {
   }
 
   /**
-   * Returns the value that a share of all values does not exceed, exact to three digits; 0 when
-   * empty.
+   * Returns the value at a percentile, to three significant digits; 0 when empty.
    *
    * @param percent above 0, at most 100
    */
@@ -68,7 +66,7 @@ public final class Distribution {
     return isEmpty() ? 0 : histogram().getValueAtPercentile(percent);
   }
 
-  /** Returns the share of values, 0 to 1, that are at most as large as a value; 0 when empty. */
+  /** Returns the fraction of values, 0 to 1, at or below the given value; 0 when empty. */
   public double shareAtOrBelow(long value) {
     return isEmpty() ? 0 : histogram().getPercentileAtOrBelowValue(value) / 100;
   }
@@ -122,16 +120,16 @@ public final class Distribution {
   }
 
   /**
-   * Returns the same distribution in little memory: some hundred bytes instead of some ten
-   * thousand. It is decoded each time that it is asked for more than its count.
+   * Returns a compact copy, which takes hundreds of bytes instead of tens of thousands. It is
+   * decoded on every access, except for its count.
    */
   public Distribution packed() {
     return packed != null || isEmpty() ? this : new Distribution(count, encoded());
   }
 
   /**
-   * Returns how much memory this takes unpacked, in bytes. The least counts as much as one that has
-   * grown to some seconds, in microseconds: sums of it soon do.
+   * Returns the unpacked size in bytes. The minimum is the size needed for latencies of a few
+   * seconds, in microseconds, because merged distributions soon grow that large.
    */
   public int unpackedBytes() {
     return Math.max(MIN_BYTES, histogram().getEstimatedFootprintInBytes());

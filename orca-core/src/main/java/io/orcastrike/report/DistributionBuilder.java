@@ -4,7 +4,7 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects values, or sums distributions. Takes memory from the first value on.
+ * Collects values or merges distributions. Allocates memory when the first value is added.
  *
  * <p>Used by one thread at a time.
  */
@@ -51,14 +51,14 @@ public final class DistributionBuilder {
     return histogram == null ? 0 : histogram.getTotalCount();
   }
 
-  /** Returns what was collected; goes on collecting. */
+  /** Returns the distribution so far. The builder stays usable. */
   public Distribution build() {
     return histogram == null || count() == 0
         ? Distribution.EMPTY
         : new Distribution(histogram.copy());
   }
 
-  /** Forgets what was collected, keeping the memory for what comes. */
+  /** Removes all values and keeps the memory for reuse. */
   public void clear() {
     if (histogram != null) {
       histogram.reset();

@@ -16,7 +16,7 @@ final class DistributionCodec {
   private static final int COOKIE = 0x1c849313;
   private static final int HEADER = 40;
 
-  /** Where the highest value stands that the histogram has room for. */
+  /** The offset of the highest trackable value in the header. */
   private static final int HIGHEST_AT = 24;
 
   /** Three digits and any long value need at most 54 x 1024 counts of at most 9 bytes each. */
@@ -24,7 +24,7 @@ final class DistributionCodec {
 
   private static final int MAX_BYTES = HEADER + MAX_COUNTS * 9;
 
-  /** Beyond, sums would lose digits, and at some point their sign. */
+  /** Above this, sums would lose precision and eventually overflow. */
   private static final long MAX_VALUES = 1L << 53;
 
   private DistributionCodec() {}
@@ -119,7 +119,7 @@ final class DistributionCodec {
     rule(ratio == 1.0, "a distribution's ratio must be 1, was ", ratio);
   }
 
-  /** Reads the counts: one that is negative stands for so many zeros. */
+  /** Validates the counts. A count of -n encodes n zeros. */
   private static void checkCounts(ByteBuffer payload) {
     long sum = 0;
     while (payload.hasRemaining()) {
@@ -131,7 +131,7 @@ final class DistributionCodec {
     }
   }
 
-  /** Reads seven bits a byte, the lowest first; of the ninth byte all eight. */
+  /** Reads a ZigZag varint: seven bits per byte, lowest first, and all eight of the ninth byte. */
   private static long zigZag(ByteBuffer in) {
     long bits = 0;
     for (int shift = 0; shift < 56; shift += 7) {

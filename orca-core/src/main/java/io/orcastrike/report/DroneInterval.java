@@ -4,21 +4,21 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /**
- * What one drone recorded in an interval. Each iteration and step stands in exactly one interval of
- * one drone, so that sums over all of them are those of the run.
+ * One drone's measurements for an interval. Each iteration and step is counted in exactly one
+ * interval of one drone, so the intervals add up to the run's totals.
  *
  * <p>Immutable.
  *
- * @param drone its place in the team, from 0
- * @param name for people
- * @param process one start of a drone: its identity
- * @param number of the interval: no later one of the process has the same, its other parts do
+ * @param drone its index in the team, from 0
+ * @param name the display name
+ * @param process the id of the drone process, new for each start
+ * @param number identifies the interval within the process; all its parts share it
  * @param fromSecond of the run
  * @param toSecond of the run, exclusive
- * @param series what ended
+ * @param series the iterations and steps that ended
  * @param totals iterations that were due, begun, dropped and ended
  * @param closes whether it is the last part of an interval with very many series
- * @param stats how the drone itself did; nothing known but in the last part
+ * @param stats the drone's own statistics; only set in the last part
  */
 @RecordBuilder
 public record DroneInterval(
@@ -40,11 +40,11 @@ public record DroneInterval(
   }
 
   /**
-   * How a drone did.
+   * A drone's own statistics.
    *
-   * @param lag microseconds that iterations started late, warm-up apart
+   * @param lag microseconds that iterations started late, excluding warm-up
    * @param probe microseconds that a virtual thread woken every 10 ms woke late
-   * @param health the worst of its seconds
+   * @param health the worst per-second values
    * @param inFlight iterations running at the end
    */
   public record Stats(Distribution lag, Distribution probe, DroneHealth health, long inFlight) {}

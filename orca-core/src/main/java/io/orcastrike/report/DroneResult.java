@@ -5,24 +5,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a drone of the team did.
+ * The result of one drone in the team.
  *
  * <p>Immutable.
  *
- * @param number its place in the team, from 0
- * @param name for people
- * @param process one start of a drone: its identity
+ * @param number its index in the team, from 0
+ * @param name the display name
+ * @param process the id of the drone process, new for each start
  * @param state how it ended
  * @param totals its iterations
- * @param lag microseconds that iterations started late for reasons of the drone, warm-up apart
+ * @param lag microseconds that iterations started late because of the drone, excluding warm-up
  * @param probe microseconds that a virtual thread woken every 10 ms woke late
- * @param startSkewMicros its load began that much after the instant all had agreed on, by the
- *     leader's clock; below 0: before
- * @param startSkewBoundMicros by which that may be wrong, either way: half the shortest round trip
- *     by which the clocks were compared
- * @param health the worst of its seconds
+ * @param startSkewMicros how long after the agreed time its load started, by the leader's clock;
+ *     negative if early
+ * @param startSkewBoundMicros the skew's error bound, either way: half the shortest round trip used
+ *     to compare the clocks
+ * @param health the worst per-second values
  * @param results free-form results the test handed back
- * @param warnings what its numbers suffer from, in plain words
+ * @param warnings problems that affect its numbers
  */
 @RecordBuilder
 public record DroneResult(

@@ -11,7 +11,7 @@ import java.util.List;
  * @param count how often
  * @param firstSecond of the run
  * @param lastSecond of the run
- * @param samples their first message, as it was, and up to two that differ from it in more than
+ * @param samples the first message, verbatim, and up to two that differ from it in more than
  *     numbers and ids
  * @param response the beginning of one response, its status line first; empty: none is known
  */

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How much of a measured time may be the generator's own delay. Response time counts from when an
- * iteration was due, so a generator that is late can only make it longer.
+ * Estimates how much of a measured time may be the drone's own delay. Response time counts from
+ * when an iteration was due, so a late drone can only increase it.
  *
  * <p>Two things delay an iteration: it began late, and its thread woke late after each step. The
  * first is known of each iteration, as the difference between response and service time. The second
@@ -18,13 +18,13 @@ import java.util.Locale;
  *
  * <p>Immutable.
  *
- * @param lag microseconds that iterations began late for reasons of the drone
+ * @param lag microseconds that iterations started late because of the drone
  * @param wakeUps microseconds that a thread woke late
  */
 public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
   private static final long MAX_SILENT_MICROS = 5_000;
 
-  /** Nothing is known of the generator, or it was never late. */
+  /** No delay is known, or the drone was never late. */
   public static final GeneratorDelay NONE =
       new GeneratorDelay(Distribution.EMPTY, Distribution.EMPTY);
 
@@ -39,15 +39,15 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
     return new GeneratorDelay(lag.build(), wakeUps.build());
   }
 
-  /** Tells whether the 99th percentile of every delay is at most a time. */
+  /** Tells whether the 99th percentiles of both delays are within the limit. */
   public boolean isWithin(Duration max) {
     return Math.max(lag.percentile(99), wakeUps.percentile(99)) <= max.toNanos() / 1_000;
   }
 
   /**
-   * Returns how many microseconds of a series' percentile may be the generator's.
+   * Returns how many microseconds of a series' percentile may be drone delay.
    *
-   * @param all series of the run, by which the steps of an iteration are counted
+   * @param all all series of the run, used to count the steps per iteration
    */
   public long micros(SeriesStats series, double percent, List<SeriesStats> all) {
     long steps = series.key().isIteration() ? stepsOf(series.key(), all) : 1;
@@ -55,7 +55,7 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
   }
 
   /**
-   * Returns how many microseconds of a percentile may be the generator's.
+   * Returns how many microseconds of a percentile may be drone delay.
    *
    * @param response from due to end; empty for steps
    * @param service from actual start to end, of the same iterations or steps
@@ -67,10 +67,10 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
   }
 
   /**
-   * Returns what a reader of times must know: each scenario of which more than a tenth of the 95th
-   * percentile, and more than 5 ms, may be the generator's.
+   * Returns a warning for each scenario where drone delay may exceed both 5 ms and a tenth of the
+   * 95th percentile.
    *
-   * @param maxLag with delays up to this times are taken as measured, so nothing is told
+   * @param maxLag delays up to this limit cause no warnings
    */
   public List<String> told(List<SeriesStats> all, Duration maxLag) {
     List<String> told = new ArrayList<>();
@@ -96,7 +96,7 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
     return told;
   }
 
-  /** What waited for the in-flight limit began late as well, but not for reasons of the drone. */
+  /** Returns the start delay caused by the drone, as opposed to waiting for the in-flight limit. */
   private long lateStart(Distribution response, Distribution service, double percent) {
     long late = response.percentile(percent) - service.percentile(percent);
     return Math.max(0, Math.min(late, lag.percentile(Math.max(99, percent))));

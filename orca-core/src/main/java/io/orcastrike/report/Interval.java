@@ -3,7 +3,8 @@ package io.orcastrike.report;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
- * A piece of the time series: starts stand at their actual start, the rest at its end.
+ * One interval of the run's timeline. Starts are counted when they actually happen, and outcomes
+ * and latencies when the iteration ends.
  *
  * <p>Immutable.
  *
@@ -31,7 +32,7 @@ public record Interval(
     Distribution response,
     Distribution service) {
 
-  /** Returns the interval of both, this one being the earlier. */
+  /** Merges this interval with a later one. */
   public Interval join(Interval later) {
     return IntervalBuilder.builder()
         .fromSecond(fromSecond)

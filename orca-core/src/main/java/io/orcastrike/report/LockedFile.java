@@ -1,7 +1,7 @@
 package io.orcastrike.report;
 
 /**
- * A file of a test, told by its content.
+ * A file of a test, identified by its digest.
  *
  * <p>Immutable.
  *

@@ -4,7 +4,7 @@ package io.orcastrike.report;
 public enum Outcome {
   /** Its code returned. */
   SUCCEEDED,
-  /** Its code threw, a requirement did not hold, or it was cut at the end of its grace. */
+  /** Its code threw, a requirement failed, or it was cut off at the end of the grace period. */
   FAILED,
   /** The run was aborted, or the drone lost its lease, while it ran. */
   INTERRUPTED

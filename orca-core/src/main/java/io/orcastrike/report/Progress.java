@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How a run stands, once a second.
+ * The current status of a run, updated once a second.
  *
  * <p>Immutable.
  *
@@ -14,14 +14,14 @@ import java.util.List;
  * @param state what the run is doing
  * @param steering how it is steered
  * @param totals up to now
- * @param series up to now, warm-up apart
+ * @param series so far, excluding warm-up
  * @param recent the last seconds that all drones have covered, latest last; at most 60
  * @param oldestRunning the age of the longest-running iteration
- * @param thresholds as judged up to now
+ * @param thresholds as evaluated so far
  * @param errors up to now, most frequent first
- * @param drones as they stand
+ * @param drones their current status
  * @param losses drones that were lost, in order
- * @param invalid why the load is not made as planned so far; empty: it is
+ * @param invalid why the load so far differs from the plan; empty if it does not
  */
 @RecordBuilder
 public record Progress(
@@ -41,9 +41,9 @@ public record Progress(
 
   /** What a run is doing. */
   public enum State {
-    /** Load is made. */
+    /** Load is being generated. */
     RUNNING,
-    /** No more is started; what runs may finish. */
+    /** No new iterations start. Running ones may finish. */
     FINISHING
   }
 
@@ -51,18 +51,18 @@ public record Progress(
    * How the load is steered.
    *
    * @param factor by which arrival rates are multiplied; 1: as planned
-   * @param paused whether nothing is started until somebody says so
+   * @param paused whether the load is paused
    */
   public record Steering(double factor, boolean paused) {
-    /** As the plan has it. */
+    /** The planned load, unchanged. */
     public static final Steering PLANNED = new Steering(1, false);
   }
 
   /**
-   * How a drone stands.
+   * The current status of a drone.
    *
-   * @param name for people
-   * @param working whether its signs of life arrive
+   * @param name the display name
+   * @param working whether its heartbeats arrive
    * @param late whether its data is behind
    * @param inFlight iterations running
    * @param health of its last second

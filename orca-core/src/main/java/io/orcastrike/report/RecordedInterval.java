@@ -1,15 +1,15 @@
 package io.orcastrike.report;
 
 /**
- * What was recorded in an interval of a run, as the run's folder keeps it for ever: of one drone,
- * or of the swarm. Intervals are ten seconds long, and others where a drone's last second, a loss
- * or the end of the run makes them so.
+ * The measurements of one drone or of the swarm for an interval, as stored permanently in the run's
+ * folder. Intervals last ten seconds, except around a drone's last second, a loss or the end of the
+ * run.
  */
 public sealed interface RecordedInterval permits DroneInterval, SwarmInterval {
 
   /** Returns the interval's first second of the run. */
   int fromSecond();
 
-  /** Returns the second after its last. */
+  /** Returns the interval's end second, exclusive. */
   int toSecond();
 }

@@ -7,23 +7,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What is known of a run when its load begins.
+ * The description of a run, available when its load starts.
  *
  * <p>Immutable.
  *
  * @param runId sorts by time
  * @param plan the plan's name
- * @param targets where the load was to go, as the plan declares it: each host:port
+ * @param targets the targets that the plan declares, each as host:port
  * @param test where the test came from: a class, a file, coordinates
  * @param lock the exact files, with their SHA-256
  * @param startedAt when the first arrival may be due
- * @param planned how long the load lasts, grace apart
- * @param seed of everything random
+ * @param planned the load's duration, excluding the grace period
+ * @param seed the seed for all randomness
  * @param scale by which every load was multiplied
  * @param parameters as given
  * @param tags as given, for finding runs again
- * @param note as given, for people
- * @param maxLag a generator whose delays had at most this 99th percentile counted as never late
+ * @param note free text, as given
+ * @param maxLag drone delays are ignored if their 99th percentile is at most this
  * @param drones the team's names, in order
  * @param orcaVersion of the leader
  * @param javaVersion of the leader
@@ -56,7 +56,7 @@ public record RunInfo(
     drones = List.copyOf(drones);
   }
 
-  /** Begins a description with what it cannot be without; all else is empty, or zero. */
+  /** Returns a builder with the required values set. The scale is 1; the rest is empty or zero. */
   public static RunInfoBuilder builder(String runId, String plan) {
     return RunInfoBuilder.builder()
         .runId(runId)

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a run came to.
+ * The final result of a run.
  *
  * <p>Immutable.
  *
@@ -23,16 +23,16 @@ import java.util.Optional;
  * @param series by workload, scenario, step and outcome; warm-up has series of its own
  * @param thresholds in the order of the plan
  * @param errors most frequent first, at most 100 groups
- * @param slowest iterations of each scenario, the slowest first, warm-up apart
+ * @param slowest the slowest iterations of each scenario, slowest first, excluding warm-up
  * @param checks in the order of their names
- * @param counters of the author's own, summed over the swarm, warm-up apart
- * @param distributions of the author's own, warm-up apart
+ * @param counters custom counters, summed over the swarm, excluding warm-up
+ * @param distributions custom distributions, excluding warm-up
  * @param drones in the order of the team
  * @param losses drones that were lost, in order
  * @param timeline at most 600 intervals
- * @param timeSeries how every series went over time
+ * @param timeSeries each series over time
  * @param steering commands that changed the run, or were refused, in order
- * @param deliveries what became of the results on their way to places outside
+ * @param deliveries the outcomes of delivering the results to external systems
  * @param warnings what a reader should know, in plain words
  */
 @RecordBuilder
@@ -98,12 +98,12 @@ public record RunReport(
     return RunReportBuilder.builder(this).verdict(other).reasons(itsReasons).build();
   }
 
-  /** Returns a series, if anything was measured of it. */
+  /** Returns the stats of a series, if it has any measurements. */
   public Optional<SeriesStats> find(SeriesKey key) {
     return series.stream().filter(candidate -> candidate.key().equals(key)).findFirst();
   }
 
-  /** Begins a report with what it cannot be without; all else is empty, or zero. */
+  /** Returns a builder with the required values set. The rest is empty or zero. */
   public static RunReportBuilder builder(RunInfo info, Verdict verdict) {
     return RunReportBuilder.builder()
         .info(info)

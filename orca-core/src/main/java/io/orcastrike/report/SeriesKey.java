@@ -3,7 +3,7 @@ package io.orcastrike.report;
 import io.orcastrike.api.Iteration;
 
 /**
- * What is measured together.
+ * Identifies a series: a scenario or step with one outcome.
  *
  * <p>Immutable.
  *
@@ -11,31 +11,31 @@ import io.orcastrike.api.Iteration;
  * @param scenario the scenario's name
  * @param step the step's name; empty: whole iterations
  * @param outcome how it ended
- * @param warmUp whether it was due during warm-up: shown, never judged
+ * @param warmUp whether it was due during warm-up, which is shown but never evaluated
  */
 public record SeriesKey(
     String workload, String scenario, String step, Outcome outcome, boolean warmUp) {
 
-  /** The step under which the time spent waiting for the in-flight limit stands. */
+  /** The step name for time spent waiting for the in-flight limit. */
   public static final String WAITING = "(in-flight limit)";
 
-  /** The step, check, counter or distribution under which names above the limit are put. */
+  /** The name for steps, checks, counters or distributions that exceed the limit on names. */
   public static final String OTHER = "(other)";
 
   /**
-   * Tells whether this is a part of a step, such as {@code "catalog > first byte"}: its time is in
-   * that step's already.
+   * Tells whether this is a sub-step, such as {@code "catalog > first byte"}. The parent step
+   * already includes its time.
    */
   public boolean isPart() {
     return isPart(step);
   }
 
-  /** Tells whether a step of that name is a part of another. */
+  /** Tells whether the name is that of a sub-step. */
   public static boolean isPart(String step) {
     return step.contains(Iteration.PART);
   }
 
-  /** Returns the key of the same scenario or step with another outcome, of the warm-up or not. */
+  /** Returns a copy with the given outcome and warm-up flag. */
   public SeriesKey with(Outcome otherOutcome, boolean ofWarmUp) {
     return new SeriesKey(workload, scenario, step, otherOutcome, ofWarmUp);
   }

@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What was measured of a series.
+ * The counts and distributions of a series.
  *
  * <p>Immutable.
  *
@@ -17,8 +17,8 @@ public record SeriesStats(
     SeriesKey key, Distribution response, Distribution service, long pausedMicros) {
 
   /**
-   * Returns the steps with the longest 99th percentile, or the scenarios where there are no steps,
-   * the slowest first: of those that succeeded, parts of steps and warm-up apart.
+   * Returns the successful steps with the highest 99th percentile, slowest first. Returns scenarios
+   * if there are no steps. Sub-steps and warm-up are excluded.
    *
    * @param max how many at most
    */
@@ -41,7 +41,7 @@ public record SeriesStats(
     return service.count();
   }
 
-  /** Returns what is judged by latency thresholds: response of iterations, service of steps. */
+  /** Returns the times that latency thresholds use: response for iterations, service for steps. */
   public Distribution judged() {
     return key.isIteration() ? response : service;
   }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * One of the slowest iterations of its scenario, with what it did: an example to be looked up in
- * the logs and traces of the system under test.
+ * One of a scenario's slowest iterations, with its steps. Use it as an example to look up in the
+ * logs and traces of the system under test.
  *
  * <p>Immutable.
  *
@@ -15,14 +15,14 @@ import java.util.Locale;
  * @param scenario the scenario's name
  * @param number of the iteration in its workload
  * @param user that ran it
- * @param drone its place in the team
+ * @param drone its index in the team
  * @param beganMicros when it really began, since the start of the run
  * @param responseMicros since it was due, without pauses
  * @param serviceMicros since it began, without pauses
  * @param outcome how it ended
- * @param trace the id under which it is traced, outside of steps; empty: none was told
- * @param steps in the order in which they began; of many, the longest
- * @param moreSteps how many it had besides
+ * @param trace the trace id set outside of steps; empty if none
+ * @param steps in start order; only the longest if there are too many
+ * @param moreSteps the number of omitted steps
  */
 @RecordBuilder
 public record SlowIteration(
@@ -38,13 +38,13 @@ public record SlowIteration(
     String trace,
     List<Step> steps,
     long moreSteps) {
-  /** The most of a scenario that a run keeps. */
+  /** The maximum number of slow iterations kept per scenario. */
   public static final int MAX_OF_A_SCENARIO = 5;
 
-  /** The most steps that are kept of one. */
+  /** The maximum number of steps kept per iteration. */
   public static final int MAX_STEPS = 20;
 
-  /** The most characters of a step's name, and of a trace's id. */
+  /** The maximum length of a step name or trace id. */
   public static final int MAX_TEXT_LENGTH = 200;
 
   /** The slowest first. */
@@ -55,7 +55,7 @@ public record SlowIteration(
           .thenComparing(SlowIteration::scenario)
           .thenComparingLong(SlowIteration::number);
 
-  /** Copies the steps, and checks what a network may have changed. */
+  /** Copies the steps and validates the values, which may come from the network. */
   public SlowIteration {
     steps = List.copyOf(steps);
     check("drone", drone);
@@ -75,17 +75,17 @@ public record SlowIteration(
   }
 
   /**
-   * A step of it.
+   * A step of a slow iteration.
    *
    * @param name as the author gave it
-   * @param outcome how it ended; one that still ran ended as the iteration did
+   * @param outcome how it ended; an unfinished step gets the iteration's outcome
    * @param beganMicros since the iteration began, pauses included
    * @param tookMicros from its start to its end
-   * @param trace the id under which it is traced; empty: none was told
+   * @param trace the trace id; empty if none
    */
   public record Step(
       String name, Outcome outcome, long beganMicros, long tookMicros, String trace) {
-    /** Checks what a network may have changed. */
+    /** Validates the values, which may come from the network. */
     public Step {
       checkLength("name", name);
       checkLength("trace", trace);
@@ -93,7 +93,7 @@ public record SlowIteration(
     }
   }
 
-  /** Returns the same, told of a drone. */
+  /** Returns a copy with the given drone index. */
   public SlowIteration of(int itsDrone) {
     return SlowIterationBuilder.builder(this).drone(itsDrone).build();
   }

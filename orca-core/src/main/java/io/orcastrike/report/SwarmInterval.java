@@ -1,11 +1,11 @@
 package io.orcastrike.report;
 
 /**
- * What all drones together did in an interval.
+ * The combined measurements of all drones for an interval.
  *
  * <p>Immutable.
  *
- * @param interval what they did
+ * @param interval the measurements
  * @param team how many drones the team has
  * @param lost how many of them were lost by then
  */

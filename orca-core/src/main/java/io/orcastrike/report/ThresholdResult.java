@@ -10,16 +10,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a threshold came to.
+ * The result of evaluating a threshold.
  *
  * <p>Immutable.
  *
  * @param expression the rule, such as {@code p95(checkout) < 800 ms}
- * @param state what it came to
- * @param observed the value judged, in the unit of the bound; of windows the worst
+ * @param state the outcome
+ * @param observed the evaluated value, in the bound's unit; with windows, the worst one
  * @param bound the bound
  * @param firstBreach the second of the run at which it was first broken
- * @param explanation why, where the state is not plain from the numbers; may be empty
+ * @param explanation the reason for the state, if the numbers do not show it; may be empty
  */
 public record ThresholdResult(
     String expression,
@@ -31,23 +31,23 @@ public record ThresholdResult(
 
   private static final Pattern UNIT = Pattern.compile("[<>] \\S+? ?(ms|%|/s)(?: |$)");
 
-  /** What a threshold came to. */
+  /** The outcome of a threshold. */
   public enum State {
-    /** The rule was kept. */
+    /** The threshold was met. */
     PASSED,
-    /** The rule was broken. */
+    /** The threshold was breached. */
     FAILED,
-    /** Nothing was measured that it looks at; never a pass. */
+    /** Its metric has no measurements. This never counts as a pass. */
     NO_DATA,
-    /** It depends on what the generator itself added or left out. */
+    /** The drones' own delays or dropped iterations could change the outcome. */
     UNDECIDED,
     /** Data was lost that could change it. */
     INCONCLUSIVE
   }
 
   /**
-   * Returns the unit in which the expression words the bound: {@code ms}, {@code %}, {@code /s} or
-   * none. Where it is {@code %}, bound and observed value are shares, 0 to 1.
+   * Returns the bound's unit in the expression: {@code ms}, {@code %}, {@code /s} or none. For
+   * {@code %}, the bound and the observed value are fractions, 0 to 1.
    */
   public String unit() {
     Matcher matcher = UNIT.matcher(expression);
@@ -61,7 +61,7 @@ public record ThresholdResult(
     return unit.isEmpty() || unit.equals("/s") ? number + unit : number + " " + unit;
   }
 
-  /** Returns the observed value as text; one without an end is told as beyond the bound. */
+  /** Returns the observed value as text. An infinite value is shown as over the bound. */
   public String observedText() {
     if (observed.isPresent()) {
       return text(observed.getAsDouble());
@@ -85,8 +85,8 @@ public record ThresholdResult(
   }
 
   /**
-   * Returns how far the observed value is on the right side of the bound, as a share of the bound;
-   * below 0: on the wrong side. Empty where nothing was observed, or the bound is 0.
+   * Returns the distance between the observed value and the bound, as a fraction of the bound. It
+   * is negative for a breach, and empty if nothing was observed or the bound is 0.
    */
   public OptionalDouble margin() {
     if (observed.isEmpty() || bound == 0 || Double.isNaN(bound)) {

@@ -3,9 +3,9 @@ package io.orcastrike.report;
 import java.util.List;
 
 /**
- * How a series went over time. The time series of a run have the same grain: a second in a short
- * run, longer in a long one, so that there are at most 120 blocks. Each iteration or step that
- * ended stands in exactly one block.
+ * A series over time. All time series of a run have the same resolution: one second, or coarser in
+ * long runs to stay within 120 points. Each finished iteration or step is counted in exactly one
+ * point.
  *
  * <p>Immutable.
  *
@@ -14,13 +14,14 @@ import java.util.List;
  */
 public record TimeSeries(SeriesKey key, List<Point> points) {
 
-  /** Copies the blocks. */
+  /** Copies the points. */
   public TimeSeries {
     points = List.copyOf(points);
   }
 
   /**
-   * A piece of a time series. Its distributions are packed: small to keep, decoded at each use.
+   * One point of a time series. Its distributions are packed to save memory, and decoded on each
+   * use.
    *
    * @param fromSecond of the run
    * @param toSecond of the run, exclusive
@@ -41,7 +42,7 @@ public record TimeSeries(SeriesKey key, List<Point> points) {
     }
   }
 
-  /** Returns what is judged of a block: response of iterations, service of steps. */
+  /** Returns a point's response times for iterations, or its service times for steps. */
   public Distribution judged(Point block) {
     return key.isIteration() ? block.response() : block.service();
   }

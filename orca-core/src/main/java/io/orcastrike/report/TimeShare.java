@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Where a run's time went: the share of one step in the response time of all iterations, however
- * they ended, warm-up apart. What an iteration takes outside of its steps has a share too.
+ * One step's share of the total response time of all iterations. It covers all outcomes and
+ * excludes warm-up. Time spent outside of steps has its own share.
  *
  * <p>Immutable.
  *
@@ -54,7 +54,7 @@ public record TimeShare(String scenario, String step, double share) {
       }
     }
 
-    /** Steps that run beside each other may take longer than their iteration. */
+    /** Parallel steps may add up to more than their iteration. */
     double total() {
       return Math.max(iterations, inSteps());
     }

@@ -3,25 +3,25 @@ package io.orcastrike.report;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
- * Iterations counted, always balanced: planned = started + dropped + notReached + undelivered, and
- * at the end started = succeeded + failed + interrupted. Warm-up is counted too.
+ * Iteration counts, including warm-up. They always balance: planned = started + dropped +
+ * notReached + undelivered. At the end, started = succeeded + failed + interrupted.
  *
- * <p>Of a drone that was lost, what it told in time is counted as of any other. All else that was
- * planned for it is undelivered, also what it began after it was last heard; what others took over
- * is planned for them instead. With users nothing is planned beforehand, so nothing of theirs is
- * undelivered.
+ * <p>Iterations that a lost drone reported in time count as usual. The rest of its planned
+ * iterations are undelivered, including those started after its last report. Iterations that other
+ * drones took over count as planned for those drones. User workloads plan nothing in advance, so
+ * they have no undelivered iterations.
  *
  * <p>Immutable.
  *
  * @param planned due in the whole plan; with users, as many as were started or dropped
  * @param started begun
  * @param succeeded whose code returned
- * @param failed whose code threw, or which were cut at the end of their grace
+ * @param failed whose code threw, or which were cut off at the end of the grace period
  * @param interrupted which ran when the run was aborted or a drone lost its lease, or when a lost
  *     drone was last heard
  * @param dropped due, and not begun
  * @param notReached not yet due when the run ended
- * @param undelivered planned for a drone that was lost, without word of what became of them
+ * @param undelivered planned for a lost drone, with unknown outcome
  */
 @RecordBuilder
 public record Totals(

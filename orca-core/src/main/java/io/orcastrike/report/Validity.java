@@ -1,20 +1,22 @@
 package io.orcastrike.report;
 
-/** How well the generators made the load of a run, in the words of every report. */
+/** How closely the drones generated the planned load. All reports use this wording. */
 public enum Validity {
-  /** All of it, in time. */
+  /** All load was generated on time. */
   AS_PLANNED("load made as planned"),
-  /** All of it, and some times hold the generators' own delays; the report's warnings say which. */
+  /**
+   * All load was generated, but some timings include drone delays. The report's warnings list them.
+   */
   LATE("load made, partly late"),
-  /** All of it, and so late that a threshold cannot be decided. */
+  /** All load was generated, but too late to decide a threshold. */
   UNDECIDED("too late to decide"),
-  /** Less or more than was planned. */
+  /** The load was lower or higher than planned. */
   NOT_AS_PLANNED("load not made as planned"),
   /** Not all data of the drones has arrived. */
   INCOMPLETE("data is missing"),
-  /** The run ended before its time. */
+  /** The run ended early. */
   PARTIAL("only a part of the run"),
-  /** None at all. */
+  /** No load was generated. */
   NO_LOAD("no load");
 
   private final String text;
@@ -23,7 +25,7 @@ public enum Validity {
     this.text = text;
   }
 
-  /** Returns what a run's generators did. */
+  /** Returns the validity of a run. */
   public static Validity of(RunReport report) {
     return switch (report.verdict()) {
       case INTERNAL_ERROR, USAGE, NO_QUORUM, NOT_PREPARED -> NO_LOAD;
@@ -49,7 +51,7 @@ public enum Validity {
         .noneMatch(threshold -> threshold.state() == ThresholdResult.State.UNDECIDED);
   }
 
-  /** Returns it in a few words. */
+  /** Returns a short description. */
   @Override
   public String toString() {
     return text;

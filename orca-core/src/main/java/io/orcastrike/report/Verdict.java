@@ -1,10 +1,10 @@
 package io.orcastrike.report;
 
-/** What a run, or a command, came to; each with the exit code of a process that says so. */
+/** The overall outcome of a run or command, with its process exit code. */
 public enum Verdict {
-  /** Complete, and every threshold kept. */
+  /** The run completed and met every threshold. */
   PASSED(0),
-  /** A fault of Orca's own. */
+  /** Orca itself failed. */
   INTERNAL_ERROR(1),
   /** The command, the plan or a parameter was wrong; nothing was run. */
   USAGE(2),
@@ -12,11 +12,11 @@ public enum Verdict {
   NO_QUORUM(3),
   /** {@code setUp} or {@code prepare} of the test failed; there was no load. */
   NOT_PREPARED(4),
-  /** Ended before its time: drones lost, aborted by hand, endless iterations, System.exit. */
+  /** The run ended early: lost drones, a manual abort, endless iterations or System.exit. */
   NOT_COMPLETED(5),
-  /** The generators did not make the load, or may have changed what a threshold came to. */
+  /** The drones did not generate the planned load, or may have affected a threshold's result. */
   INVALID(98),
-  /** Data was lost that could change what a threshold came to. */
+  /** Lost data could change a threshold's result. */
   INCONCLUSIVE(98),
   /** A threshold was broken, had no data, or aborted the run; or nothing was measured. */
   FAILED(99),

@@ -1,4 +1,4 @@
-/** What a run came to, as plain immutable data: what sinks receive and embedders read. */
+/** The results of a run as plain immutable data, for sinks and embedding programs. */
 @NullMarked
 package io.orcastrike.report;
 

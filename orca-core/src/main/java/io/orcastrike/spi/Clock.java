@@ -1,7 +1,7 @@
 package io.orcastrike.spi;
 
 /**
- * Where time comes from. Nothing in Orca asks the system for it in another way.
+ * The source of time for leaders and drones.
  *
  * <p>Implementations are safe for use by many threads.
  */

@@ -1,6 +1,6 @@
 package io.orcastrike.spi;
 
-/** Words errors that people can do something about, always in the same four lines. */
+/** Formats actionable error messages in a fixed four-line layout. */
 public final class ErrorMessage {
   private ErrorMessage() {}
 
@@ -9,7 +9,7 @@ public final class ErrorMessage {
    *
    * @param what went wrong: the rule, and the value that broke it
    * @param where it was found: a file, an address, an option
-   * @param likelyCause what mostly leads to it
+   * @param likelyCause the most common cause
    * @param remedy what to try
    */
   public static String of(String what, Object where, String likelyCause, String remedy) {

@@ -4,29 +4,28 @@ import io.orcastrike.report.Delivery;
 import io.orcastrike.report.RecordedInterval;
 
 /**
- * A sink that takes everything a run records, to keep it in another place. Intervals wait in the
- * run's folder for as long as the sink needs: {@link #recorded} may take its time, and try again
- * what fails, without slowing the load or the leader. It is interrupted when the run has ended and
- * the time that {@link #ended} may take is over; what did not arrive by then can be delivered from
- * the run's folder, as often as one likes, so a sink knows by the intervals' own identity what it
- * has already.
+ * A sink that stores all recorded intervals of a run externally. Intervals are buffered in the
+ * run's folder, so {@link #recorded} may block and retry without slowing the load or the leader. It
+ * is interrupted once the run is over and the time limit for {@link #ended} has passed. Missing
+ * intervals can be delivered later from the run's folder, any number of times. A sink must
+ * therefore recognize duplicates by the intervals' identity.
  */
 public interface IntervalSink extends ResultSink {
 
   /**
-   * Finds out, before a run begins, whether results can be delivered at all. A failure is a
-   * warning; if the sink {@link #isRequired} the run does not begin.
+   * Checks before a run whether results can be delivered. A failure causes a warning, or prevents
+   * the run if the sink {@link #isRequired}.
    *
-   * @throws Exception saying why not, and what to do
+   * @throws Exception with the reason and a remedy
    */
   void check() throws Exception;
 
-  /** Tells whether a run is not worth making, or not complete, without this sink. */
+  /** Tells whether a run needs this sink in order to start and to count as complete. */
   boolean isRequired();
 
-  /** Takes an interval; each one once, between {@link #started} and {@link #ended}. */
+  /** Receives each interval once, between {@link #started} and {@link #ended}. */
   void recorded(RecordedInterval interval) throws Exception;
 
-  /** Returns what has been delivered so far; from any thread. */
+  /** Returns the delivery status so far. May be called from any thread. */
   Delivery delivery();
 }

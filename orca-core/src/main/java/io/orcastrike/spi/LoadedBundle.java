@@ -9,13 +9,13 @@ import io.orcastrike.api.LoadTest;
  */
 public interface LoadedBundle extends AutoCloseable {
 
-  /** Returns the test's object, always the same. */
+  /** Returns the test instance, the same one on every call. */
   LoadTest test();
 
   /** Returns the class loader for every thread that runs code of the test. */
   ClassLoader classLoader();
 
-  /** Closes the class loader. Called once, after the last code of the test. */
+  /** Closes the class loader. Called once, after all test code has run. */
   @Override
   void close();
 }

@@ -8,16 +8,16 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The messages that a subscription has received and nobody has taken yet, in a bounded space: the
- * oldest is given up for a new one. For those who write a {@link Transport}.
+ * A bounded queue of received messages, for {@link Transport} implementations. When it is full, the
+ * oldest message is dropped.
  *
  * <p>Safe for use by many threads.
  */
 public final class Mailbox implements AutoCloseable {
-  /** The most messages that wait. */
+  /** The maximum number of queued messages. */
   public static final int MAX_WAITING = 16_384;
 
-  /** The most bytes that wait. */
+  /** The maximum number of queued bytes. */
   public static final int MAX_WAITING_BYTES = 64 * 1024 * 1024;
 
   private final ReentrantLock lock = new ReentrantLock();
@@ -26,7 +26,7 @@ public final class Mailbox implements AutoCloseable {
   private long waitingBytes;
   private boolean closed;
 
-  /** Puts a message in; never blocks for long. Without effect once closed. */
+  /** Adds a message; never blocks for long. Does nothing once closed. */
   public void put(byte[] message) {
     lock.lock();
     try {
@@ -65,7 +65,7 @@ public final class Mailbox implements AutoCloseable {
     }
   }
 
-  /** Gives up what waits, and wakes who waits for more. */
+  /** Discards queued messages and wakes waiting threads. */
   @Override
   public void close() {
     lock.lock();

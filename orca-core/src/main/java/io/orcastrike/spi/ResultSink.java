@@ -5,27 +5,26 @@ import io.orcastrike.report.RunInfo;
 import io.orcastrike.report.RunReport;
 
 /**
- * Takes the results of one run. Called by the leader, on one thread of the sink's own, in this
- * order: {@link #started} once, {@link #progressed} once a second, {@link #ended} once, {@link
- * #close} once. A run that never began to load has no {@code started}. An exception is reported as
- * a warning and stops neither the run nor other sinks; a sink that is slow misses progress, never
- * the end.
+ * Receives the results of one run. The leader calls it on a dedicated thread, in this order: {@link
+ * #started} once, {@link #progressed} once a second, {@link #ended} once, {@link #close} once. If
+ * the load never starts, {@code started} is skipped. An exception becomes a warning and stops
+ * neither the run nor other sinks. A slow sink misses progress updates, but never the end.
  */
 public interface ResultSink extends AutoCloseable {
 
-  /** Returns the name under which the sink stands in warnings. */
+  /** Returns the sink's name for use in warnings. */
   String name();
 
-  /** Takes what is known when the load begins. */
+  /** Receives the run's description when the load starts. */
   default void started(RunInfo info) throws Exception {}
 
-  /** Takes how the run stands. */
+  /** Receives the run's current status. */
   default void progressed(Progress progress) throws Exception {}
 
-  /** Takes what the run came to. */
+  /** Receives the final report. */
   void ended(RunReport report) throws Exception;
 
-  /** Gives back what the sink holds; called also when others threw. */
+  /** Releases the sink's resources. Called even if other methods threw. */
   @Override
   default void close() throws Exception {}
 }

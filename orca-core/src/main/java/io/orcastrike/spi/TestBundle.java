@@ -4,15 +4,15 @@ import io.orcastrike.report.LockedFile;
 import java.util.List;
 
 /**
- * A test whose files are known, and none of whose code has run yet.
+ * The resolved files of a test, before any of its code has run.
  *
  * <p>Implementations are safe for use by many threads.
  */
 public interface TestBundle extends AutoCloseable {
 
   /**
-   * Returns what every other loader finds the very same files by: in Maven coordinates, a snapshot
-   * by its timestamp, and the class if one was named.
+   * Returns an address that other loaders resolve to exactly the same files. Maven coordinates
+   * include a snapshot's timestamp, and the class if one was named.
    */
   String address();
 
@@ -20,15 +20,15 @@ public interface TestBundle extends AutoCloseable {
   List<LockedFile> lock();
 
   /**
-   * Loads the test into a class loader of its own and makes its object. Runs code of the test.
+   * Loads the test in its own class loader and instantiates it. Runs test code.
    *
    * @throws TestNotFoundException saying what was looked for, where, and what to do
    */
   LoadedBundle open() throws TestNotFoundException;
 
   /**
-   * Gives back what finding it took. Called once by whoever found it, when it will not be opened
-   * again; the tests that were opened stay open. Does nothing by default.
+   * Releases the bundle's resources. The caller that found the bundle calls this once, after
+   * opening it for the last time. Opened tests stay open. Does nothing by default.
    */
   @Override
   default void close() {}

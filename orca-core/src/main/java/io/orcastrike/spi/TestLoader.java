@@ -1,16 +1,16 @@
 package io.orcastrike.spi;
 
 /**
- * Finds a test. The leader's and each drone's own.
+ * Finds a test. The leader and each drone have their own loader.
  *
  * <p>Implementations are safe for use by many threads.
  */
 public interface TestLoader {
 
   /**
-   * Finds the files of a test, fetching what is missing, and runs none of its code. Called by the
-   * leader once per run and by each drone once per run, on a thread that may block; interrupting it
-   * ends the search. Whoever calls it closes what it returns.
+   * Finds a test's files and fetches missing ones, without running test code. The leader and each
+   * drone call this once per run, on a thread that may block. An interrupt ends the search. The
+   * caller must close the result.
    *
    * @param test what the loader understands: a path, coordinates, a class name
    * @throws TestNotFoundException saying what was looked for, where, and what to do
@@ -18,7 +18,7 @@ public interface TestLoader {
   TestBundle find(String test) throws TestNotFoundException;
 
   /**
-   * Finds a test and opens it at once, for those who need not compare its files.
+   * Finds and opens a test, for callers that do not need to compare its files.
    *
    * @throws TestNotFoundException saying what was looked for, where, and what to do
    */

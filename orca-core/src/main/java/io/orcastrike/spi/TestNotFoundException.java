@@ -2,27 +2,30 @@ package io.orcastrike.spi;
 
 import org.jspecify.annotations.Nullable;
 
-/** Says that a test could not be loaded: what happened, where, the likely cause, what to try. */
+/**
+ * Thrown if a test cannot be loaded. The message gives the problem, location, likely cause and
+ * remedy.
+ */
 public final class TestNotFoundException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** Makes the exception. */
+  /** Creates the exception. */
   public TestNotFoundException(String message) {
     super(message);
   }
 
-  /** Makes the exception with its cause. */
+  /** Creates the exception with a cause. */
   public TestNotFoundException(String message, @Nullable Throwable cause) {
     super(message, cause);
   }
 
-  /** Makes the exception with the text of {@link ErrorMessage#of}. */
+  /** Creates the exception with a message from {@link ErrorMessage#of}. */
   public static TestNotFoundException of(
       String what, Object where, String likelyCause, String remedy) {
     return of(what, where, likelyCause, remedy, null);
   }
 
-  /** Makes the exception with the text of {@link ErrorMessage#of} and its cause. */
+  /** Creates the exception with a cause and a message from {@link ErrorMessage#of}. */
   public static TestNotFoundException of(
       String what, Object where, String likelyCause, String remedy, @Nullable Throwable cause) {
     return new TestNotFoundException(ErrorMessage.of(what, where, likelyCause, remedy), cause);

@@ -6,8 +6,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Carries messages between leader and drones: publish, subscribe, close. At most once: a message
- * may be lost, doubled, delayed or overtaken; whoever uses it repeats and numbers what matters.
+ * Carries messages between leader and drones by publish and subscribe. Delivery is best effort:
+ * messages may be lost, duplicated, delayed or reordered. Callers number and retransmit the
+ * important ones.
  *
  * <p>Implementations are safe for use by many threads.
  */
@@ -17,12 +18,12 @@ public interface Transport extends AutoCloseable {
   int MAX_BYTES = 16 * 1024 * 1024;
 
   /**
-   * Sends a message to those who are subscribed now. Called by the leader and drones for each
-   * message, on their own threads; may block for a bounded time.
+   * Sends a message to the current subscribers. The leader and drones call this on their own
+   * threads. It may block for a bounded time.
    *
    * @param message at most {@link #MAX_BYTES}
-   * @throws IOException if it, or one before it, was not sent, as far as is known; the caller goes
-   *     on and repeats
+   * @throws IOException if this or an earlier message apparently was not sent; the caller continues
+   *     and retransmits
    */
   void publish(String channel, byte[] message) throws IOException;
 
@@ -44,25 +45,25 @@ public interface Transport extends AutoCloseable {
   }
 
   /**
-   * Begins to receive what is sent to channels from now on. Called by leader and drones when they
-   * begin; a drone adds the channels of each run.
+   * Subscribes to future messages on the channels. The leader and drones call this at startup. A
+   * drone then adds the channels of each run.
    *
-   * @throws IOException if the channels cannot be received now
+   * @throws IOException if subscribing fails
    */
   Subscription subscribe(String... channels) throws IOException;
 
-  /** Ends all subscriptions and gives back what is held. What comes later is refused. */
+  /** Ends all subscriptions and releases resources. Later calls are refused. */
   @Override
   void close();
 
   /**
-   * What arrives on channels. Holds a bounded number of messages; the oldest is given up for a new
-   * one.
+   * The incoming messages of a set of channels. The buffer is bounded and drops the oldest message
+   * when full.
    */
   interface Subscription extends AutoCloseable {
 
     /**
-     * Returns the next message, waiting for it. Called by one thread again and again.
+     * Waits for the next message and returns it. Called repeatedly by one thread.
      *
      * @return empty when none came in time, or when this is closed
      * @throws InterruptedException if the thread is interrupted meanwhile
@@ -70,13 +71,13 @@ public interface Transport extends AutoCloseable {
     Optional<byte[]> next(Duration timeout) throws InterruptedException;
 
     /**
-     * Receives what is sent to a further channel from now on.
+     * Subscribes to another channel.
      *
-     * @throws IOException if the channel cannot be received now
+     * @throws IOException if subscribing fails
      */
     void add(String channel) throws IOException;
 
-    /** Receives no more of a channel. */
+    /** Unsubscribes from a channel. */
     void remove(String channel);
 
     /** Ends the subscription. */

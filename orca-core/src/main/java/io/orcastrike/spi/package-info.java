@@ -1,4 +1,4 @@
-/** What extensions implement: how messages travel, where results go, where tests come from. */
+/** Extension interfaces: transports, result sinks and test loaders. */
 @NullMarked
 package io.orcastrike.spi;
 

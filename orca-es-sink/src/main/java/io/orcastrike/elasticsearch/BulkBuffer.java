@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Collects documents for a request of a good size.
+ * Collects documents into bulk requests.
  *
  * <p>Used by one thread at a time.
  */
@@ -20,7 +20,7 @@ final class BulkBuffer {
     this.sender = sender;
   }
 
-  /** Adds documents, and sends where there are enough. */
+  /** Adds documents, and sends whenever the buffer is full. */
   void add(List<Document> more) throws InterruptedException {
     for (Document document : more) {
       documents.add(document);
@@ -31,7 +31,7 @@ final class BulkBuffer {
     }
   }
 
-  /** Sends what there is. */
+  /** Sends the buffered documents. */
   void send() throws InterruptedException {
     if (!documents.isEmpty()) {
       sender.send(List.copyOf(documents));

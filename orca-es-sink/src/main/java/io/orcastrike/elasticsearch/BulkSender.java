@@ -13,9 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends documents until each is there, once, or is refused for good. A server that is away, busy or
- * set up wrongly is asked again, with longer and longer waits in between, until the thread is
- * interrupted.
+ * Sends documents until each is stored once or permanently rejected. If the server is down, busy or
+ * misconfigured, it retries with backoff until the thread is interrupted.
  *
  * <p>Used by one thread at a time.
  */
@@ -32,9 +31,9 @@ final class BulkSender {
   private final DeadLetterFile refusals;
   private final Pause pause;
 
-  /** What waits between two tries. */
+  /** Waits between attempts. */
   interface Pause {
-    /** Waits as long as a back-off says. */
+    /** Waits for the next backoff delay. */
     void await(Backoff backoff) throws InterruptedException;
   }
 
@@ -58,7 +57,7 @@ final class BulkSender {
   /**
    * Sends documents.
    *
-   * @throws InterruptedException if the thread is interrupted; some of them may be there
+   * @throws InterruptedException if the thread is interrupted; some documents may already be stored
    */
   void send(List<Document> documents) throws InterruptedException {
     Backoff backoff = new Backoff(ThreadLocalRandom.current());
@@ -72,7 +71,7 @@ final class BulkSender {
     trouble("");
   }
 
-  /** Returns those that are to be sent again. */
+  /** Makes one attempt and returns the documents to retry. */
   private List<Document> attempt(List<Document> documents) throws InterruptedException {
     List<Document> left = documents;
     try {
@@ -94,7 +93,7 @@ final class BulkSender {
     return left;
   }
 
-  /** Only who says no to a request has taken nothing of it. */
+  /** Enables duplicate checks, unless a 4xx status proves that nothing was stored. */
   private void askAfter(int status) {
     if (status < 400 || status >= 500) {
       known.ask();
@@ -145,7 +144,7 @@ final class BulkSender {
     return again;
   }
 
-  /** A document that does not fit will never do; all else somebody can mend. */
+  /** Tells whether a rejection is permanent. An invalid document is; other causes can be fixed. */
   private static boolean isForGood(int status) {
     return status >= 400
         && status < 500

@@ -21,17 +21,17 @@ record DataStreams(String namespace) {
     }
   }
 
-  /** What a kind of document is about. */
+  /** A kind of document. */
   enum Dataset {
     /** A series of one drone in an interval. */
     SERIES("metrics", Datasets.SERIES),
     /** All drones together in an interval. */
     SWARM("metrics", Datasets.SWARM),
-    /** How one drone itself did in an interval. */
+    /** The health of one drone in an interval. */
     DRONE("metrics", Datasets.DRONE),
-    /** What a run, or a series of it, came to. */
+    /** The final results of a run or one of its series. */
     SUMMARY("metrics", Datasets.SUMMARY),
-    /** What happened. */
+    /** An event during a run. */
     EVENT("logs", Datasets.EVENT);
 
     private final String type;

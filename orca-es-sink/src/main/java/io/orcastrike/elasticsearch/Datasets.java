@@ -11,7 +11,7 @@ public final class Datasets {
   /** Metrics, per interval: rates, users, iterations and response of the whole swarm. */
   public static final String SWARM = "orca.swarm";
 
-  /** Metrics, per interval and drone: how the drone itself was. */
+  /** Metrics, per interval and drone: the drone's health. */
   public static final String DRONE = "orca.drone";
 
   /** Metrics, at the end of a run: its series, its verdict and its thresholds. */
@@ -34,7 +34,7 @@ public final class Datasets {
    */
   public static final String EVENT_OF_ERROR = "error";
 
-  /** {@link Fields#ACTION} of an error at the end of a run, with how often it came. */
+  /** {@link Fields#ACTION} of an error at the end of a run, with its total count. */
   public static final String EVENT_OF_ERROR_TOTAL = "error-total";
 
   private Datasets() {}

@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps documents that a server refuses for good in a file, one line each: reason, data stream, id
- * and document. The file has a bound; what does not fit, or cannot be written, is only counted, and
- * is in the run's record as everything is.
+ * Writes permanently rejected documents to a file, one per line: reason, data stream, id and
+ * document. The file's size is limited. Documents that do not fit or cannot be written are only
+ * counted; their data is still in the run's folder.
  *
  * <p>Used by one thread at a time.
  */
@@ -27,9 +27,9 @@ final class DeadLetterFile {
   private boolean isBroken;
 
   /**
-   * Makes it.
+   * Creates the writer.
    *
-   * @param folder of the run; none: nothing is kept
+   * @param folder the run's folder; if empty, nothing is written
    */
   DeadLetterFile(Optional<Path> folder) {
     this.file = folder.map(place -> place.resolve(NAME));

@@ -4,7 +4,7 @@ import io.orcastrike.report.Delivery;
 import java.util.Locale;
 
 /**
- * What became of documents.
+ * Tracks the delivery of documents.
  *
  * <p>Safe for use by many threads.
  */
@@ -20,12 +20,12 @@ final class DeliveryTracker {
     created++;
   }
 
-  /** Notes that a document was there already. */
+  /** Counts documents that were already stored. */
   synchronized void known(long count) {
     known += count;
   }
 
-  /** Notes that a document is refused for good; the first reason is told. */
+  /** Counts a permanently rejected document. Only the first reason is reported. */
   synchronized void refused(String reason) {
     refused++;
     if (refusal.isEmpty()) {
@@ -34,9 +34,9 @@ final class DeliveryTracker {
   }
 
   /**
-   * Notes what is in the way; empty: nothing.
+   * Records the error that blocks delivery; an empty text clears it.
    *
-   * @return whether that is news
+   * @return whether the text changed
    */
   synchronized boolean trouble(String text) {
     boolean isNews = !text.equals(trouble);

@@ -11,16 +11,16 @@ import java.util.Base64;
  * A document to be created.
  *
  * @param stream the data stream it goes to
- * @param id the same each time the document is made
+ * @param id the same each time the document is built
  * @param body its JSON
  */
 record Document(String stream, String id, String body) {
   private static final int ID_BYTES = 20;
 
   /**
-   * Makes a document.
+   * Creates a document.
    *
-   * @param identity what tells it from every other
+   * @param identity the values that identify it uniquely
    */
   static Document of(String stream, ObjectNode body, Object... identity) {
     return new Document(stream, id(identity), body.toString());

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.report.Distribution;
 
-/** The JSON of a document, put together field by field; a dot in a name goes one deeper. */
+/** Builds a document's JSON field by field. Dots in a name create nested objects. */
 final class DocumentBuilder {
   private final ObjectNode root;
 
@@ -17,7 +17,7 @@ final class DocumentBuilder {
     this.root = root;
   }
 
-  /** Returns one with the same fields. */
+  /** Returns a deep copy. */
   DocumentBuilder copy() {
     return new DocumentBuilder(root.deepCopy());
   }
@@ -37,7 +37,7 @@ final class DocumentBuilder {
     return this;
   }
 
-  /** Numbers that JSON has not, such as infinity, are left out. */
+  /** Puts a number, unless it is infinite or NaN. */
   DocumentBuilder put(String field, double value) {
     if (Double.isFinite(value)) {
       parent(field).put(last(field), value);
@@ -45,7 +45,7 @@ final class DocumentBuilder {
     return this;
   }
 
-  /** Puts a text under a field whose last name comes from outside and may hold dots. */
+  /** Puts text under an externally supplied name, which may contain dots. */
   DocumentBuilder putNamed(String field, String name, String value) {
     parent(field + ".x").put(name, value);
     return this;
@@ -61,7 +61,7 @@ final class DocumentBuilder {
     return this;
   }
 
-  /** Puts what stands under a field, if anything, under another one too. */
+  /** Copies a field's value, if any, to another field. */
   DocumentBuilder putAgain(String from, String field) {
     JsonNode there = parent(from).get(last(from));
     if (there != null) {

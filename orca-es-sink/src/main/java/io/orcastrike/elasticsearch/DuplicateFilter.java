@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out which documents are there already. To create a document twice is refused within one
- * backing index of a data stream, but not after a roll-over, so whoever may have sent it before
- * asks first.
+ * Filters out documents that are already stored. A data stream rejects duplicates within one
+ * backing index, but not after a rollover. So documents that may have been sent before are looked
+ * up first.
  *
  * <p>Used by one thread at a time.
  */
@@ -30,16 +30,16 @@ final class DuplicateFilter {
     this.streams = streams;
   }
 
-  /** Notes that documents may have been sent before, from now on. */
+  /** Enables the lookup, since documents may have been sent before. */
   void ask() {
     asks = true;
   }
 
   /**
-   * Returns those that are not there, as far as may be seen.
+   * Returns the documents that are not known to be stored.
    *
    * @throws IOException if the server does not answer
-   * @throws ElasticsearchException if it cannot look everywhere
+   * @throws ElasticsearchException if it cannot search all shards
    */
   List<Document> without(List<Document> documents) throws IOException {
     if (!asks || isForbidden) {

@@ -11,9 +11,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where an Elasticsearch is, and who asks.
+ * The address and credentials of an Elasticsearch cluster.
  *
- * <p>Immutable. What it prints has no password and no key.
+ * <p>Immutable. Its string form omits passwords and keys.
  */
 public final class ElasticsearchAddress {
   private static final String FORMS =
@@ -67,12 +67,15 @@ public final class ElasticsearchAddress {
     }
   }
 
-  /** Asks with an API key, in the encoded form that Elasticsearch hands out. */
+  /**
+   * Returns a copy that authenticates with an API key, in the encoded form that Elasticsearch hands
+   * out.
+   */
   public ElasticsearchAddress apiKey(String encoded) {
     return new ElasticsearchAddress(nodes, cloudId, "ApiKey " + encoded.strip(), trusted);
   }
 
-  /** Asks as a user. */
+  /** Returns a copy that authenticates with user and password. */
   public ElasticsearchAddress user(String name, String password) {
     byte[] pair = (name + ":" + password).getBytes(StandardCharsets.UTF_8);
     String encoded = Base64.getEncoder().encodeToString(pair);
@@ -88,7 +91,7 @@ public final class ElasticsearchAddress {
     return nodes;
   }
 
-  /** Empty: there are nodes. */
+  /** Returns the cloud id, or an empty string if nodes were given. */
   String cloudId() {
     return cloudId;
   }

@@ -16,12 +16,12 @@ import org.elasticsearch.client.RestClient;
 import org.elasticsearch.client.RestClientBuilder;
 import org.jspecify.annotations.Nullable;
 
-/** The client of a server, with bounded waits and one thread. */
+/** An Elasticsearch client with timeouts and one I/O thread. */
 final class ElasticsearchConnection implements AutoCloseable {
   private static final int CONNECT_MILLIS = 5_000;
   private static final int ANSWER_MILLIS = 30_000;
 
-  /** A name is looked up again, and a certificate too, when a connection is made anew. */
+  /** The pool size. Each new connection resolves the host and checks the certificate again. */
   private static final int MAX_CONNECTIONS = 2;
 
   private final ElasticsearchClient client;
@@ -33,7 +33,7 @@ final class ElasticsearchConnection implements AutoCloseable {
   }
 
   /**
-   * Makes the client; nothing is sent yet.
+   * Creates the client; nothing is sent yet.
    *
    * @throws IOException if the trusted certificates cannot be read
    */

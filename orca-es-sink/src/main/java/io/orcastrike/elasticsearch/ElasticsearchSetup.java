@@ -13,9 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Prepares a server for results: installs the index templates that say how they are kept, and for
- * how long. To be done once, by somebody with the cluster privilege {@code manage_index_templates};
- * doing it again changes nothing but what is to be changed.
+ * Installs the index templates that define the mappings and retention of results. Run it once, with
+ * the cluster privilege {@code manage_index_templates}. It is safe to repeat.
  *
  * <p>Immutable.
  */
@@ -34,23 +33,23 @@ public final class ElasticsearchSetup {
   }
 
   /**
-   * What was set up. Of other types of fields that a server has not, the next best is taken.
+   * The result of the setup. Other unsupported field types are replaced by the closest match.
    *
-   * @param histograms whether the server can keep distributions as such; where it cannot, the same
-   *     documents are kept, but it cannot compute percentiles from them
+   * @param histograms whether the server supports histogram fields; if not, it stores the same
+   *     documents but cannot compute percentiles from them
    */
   public record Result(boolean histograms) {}
 
-  /** Makes the set-up of a server that keeps documents for 90 days. */
+  /** Creates a setup with a retention of 90 days. */
   public static ElasticsearchSetup of(ElasticsearchAddress server) {
     return new ElasticsearchSetup(server, "90d");
   }
 
   /**
-   * Keeps documents for another time.
+   * Returns a copy with a different retention.
    *
    * @param time such as 30d or 12h
-   * @throws IllegalArgumentException if it is no such time
+   * @throws IllegalArgumentException if the format is invalid
    */
   public ElasticsearchSetup retention(String time) {
     if (!RETENTION.matcher(time).matches()) {
@@ -63,7 +62,7 @@ public final class ElasticsearchSetup {
   /**
    * Installs the templates.
    *
-   * @throws IOException saying why that was not possible, and what to do
+   * @throws IOException on failure; the message gives the cause and a remedy
    */
   public Result install() throws IOException {
     try (ElasticsearchConnection connection = ElasticsearchConnection.to(server)) {
@@ -84,7 +83,10 @@ public final class ElasticsearchSetup {
     }
   }
 
-  /** Returns the type of fields that a server says it has not; empty: it says something else. */
+  /**
+   * Returns the field type that the server reports as unsupported, or an empty string for other
+   * errors.
+   */
   private static String missingType(ErrorCause error) {
     ErrorCause cause = error;
     for (int i = 0; i < MAX_CAUSES && cause != null; i++) {

@@ -19,14 +19,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings a run's results to Elasticsearch while the run goes on: see docs/elasticsearch.md. Each
- * document has an id of its own making, so that whatever is sent again, by this sink or a later
- * one, is there once.
+ * Sends results to Elasticsearch during a run; see docs/elasticsearch.md. Document ids are
+ * deterministic, so resending from this sink or a later one creates no duplicates.
  *
- * <p>For one run; {@link #delivery} from any thread.
+ * <p>Use one sink per run. Any thread may call {@link #delivery}.
  */
 public final class ElasticsearchSink implements IntervalSink {
-  /** What begins that long after the load has is a run delivered again. */
+  /** A sink that starts this long after the load is assumed to be replaying the run. */
   private static final Duration LATE = Duration.ofSeconds(60);
 
   private final Builder settings;
@@ -40,7 +39,7 @@ public final class ElasticsearchSink implements IntervalSink {
     this.settings = settings;
   }
 
-  /** Begins a sink that brings results to a server. */
+  /** Returns a builder for a sink that sends results to a server. */
   public static Builder to(ElasticsearchAddress server) {
     return new Builder(server);
   }
@@ -133,7 +132,7 @@ public final class ElasticsearchSink implements IntervalSink {
     }
   }
 
-  /** Collects what a sink needs to know. */
+  /** Configures a sink. */
   public static final class Builder {
     private final ElasticsearchAddress server;
     private DataStreams streams = new DataStreams("default");
@@ -149,7 +148,7 @@ public final class ElasticsearchSink implements IntervalSink {
     }
 
     /**
-     * Says the last part of the data streams' names, {@code default} by default.
+     * Sets the last part of the data streams' names, {@code default} by default.
      *
      * @throws IllegalArgumentException if Elasticsearch does not allow it
      */
@@ -161,46 +160,46 @@ public final class ElasticsearchSink implements IntervalSink {
     /**
      * Names the system under test.
      *
-     * @param name empty: the plan's
-     * @param version empty: none
-     * @param environment such as staging; empty: none
+     * @param name empty for the plan's name
+     * @param version may be empty
+     * @param environment such as staging; may be empty
      */
     public Builder service(String name, String version, String environment) {
       service = new RunDocuments.Service(name, version, environment);
       return this;
     }
 
-    /** Keeps documents that are refused for good in a folder, which depends on the run's id. */
+    /** Sets the folder for permanently rejected documents, as a function of the run's id. */
     public Builder folder(Function<String, Path> ofRun) {
       folder = Optional.of(ofRun);
       return this;
     }
 
-    /** Says whether a run is not complete unless everything arrives. */
+    /** Sets whether a run is complete only if all results are delivered. */
     public Builder required(boolean value) {
       required = value;
       return this;
     }
 
-    /** Writes also where {@link ElasticsearchSetup} has not been: the templates are the user's. */
+    /** Uses your own index templates, so {@link ElasticsearchSetup} is not required. */
     public Builder ownTemplates() {
       templates = false;
       return this;
     }
 
-    /** Takes time from another clock than the machine's. */
+    /** Replaces the system clock. */
     public Builder clock(Clock clock) {
       this.clock = clock;
       return this;
     }
 
-    /** Waits in another way between two tries. */
+    /** Replaces the wait between attempts. */
     Builder pause(BulkSender.Pause pause) {
       this.pause = pause;
       return this;
     }
 
-    /** Makes the sink. */
+    /** Creates the sink. */
     public ElasticsearchSink build() {
       return new ElasticsearchSink(this);
     }

@@ -10,7 +10,7 @@ import javax.net.ssl.SSLException;
 import org.apache.http.ConnectionClosedException;
 import org.jspecify.annotations.Nullable;
 
-/** Says in plain words why a server did not do what it was asked, and what to do about it. */
+/** Explains in plain words why a request failed, and what to do about it. */
 final class ErrorExplainer {
   private static final int MAX_LENGTH = 300;
   private static final String TOO_LONG =
@@ -19,7 +19,7 @@ final class ErrorExplainer {
 
   private ErrorExplainer() {}
 
-  /** Says why a request came to nothing. */
+  /** Explains why a request failed. */
   static String of(ElasticsearchAddress server, Exception thrown) {
     if (thrown instanceof MissingTemplatesException) {
       return "%s %s".formatted(server, thrown.getMessage());

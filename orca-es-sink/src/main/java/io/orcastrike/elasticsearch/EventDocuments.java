@@ -15,8 +15,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Makes the documents of what happens. Progress may be missed: what it would have told is told by
- * the next, or at the end.
+ * Creates event documents. Events of a missed progress update are sent with the next one, or at the
+ * end.
  *
  * <p>Used by one thread at a time.
  */
@@ -36,7 +36,7 @@ final class EventDocuments {
     return run.end(Dataset.EVENT, begin("run-started", "info", message, 0), "run-started");
   }
 
-  /** Returns what has happened since it was asked last. */
+  /** Returns the events since the last call. */
   List<Document> since(Progress progress) {
     List<Document> documents = new ArrayList<>();
     addLosses(documents, progress.losses());
@@ -45,7 +45,7 @@ final class EventDocuments {
     return documents;
   }
 
-  /** Returns what has happened since, and how the run ended. */
+  /** Returns the remaining events, including the end of the run. */
   List<Document> ended(RunReport report) {
     List<Document> documents = new ArrayList<>();
     addLosses(documents, report.losses());
@@ -86,7 +86,7 @@ final class EventDocuments {
     }
   }
 
-  /** Of an error as it appears; how often it came is known at the end. */
+  /** Returns the event for an error's first occurrence. Its count is known only at the end. */
   private Document first(ErrorGroup error) {
     DocumentBuilder body =
         begin(Datasets.EVENT_OF_ERROR, "error", text(error), error.firstSecond());

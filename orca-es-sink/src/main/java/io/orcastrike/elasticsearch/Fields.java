@@ -2,11 +2,11 @@ package io.orcastrike.elasticsearch;
 
 /**
  * The names of all fields that Orca writes: the Elastic Common Schema where it has a name, and
- * {@code orca.} for the rest. What the sink writes and what a dashboard asks for are these.
+ * {@code orca.} for the rest. Both the sink and the dashboards use them.
  *
  * <p>A field that ends in {@code _ms} is a number of milliseconds that was computed exactly for one
  * document: show it or take its maximum, never its average. {@code .ms} is a histogram, from which
- * percentiles over any documents can be had.
+ * percentiles over any documents can be computed.
  */
 public final class Fields {
   // Every document
@@ -59,7 +59,7 @@ public final class Fields {
 
   public static final String SCENARIO = "orca.scenario";
 
-  /** Absent where whole iterations are meant. */
+  /** The step; absent for whole iterations. */
   public static final String STEP = "orca.step";
 
   public static final String WARM_UP = "orca.warm_up";
@@ -77,7 +77,7 @@ public final class Fields {
   /** succeeded, failed or interrupted. */
   public static final String OUTCOME = "orca.outcome";
 
-  /** A histogram, from the due time; only of whole iterations. */
+  /** A histogram of response time, measured from the due time; only for whole iterations. */
   public static final String RESPONSE_MS = "orca.response.ms";
 
   public static final String RESPONSE_MEAN_MS = "orca.response.mean_ms";
@@ -94,7 +94,7 @@ public final class Fields {
 
   public static final String RESPONSE_MAX_MS = "orca.response.max_ms";
 
-  /** A histogram, from the actual start. */
+  /** A histogram of service time, measured from the actual start. */
   public static final String SERVICE_MS = "orca.service.ms";
 
   public static final String SERVICE_MEAN_MS = "orca.service.mean_ms";
@@ -111,7 +111,9 @@ public final class Fields {
 
   public static final String SERVICE_MAX_MS = "orca.service.max_ms";
 
-  /** A histogram, what thresholds look at: the response of iterations, the service of steps. */
+  /**
+   * The histogram that thresholds evaluate: response time for iterations, service time for steps.
+   */
   public static final String JUDGED_MS = "orca.judged.ms";
 
   public static final String JUDGED_MEAN_MS = "orca.judged.mean_ms";
@@ -138,7 +140,7 @@ public final class Fields {
 
   public static final String USERS = "orca.users.active";
 
-  /** Of the interval; in a summary, of the run. So are those that follow. */
+  /** This and the following counts cover the interval or, in a summary, the run. */
   public static final String ITERATIONS_PLANNED = "orca.iterations.planned";
 
   public static final String ITERATIONS_STARTED = "orca.iterations.started";
@@ -199,7 +201,7 @@ public final class Fields {
 
   public static final String EXIT_CODE = "orca.exit_code";
 
-  /** Why the verdict is what it is. */
+  /** The reasons for the verdict. */
   public static final String REASONS = "orca.reasons";
 
   public static final String COMPLETE = "orca.complete";
@@ -255,16 +257,16 @@ public final class Fields {
 
   public static final String LOG_LEVEL = "log.level";
 
-  /** The first of errors that are counted together, as it was. */
+  /** The original message of the first error in a group. */
   public static final String ERROR_MESSAGE = "error.message";
 
   /** The class of what was thrown. */
   public static final String ERROR_TYPE = "error.type";
 
-  /** Of the response that an error was thrown for, where one is known. */
+  /** The status of the response that caused an error, if known. */
   public static final String STATUS = "http.response.status_code";
 
-  /** How often it came in the whole run; in the totals at its end only. */
+  /** An error's count for the whole run; only in the final totals. */
   public static final String ERROR_COUNT = "orca.error.count";
 
   private Fields() {}

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The index templates, which say how the documents are kept. */
+/** The index templates, which define how documents are stored. */
 final class IndexTemplates {
   static final String METRICS = "orca-metrics";
   static final String LOGS = "orca-logs";
@@ -16,7 +16,7 @@ final class IndexTemplates {
   /** Elasticsearch's own templates for metrics and logs have 100. */
   private static final int PRIORITY = 500;
 
-  /** Where distributions stand. */
+  /** The histogram fields. */
   static final List<String> HISTOGRAMS =
       List.of(Fields.RESPONSE_MS, Fields.SERVICE_MS, Fields.JUDGED_MS);
 
@@ -24,10 +24,10 @@ final class IndexTemplates {
   private final Set<String> missing;
 
   /**
-   * Makes them.
+   * Creates the templates.
    *
    * @param retention how long documents are kept, such as 90d
-   * @param missing types of fields that the server has not
+   * @param missing field types that the server does not support
    */
   IndexTemplates(String retention, Set<String> missing) {
     this.retention = retention;
@@ -71,7 +71,7 @@ final class IndexTemplates {
     return strings;
   }
 
-  /** A first value without a fraction must not make a field whole for ever. */
+  /** Maps floating-point fields to double, even if their first value is a whole number. */
   private static ObjectNode fractions() {
     ObjectNode doubles = JsonNodeFactory.instance.objectNode();
     doubles

@@ -11,7 +11,7 @@ import io.orcastrike.report.Totals;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes the documents of intervals. */
+/** Creates the documents of intervals. */
 final class IntervalDocuments {
   private final RunDocuments run;
 
@@ -55,7 +55,7 @@ final class IntervalDocuments {
         key.warmUp());
   }
 
-  /** Puts a series' times: those that are judged once more under a name of their own. */
+  /** Puts a series' times, and copies those that thresholds evaluate to {@code orca.judged}. */
   static void putTimes(DocumentBuilder body, SeriesStats series) {
     body.putTimes("orca.response", series.response())
         .putTimes("orca.service", series.service())

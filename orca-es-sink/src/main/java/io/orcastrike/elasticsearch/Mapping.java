@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Set;
 
-/** The fields that a template names, with the types that a server has. */
+/** The field mappings of a template, using only types that the server supports. */
 final class Mapping {
   static final String HISTOGRAM = "histogram";
 
@@ -12,18 +12,15 @@ final class Mapping {
   private final Set<String> missing;
 
   /**
-   * Makes one without fields.
+   * Creates an empty mapping.
    *
-   * @param missing types that the server has not
+   * @param missing types that the server does not support
    */
   Mapping(Set<String> missing) {
     this.missing = missing;
   }
 
-  /**
-   * Tells whether there is another way to keep what a field of this type has: buckets are kept as
-   * they are, and not looked into.
-   */
+  /** Tells whether a field type has a fallback. Histograms are then stored but not indexed. */
   static boolean hasSubstitute(String type) {
     return type.equals(HISTOGRAM) || !substitute(type).equals(type);
   }
@@ -36,7 +33,7 @@ final class Mapping {
     };
   }
 
-  /** Says of which type a field is. */
+  /** Sets the type of a field. */
   Mapping type(String field, String type) {
     if (!missing.contains(type)) {
       field(field).put("type", type);

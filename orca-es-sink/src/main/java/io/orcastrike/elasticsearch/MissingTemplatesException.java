@@ -2,7 +2,7 @@ package io.orcastrike.elasticsearch;
 
 import java.io.IOException;
 
-/** The server has not the templates that results need. */
+/** Thrown when the server lacks Orca's index templates. */
 final class MissingTemplatesException extends IOException {
   private static final long serialVersionUID = 1;
 

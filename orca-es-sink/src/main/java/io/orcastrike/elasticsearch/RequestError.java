@@ -11,14 +11,14 @@ import org.elasticsearch.client.ResponseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was answered to a request that came to nothing.
+ * The response to a failed request.
  *
- * @param status of HTTP; 0: nothing was answered
- * @param cause what Elasticsearch says; null: nothing, or somebody else answered
+ * @param status the HTTP status; 0 if there was no response
+ * @param cause the error from Elasticsearch; null if there is none or another server responded
  */
 record RequestError(int status, @Nullable ErrorCause cause) {
 
-  /** Reads it from what the client throws, which differs by status and by content. */
+  /** Extracts the error from the client's exception, whose type depends on status and content. */
   static RequestError of(Exception thrown) {
     return switch (thrown) {
       case ElasticsearchException answer -> new RequestError(answer.status(), answer.error());
@@ -28,7 +28,7 @@ record RequestError(int status, @Nullable ErrorCause cause) {
     };
   }
 
-  /** Of 413, 429 and most from 500 on, which the client's lower half throws as they came. */
+  /** Parses a raw response, which the low-level client throws for 413, 429 and most 5xx. */
   private static RequestError of(Response response) {
     int status = response.getStatusLine().getStatusCode();
     if (response.getEntity() == null) {

@@ -15,7 +15,7 @@ final class RunDocuments {
   /** More would not fit the number of fields that Elasticsearch allows. */
   private static final int MAX_LABELS = 50;
 
-  /** Elasticsearch refuses whole documents for the sake of a field's long name. */
+  /** Elasticsearch rejects a whole document if a field name is too long. */
   private static final int MAX_LABEL_LENGTH = 100;
 
   private final RunInfo info;
@@ -54,7 +54,9 @@ final class RunDocuments {
     return body;
   }
 
-  /** A dot in a label's name would make it an object, which another label may be no more. */
+  /**
+   * Returns a safe label name. A dot would create an object that could clash with another label.
+   */
   private static String label(Map.Entry<String, String> tag) {
     String whole =
         new String(tag.getKey().getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
@@ -79,12 +81,12 @@ final class RunDocuments {
         .put(Fields.EVENT_KIND, dataset == Dataset.EVENT ? "event" : "metric");
   }
 
-  /** Begins a document of a second of the run. */
+  /** Begins a document at a given second of the run. */
   DocumentBuilder begin(Dataset dataset, long second) {
     return begin(dataset, info.startedAt().plusSeconds(second));
   }
 
-  /** Puts which series a document tells of. */
+  /** Puts the fields that identify a series. */
   static DocumentBuilder putSeries(DocumentBuilder body, SeriesKey key) {
     body.put(Fields.WORKLOAD, key.workload())
         .put(Fields.SCENARIO, key.scenario())
@@ -94,7 +96,7 @@ final class RunDocuments {
     return key.isIteration() ? body : body.put(Fields.STEP, key.step());
   }
 
-  /** Ends a document; its identity within the run and its data stream follows. */
+  /** Finishes a document. The identity must be unique within the run and data stream. */
   Document end(Dataset dataset, DocumentBuilder body, Object... identity) {
     Object[] whole = new Object[identity.length + 2];
     whole[0] = info.runId();

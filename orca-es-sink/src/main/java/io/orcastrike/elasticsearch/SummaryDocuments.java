@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Makes the documents of what a run came to. */
+/** Creates the documents for a run's final results. */
 final class SummaryDocuments {
   private final RunDocuments run;
   private final RunReport report;

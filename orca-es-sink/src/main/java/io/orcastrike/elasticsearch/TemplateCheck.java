@@ -4,8 +4,8 @@ import co.elastic.clients.elasticsearch._types.ElasticsearchException;
 import java.io.IOException;
 
 /**
- * Looks whether a server is set up, before anything is written that it would keep in a wrong shape.
- * If the user has no right to look, the server is assumed to be set up.
+ * Checks for the index templates before writing, so that nothing is stored with wrong mappings. If
+ * the user may not read templates, they are assumed to exist.
  *
  * <p>Used by one thread at a time.
  */
@@ -14,7 +14,7 @@ final class TemplateCheck {
   private boolean isReady;
 
   /**
-   * Makes it.
+   * Creates the check.
    *
    * @param templates whether the templates of {@link ElasticsearchSetup} must be there
    */
@@ -24,7 +24,7 @@ final class TemplateCheck {
   }
 
   /**
-   * Looks, once.
+   * Checks the server once.
    *
    * @param templates whether the templates must be there
    * @throws IOException if they are not, or the server does not answer
@@ -46,7 +46,7 @@ final class TemplateCheck {
   }
 
   /**
-   * Looks until the server is ready.
+   * Checks that the server is ready, unless an earlier check succeeded.
    *
    * @throws IOException if it is not
    */

@@ -12,12 +12,12 @@ import java.util.Collection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** TLS that trusts the certificates of a file. */
+/** Creates TLS contexts from a certificate file. */
 public final class TrustedCertificates {
   private TrustedCertificates() {}
 
   /**
-   * Returns it.
+   * Returns a context that trusts only the certificates in a PEM file.
    *
    * @throws IOException if the file cannot be read or holds no certificate
    */

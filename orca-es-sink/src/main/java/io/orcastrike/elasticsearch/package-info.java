@@ -1,5 +1,5 @@
 /**
- * Results of runs in Elasticsearch. {@link io.orcastrike.elasticsearch.ElasticsearchSink} brings
+ * Results of runs in Elasticsearch. {@link io.orcastrike.elasticsearch.ElasticsearchSink} sends
  * them there, {@link io.orcastrike.elasticsearch.ElasticsearchSetup} prepares the server for them.
  */
 @NullMarked

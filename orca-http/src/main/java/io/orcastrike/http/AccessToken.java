@@ -59,7 +59,10 @@ public final class AccessToken implements AutoCloseable {
     }
   }
 
-  /** Takes what has come, and asks when it is time; after a failure a second later. */
+  /**
+   * Collects a finished token request and starts a new one when due. Retries a failure after a
+   * second.
+   */
   private void renew() {
     FutureTask<Grant> task = asking;
     if (task != null && task.isDone()) {
@@ -95,7 +98,7 @@ public final class AccessToken implements AutoCloseable {
     renewAt = answeredAt + (long) (life * ThreadLocalRandom.current().nextDouble(0.7, 0.8));
   }
 
-  /** With the refresh token, where there is one that is still taken. */
+  /** Requests a token, trying the refresh token first if there is one. */
   private Grant ask(@Nullable Grant last) throws IOException, InterruptedException {
     if (last != null && last.refresh() != null) {
       try {

@@ -32,10 +32,10 @@ sealed interface CallBody extends RequestBody {
     }
   }
 
-  /** A file of the disk, of the size that it had when the call was made. */
+  /** A file on disk, with its size at the time the call was built. */
   record File(Path file, long size) implements CallBody {
     /**
-     * Takes a file.
+     * Creates a body from a file.
      *
      * @throws IllegalArgumentException if it cannot be read
      */
@@ -73,7 +73,7 @@ sealed interface CallBody extends RequestBody {
     }
   }
 
-  /** What an author writes, of unknown length, once. */
+  /** A streamed body of unknown length, which can be written only once. */
   record Written(BodyWriter writer) implements CallBody {
     @Override
     public OptionalLong length() {

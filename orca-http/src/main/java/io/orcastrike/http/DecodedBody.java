@@ -19,7 +19,7 @@ final class DecodedBody {
   private final @Nullable String encoding;
 
   /**
-   * Takes a body.
+   * Wraps a response's body.
    *
    * @param call method and path, for messages
    */
@@ -30,9 +30,9 @@ final class DecodedBody {
   }
 
   /**
-   * Reads all of it.
+   * Reads the whole body.
    *
-   * @throws IOException also if it is longer
+   * @throws IOException if reading fails or the body is too long
    */
   KeptBody keep(long maxBytes) throws IOException {
     try {
@@ -44,7 +44,7 @@ final class DecodedBody {
     }
   }
 
-  /** Reads the first megabyte, as far as it comes: the call has failed whatever is in it. */
+  /** Reads up to one megabyte of a failed call's body, ignoring read errors. */
   KeptBody ofFailed(long maxBytes) {
     long max = Math.min(maxBytes, MAX_OF_FAILED);
     ByteArrayOutputStream beginning = new ByteArrayOutputStream();

@@ -24,7 +24,7 @@ final class DefaultHeaders {
   }
 
   /**
-   * Adds {@code Host} and these to a head, but for those that the call has itself.
+   * Adds {@code Host} and the default headers, except those that the call sets itself.
    *
    * @param isOwn whether it goes to the client's target, which alone gets all of them
    */

@@ -19,13 +19,13 @@ import java.util.concurrent.Executors;
  * <p>Safe for use by many threads.
  */
 final class EchoServer implements AutoCloseable {
-  /** Of the body of an answer. */
+  /** The length of a response body. */
   static final int LENGTH = 100;
 
   private static final int MAX_HEAD = 8 * 1024;
   private static final byte[] END_OF_HEAD = "\r\n\r\n".getBytes(US_ASCII);
 
-  /** Answers on a connection, so that connecting is warmed up as well. */
+  /** Responses per connection, limited so that connecting is warmed up too. */
   private static final int ANSWERS = 32;
 
   private static final byte[] ANSWER = answer("");
@@ -48,7 +48,7 @@ final class EchoServer implements AutoCloseable {
     return new Origin(false, server.getInetAddress().getHostAddress(), server.getLocalPort());
   }
 
-  /** Stops listening, and breaks off what is still connected. */
+  /** Stops listening and closes the remaining connections. */
   @Override
   public void close() throws IOException {
     server.close();
@@ -90,7 +90,7 @@ final class EchoServer implements AutoCloseable {
     }
   }
 
-  /** Tells whether a request ends there; the next is sent when this one was answered. */
+  /** Tells whether a request ends at this offset. Clients do not pipeline. */
   private static boolean isWhole(byte[] head, int to) {
     int from = to - END_OF_HEAD.length;
     return from >= 0 && Arrays.equals(head, from, to, END_OF_HEAD, 0, END_OF_HEAD.length);

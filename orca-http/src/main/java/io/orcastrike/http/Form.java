@@ -15,7 +15,7 @@ import org.jsoup.nodes.FormElement;
 import org.jsoup.select.Elements;
 
 /**
- * A form of a page: where it leads, and all that a browser would send, hidden fields too.
+ * An HTML form: its action URL and all fields a browser would send, including hidden ones.
  *
  * <p>Immutable.
  */
@@ -44,7 +44,7 @@ public final class Form {
     this.fields = List.copyOf(fields);
   }
 
-  /** Takes a form of a page, with its first button pressed, as the key Enter does it. */
+  /** Reads a form with its first submit button selected, as pressing Enter would. */
   Form(FormElement form, String page) {
     this.page = page;
     this.action = form.hasAttr("action") ? form.absUrl("action") : form.baseUri();
@@ -66,9 +66,9 @@ public final class Form {
   }
 
   /**
-   * Returns the form with this one value in a field, or with another button pressed.
+   * Returns a copy with the field set to this value, or with another button pressed.
    *
-   * @throws NoSuchElementException if the page has no such field, naming those that there are
+   * @throws NoSuchElementException if the page has no such field; lists the available fields
    */
   public Form with(String name, Object value) {
     if (!names.contains(name)) {
@@ -88,14 +88,14 @@ public final class Form {
     return new Form(this, changed);
   }
 
-  /** Returns the form with one more field, as scripts add them. */
+  /** Returns a copy with an extra field, such as one that a script would add. */
   public Form add(String name, Object value) {
     List<Field> more = new ArrayList<>(fields);
     more.add(new Field(name, FormEncoding.text(value)));
     return new Form(this, more);
   }
 
-  /** Returns the form without any value of a field, as when its boxes are unticked. */
+  /** Returns a copy without the field, as if its checkboxes were unticked. */
   public Form without(String name) {
     return new Form(this, fields.stream().filter(field -> !field.name().equals(name)).toList());
   }

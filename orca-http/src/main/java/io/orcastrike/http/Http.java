@@ -10,7 +10,7 @@ import io.orcastrike.http.wire.WireClient;
 import java.util.function.Consumer;
 
 /**
- * HTTP for the iterations of one drone: opened in {@code prepare}, closed in {@code cleanup}.
+ * The HTTP client of one drone. Open it in {@code prepare} and close it in {@code cleanup}.
  *
  * <pre>{@code
  * http = Http.to("https://shop.example").connectionsPerUser(6).open(drone);
@@ -26,7 +26,7 @@ public final class Http implements AutoCloseable {
   private final HttpSettings settings;
   private final WireClient wire;
 
-  /** For those who have no connections of their own. */
+  /** The pool for users that have no connections of their own. */
   private final Connections shared;
 
   private final BoundedCache<Route.Key, Route> routes;
@@ -35,7 +35,7 @@ public final class Http implements AutoCloseable {
   /** Whether any user ever got a cookie: until then, none is looked for. */
   private volatile boolean cookies;
 
-  /** Makes a client that may connect to what is permitted only. */
+  /** Creates a client that connects only to permitted origins. */
   Http(HttpSettings settings, Consumer<Origin> permission) {
     this.settings = settings;
     this.wire = new WireClient(settings.wire(), permission);
@@ -44,32 +44,32 @@ public final class Http implements AutoCloseable {
   }
 
   /**
-   * Begins the settings of a client.
+   * Starts building a client.
    *
-   * @param url such as {@code https://shop.example} or {@code http://127.0.0.1:8080/api}; what
-   *     stands behind host and port comes before each path
+   * @param url such as {@code https://shop.example} or {@code http://127.0.0.1:8080/api}; its path
+   *     is prepended to each request's path
    */
   public static HttpBuilder to(String url) {
     return new HttpBuilder(url);
   }
 
-  /** Returns the HTTP of the user that runs an iteration. */
+  /** Returns the HTTP session of the iteration's user. */
   public HttpUser user(Iteration iteration) {
     return new HttpUser(this, iteration);
   }
 
   /**
-   * Returns where access tokens come from, asked by this client with its settings of TLS.
+   * Returns a source of access tokens that uses this client and its TLS settings.
    *
-   * @param url of the token endpoint
-   * @param client its id there
-   * @param secret its secret; empty: it has none
+   * @param url the URL of the token endpoint
+   * @param client the client id
+   * @param secret the client secret, or empty if there is none
    */
   public OAuth oauth(String url, String client, String secret) {
     return new OAuth(this, url, client, secret, System::nanoTime);
   }
 
-  /** Closes all connections; who waits or reads gets an exception. */
+  /** Closes all connections. Waiting or reading threads get an exception. */
   @Override
   public void close() {
     wire.close();
@@ -95,14 +95,14 @@ public final class Http implements AutoCloseable {
     return shared;
   }
 
-  /** Says that a user got a cookie. */
+  /** Records that a user received a cookie. */
   void hasCookies() {
     if (!cookies) {
       cookies = true;
     }
   }
 
-  /** Tells whether there may be something of a user to be kept. */
+  /** Tells whether per-user state may be needed. */
   boolean keepsUsers() {
     return settings.owner() == Owner.USER || cookies;
   }

@@ -22,8 +22,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings of an {@link Http}: who owns connections must be chosen, all else has a default. What is
- * wrong is said by {@link #open}, all of it at once.
+ * Builds an {@link Http} client. You must choose shared or per-user connections; everything else
+ * has a default. {@link #open} reports all invalid settings at once.
  *
  * <p>Used by one thread.
  */
@@ -58,16 +58,17 @@ public final class HttpBuilder {
   }
 
   /**
-   * All users of the drone share connections, at most {@code limit} to each origin: who finds none
-   * free waits, and the wait is part of the step. A service that calls another one does so.
+   * Shares up to {@code limit} connections per origin among all users of the drone, like one
+   * service calling another. If all are busy, the caller waits, and the wait counts towards the
+   * step.
    */
   public HttpBuilder sharedConnections(int limit) {
     return connections(Owner.DRONE, limit);
   }
 
   /**
-   * Each user has connections of its own, at most {@code limit} to each origin, which are closed
-   * when the user has ended. Browsers do so, with 6; with 1, a user is a connection.
+   * Gives each user up to {@code limit} connections per origin, closed when the user ends. Browsers
+   * use 6. With 1, each user corresponds to one connection.
    */
   public HttpBuilder connectionsPerUser(int limit) {
     return connections(Owner.USER, limit);
@@ -86,8 +87,8 @@ public final class HttpBuilder {
   }
 
   /**
-   * Adds a field to each request. Other origins than the target's get {@code Accept}, {@code
-   * User-Agent} and the like only, since any other field may hold a secret.
+   * Adds a header to every request. Origins other than the target get only {@code Accept}, {@code
+   * User-Agent} and the like, since any other header may hold a secret.
    */
   public HttpBuilder header(String name, String value) {
     if (name.equalsIgnoreCase("Connection") && value.equalsIgnoreCase("close")) {
@@ -101,64 +102,64 @@ public final class HttpBuilder {
     return this;
   }
 
-  /** Waits so long for a connection, when as many as allowed are in use; by default 30 s. */
+  /** Sets how long to wait for a free connection when all are in use; 30 s by default. */
   public HttpBuilder waitTimeout(Duration longest) {
     wait = longest;
     return this;
   }
 
-  /** Waits so long for a connection to be made; by default 10 s. */
+  /** Sets the connect timeout; 10 s by default. */
   public HttpBuilder connectTimeout(Duration longest) {
     connect = longest;
     return this;
   }
 
-  /** Waits so long for the handshake of TLS; by default 10 s. */
+  /** Sets the TLS handshake timeout; 10 s by default. */
   public HttpBuilder tlsTimeout(Duration longest) {
     tls = longest;
     return this;
   }
 
-  /** Waits so long for a response's head, once the request was sent; by default 30 s. */
+  /** Sets how long to wait for the response headers after sending; 30 s by default. */
   public HttpBuilder firstByteTimeout(Duration longest) {
     firstByte = longest;
     return this;
   }
 
-  /** Waits so long for the next bytes of a body; by default 30 s. */
+  /** Sets how long to wait for the next bytes of a body; 30 s by default. */
   public HttpBuilder bodyTimeout(Duration longest) {
     body = longest;
     return this;
   }
 
-  /** Follows so many redirects of a call at most, 5 by default; 0: none is followed. */
+  /** Sets the maximum number of redirects per call; 5 by default. With 0, none is followed. */
   public HttpBuilder redirects(int max) {
     tried(() -> redirects = HttpSettings.redirects(max));
     return this;
   }
 
-  /** Keeps so many bytes of a body at most, after decoding; by default 10 MB. */
+  /** Sets the maximum decoded size of a body kept in memory; 10 MB by default. */
   public HttpBuilder maxBody(long bytes) {
     maxBody = bytes;
     return this;
   }
 
   /**
-   * Makes a new connection for each request, as clients do that come once; the limit is then one of
-   * connections at the same time.
+   * Opens a new connection for each request, like one-time clients. The limit then applies to
+   * concurrent connections.
    */
   public HttpBuilder withoutKeepAlive() {
     keepAlive = false;
     return this;
   }
 
-  /** Asks for no compressed bodies. */
+  /** Does not request compressed bodies. */
   public HttpBuilder withoutGzip() {
     gzip = false;
     return this;
   }
 
-  /** Records steps only, and not what their parts took. */
+  /** Records only whole steps, without the timings of their phases. */
   public HttpBuilder withoutPhases() {
     parts = false;
     return this;
@@ -172,12 +173,12 @@ public final class HttpBuilder {
   }
 
   /**
-   * Sends {@code traceparent} of W3C's Trace Context with each call, of a new trace each time, and
-   * tells its id to the iteration: the slowest iterations and errors can then be looked up in the
-   * target's traces. Where the author sets the field, that one is sent and its id told.
+   * Sends a W3C {@code traceparent} header with a new trace id on each call, and reports the id to
+   * the iteration. You can then find errors and the slowest iterations in the target's traces. If
+   * you set the header yourself, your value is sent and its id is reported.
    *
-   * @param sampled whether the target is asked to keep each trace, which costs it something; else
-   *     it decides by itself
+   * @param sampled whether the target is asked to keep each trace, which adds overhead; otherwise
+   *     the target decides
    */
   public HttpBuilder traced(boolean sampled) {
     tracing = sampled ? Tracing.SAMPLED : Tracing.UNSAMPLED;
@@ -185,7 +186,7 @@ public final class HttpBuilder {
   }
 
   /**
-   * Connects through a proxy, as from within a company, or to look at the traffic.
+   * Connects through a proxy, such as a corporate or debugging proxy.
    *
    * @param address such as {@code http://proxy.acme.com:3128}, or with a login {@code
    *     http://user:password@proxy.acme.com:3128}
@@ -195,25 +196,25 @@ public final class HttpBuilder {
     return this;
   }
 
-  /** Takes other keys and other trust than the JDK's. */
+  /** Uses custom keys and trusted certificates instead of the JDK's defaults. */
   public HttpBuilder tls(SSLContext settings) {
     context = settings;
     return this;
   }
 
-  /** Takes any certificate of any host: for test systems that sign their own. */
+  /** Accepts any certificate for any host. Meant for test systems with self-signed certificates. */
   public HttpBuilder trustAll() {
     trustsAll = true;
     return this;
   }
 
   /**
-   * Opens the client and warms it up, as long as the drone has time for: against an echo of its own
-   * on loopback, never against the target.
+   * Opens the client and warms it up for as long as the drone allows. The warm-up uses a loopback
+   * server, never the target.
    *
    * @throws IllegalArgumentException if the settings are wrong, naming every mistake
    * @throws io.orcastrike.api.NotPermittedException if the drone may not send load to the target;
-   *     steps that lead elsewhere, by a whole URL or a redirect, throw it likewise
+   *     steps that lead elsewhere, by an absolute URL or a redirect, throw it likewise
    */
   public Http open(DroneContext drone) {
     HttpSettings settings = settings();
@@ -225,7 +226,7 @@ public final class HttpBuilder {
   }
 
   /**
-   * Opens the client as it is, for a test of one's own code.
+   * Opens the client without warm-up or target checks, for unit tests.
    *
    * @throws IllegalArgumentException if the settings are wrong, naming every mistake
    */
@@ -292,7 +293,7 @@ public final class HttpBuilder {
             + why);
   }
 
-  /** The author's fields, and ours unless the author has them. */
+  /** Returns the configured headers, plus the built-in ones that they do not override. */
   private List<HeaderField> sent() {
     List<HeaderField> sent = new ArrayList<>();
     if (!DefaultHeaders.isAmong(headers, "User-Agent")) {
@@ -317,7 +318,7 @@ public final class HttpBuilder {
     }
   }
 
-  /** What a request says of who makes it, unless the author says it. */
+  /** The default {@code User-Agent} header. */
   private static final class UserAgent {
     private UserAgent() {}
 
@@ -326,7 +327,7 @@ public final class HttpBuilder {
       return "orca/" + (version == null ? "dev" : version);
     }
 
-    /** The packages of a named module have no version, the module has. */
+    /** Returns Orca's version. In a named module, the module holds it, not the package. */
     private static @Nullable String version() {
       ModuleDescriptor module = UserAgent.class.getModule().getDescriptor();
       return module == null

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call in the making: first what it is, then one of the verbs, which sends it as a step.
+ * A builder for one HTTP call. Configure it, then call a verb method to send it as a step.
  *
  * <p>Used by one thread, once.
  */
@@ -63,7 +63,7 @@ public final class HttpCall {
     return this;
   }
 
-  /** Adds a field to the query of the path, percent-encoded. */
+  /** Adds a query parameter, percent-encoded. */
   public HttpCall query(String name, Object value) {
     StringBuilder fields =
         query == null || query.isEmpty() ? new StringBuilder() : query.append('&');
@@ -83,34 +83,34 @@ public final class HttpCall {
     return body(FormEncoding.of(fields), FormEncoding.TYPE);
   }
 
-  /** Adds name and password as a header field, which no other origin gets. */
+  /** Adds a Basic authentication header, which is not forwarded to other origins. */
   public HttpCall basicAuth(String name, String password) {
     byte[] both = (name + ":" + password).getBytes(UTF_8);
     return header("Authorization", "Basic " + Base64.getEncoder().encodeToString(both));
   }
 
-  /** Adds an access token as a header field, which no other origin gets. */
+  /** Adds a bearer token header, which is not forwarded to other origins. */
   public HttpCall bearer(String token) {
     return header("Authorization", "Bearer " + token);
   }
 
   /**
-   * Adds an access token that renews itself, as {@link #bearer(String)}. A wait for it is a pause.
+   * Like {@link #bearer(String)}, with a self-renewing token. Waiting for it counts as a pause.
    *
-   * @throws IOException if there is none to be had
+   * @throws IOException if no token can be obtained
    */
   public HttpCall bearer(AccessToken token) throws IOException, InterruptedException {
     return bearer(token.value(user.iteration()));
   }
 
-  /** Sends a text that is JSON already. */
+  /** Sends a string that is already JSON. */
   public HttpCall json(String text) {
     return body(text.getBytes(UTF_8), JSON);
   }
 
   /**
-   * Sends JSON with a value in place of each {@code %s}, as in {@code {"user": %s}}. Texts and
-   * secrets get their quotes and escapes; {@code %%} is a per cent sign.
+   * Sends JSON with a value in place of each {@code %s}, as in {@code {"user": %s}}. Strings and
+   * secrets are quoted and escaped; {@code %%} is a per cent sign.
    *
    * @throws IllegalArgumentException if a value is missing, or cannot be written as JSON
    */
@@ -119,17 +119,17 @@ public final class HttpCall {
     return json(template.formatted(written));
   }
 
-  /** Sends a map of texts, numbers, booleans, lists and maps as JSON. */
+  /** Sends a map of strings, numbers, booleans, lists and maps as JSON. */
   public HttpCall json(Map<String, ?> object) {
     return body(Json.of(object), JSON);
   }
 
-  /** Sends a list of texts, numbers, booleans, lists and maps as JSON. */
+  /** Sends a list of strings, numbers, booleans, lists and maps as JSON. */
   public HttpCall json(List<?> array) {
     return body(Json.of(array), JSON);
   }
 
-  /** Sends fields and files as a form of many parts. */
+  /** Sends fields and files as a multipart form. */
   public HttpCall multipart(Part... parts) {
     String boundary = "orca-" + UUID.randomUUID();
     return body(
@@ -142,12 +142,12 @@ public final class HttpCall {
     return body(new CallBody.Bytes(content), type);
   }
 
-  /** Sends a file, of the size that it has now. */
+  /** Sends a file, using its current size as the length. */
   public HttpCall body(Path file, String type) {
     return body(CallBody.File.of(file), type);
   }
 
-  /** Sends what is written while it is sent, in chunks. */
+  /** Streams the body from a writer, with chunked encoding. */
   public HttpCall body(BodyWriter writer, String type) {
     return body(new CallBody.Written(writer), type);
   }
@@ -163,13 +163,13 @@ public final class HttpCall {
     return this;
   }
 
-  /** Accepts these statuses of 400 and more, which fail the step otherwise. */
+  /** Accepts these statuses of 400 or above, which would otherwise fail the step. */
   public HttpCall status(int... alsoAccepted) {
     accepted = alsoAccepted.clone();
     return this;
   }
 
-  /** Counts checks of the response, whatever its status; they take no time of the step. */
+  /** Adds checks that run on the response whatever its status, outside the step's time. */
   public HttpCall check(HttpCheck... more) {
     for (HttpCheck each : more) {
       checks = plus(checks, each);
@@ -177,7 +177,7 @@ public final class HttpCall {
     return this;
   }
 
-  /** Counts checks of the response within the step, and fails it with the first that fails. */
+  /** Adds checks that run within the step. The first one that fails also fails the step. */
   public HttpCall require(HttpCheck... more) {
     for (HttpCheck each : more) {
       requirements = plus(requirements, each);
@@ -186,9 +186,9 @@ public final class HttpCall {
   }
 
   /**
-   * Also loads what the page needs, as a part of the step: styles, scripts, pictures and icons that
-   * its HTML names and the client's target has. What the target lets a browser keep is loaded once
-   * for each user. The check {@code resources loaded} fails if one did not come.
+   * Also loads the page's styles, scripts, images and icons within the step, if they are on the
+   * client's target. Each user caches those that the target marks as cacheable. The check {@code
+   * resources loaded} fails if any of them fails to load.
    */
   public HttpCall withResources() {
     resources = true;
@@ -201,21 +201,21 @@ public final class HttpCall {
     return this;
   }
 
-  /** Hands the body of a response that is accepted to a reader while it comes. */
+  /** Streams the body of an accepted response to a reader. */
   public HttpCall streaming(BodyReader whileItComes) {
     reader = whileItComes;
     return this;
   }
 
-  /** Follows so many redirects at most; 0: none. */
+  /** Sets the maximum number of redirects to follow; 0 follows none. */
   public HttpCall redirects(int max) {
     redirects = HttpSettings.redirects(max);
     return this;
   }
 
   /**
-   * Lets redirects take the body to any origin, as stores ask for that have a file kept elsewhere;
-   * still never from one with TLS to one without. By default the redirect itself is the response.
+   * Allows a redirect to resend the body to another origin, as some file stores require, but never
+   * from HTTPS to HTTP. By default, such a redirect is returned as the response.
    */
   public HttpCall redirectBody() {
     redirectsBody = true;
@@ -260,8 +260,8 @@ public final class HttpCall {
   /**
    * Sends the call and waits for the response, redirects included, as one step.
    *
-   * @param path with a value for each {@code {place}}, percent-encoded; a whole URL leads elsewhere
-   *     than to the client's target
+   * @param path a path, or an absolute URL to call another origin; each {@code {placeholder}} is
+   *     replaced by a percent-encoded value
    * @throws HttpStatusException if the status is 400 or more and not accepted
    * @throws IOException if there was no response, or none in time
    */
@@ -322,7 +322,7 @@ public final class HttpCall {
     return user;
   }
 
-  /** Tells whether nothing but method and path says what is sent. */
+  /** Tells whether the call adds no headers, query or body. */
   boolean isPlain() {
     return headers.isEmpty() && query == null && body == null;
   }

@@ -6,22 +6,22 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Something that a response should be. The name is that of a series: keep what differs from call to
- * call out of it, by {@link #that}.
+ * An assertion on a response. Its name identifies a series, so use {@link #that} to keep values
+ * that vary between calls out of the name.
  */
 public interface HttpCheck {
-  /** Returns the name that it is counted by. */
+  /** Returns the name under which the check is counted. */
   String name();
 
-  /** Tells whether a response is so. */
+  /** Tells whether the response passes. */
   boolean passes(Response response);
 
-  /** Returns what a response is instead, for the message of a requirement; empty: only that. */
+  /** Describes what was found instead, for a failed requirement's message; may be empty. */
   default String found(Response response) {
     return "";
   }
 
-  /** Returns the check that the status is one of these. */
+  /** Checks that the status is one of these. */
   static HttpCheck status(int... expected) {
     String name =
         Arrays.stream(expected).mapToObj(Integer::toString).collect(Collectors.joining(" or "));
@@ -31,7 +31,7 @@ public interface HttpCheck {
         response -> "was " + response.status());
   }
 
-  /** Returns the check that the first header field of a name has a value. */
+  /** Checks that the first header with this name has the expected value. */
   static HttpCheck header(String name, String expected) {
     return new NamedCheck(
         "%s: %s".formatted(name, expected),
@@ -39,7 +39,7 @@ public interface HttpCheck {
         response -> NamedCheck.was(response.header(name)));
   }
 
-  /** Returns the check that the body has a text in it. */
+  /** Checks that the body contains the text. */
   static HttpCheck bodyContains(String text) {
     return new NamedCheck(
         "body contains " + text,
@@ -48,8 +48,8 @@ public interface HttpCheck {
   }
 
   /**
-   * Returns the check that a JSON pointer names a value: a text as it is, anything else as JSON. A
-   * body that is no JSON does not pass.
+   * Checks the value at a JSON pointer. Strings are compared unquoted, anything else as JSON.
+   * Invalid JSON fails the check.
    */
   static HttpCheck json(String pointer, Object expected) {
     return new NamedCheck(
@@ -58,7 +58,7 @@ public interface HttpCheck {
         response -> NamedCheck.was(response.json(pointer)));
   }
 
-  /** Returns a check of one's own. A body that had to be JSON and is none does not pass. */
+  /** Returns a custom check. It fails if it reads the body as JSON and the JSON is invalid. */
   static HttpCheck that(String name, Predicate<Response> check) {
     return new NamedCheck(name, check, response -> "");
   }

@@ -3,7 +3,7 @@ package io.orcastrike.http;
 import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.ResponseDetails;
 
-/** A response was not as the call requires it. */
+/** Thrown when a response fails one of the call's requirements. */
 final class HttpRequirementException extends RequirementException implements ResponseDetails {
   private static final long serialVersionUID = 1;
 

@@ -5,16 +5,16 @@ import io.orcastrike.http.wire.WireSettings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
- * What a builder was told.
+ * The settings of an HTTP client.
  *
  * <p>Immutable.
  *
- * @param basePath stands before each path; empty or {@code /...} without a slash at its end
- * @param limit of connections to an origin: of the drone, or of each user
- * @param redirects the most that are followed
+ * @param basePath the prefix of each path; empty, or {@code /...} without a trailing slash
+ * @param limit the maximum connections per origin, for the drone or for each user
+ * @param redirects the maximum number to follow
  * @param maxBody the most bytes of a body that are kept
- * @param parts whether the parts of steps are recorded
- * @param tracing whether calls say in which trace they belong
+ * @param parts whether the phases of steps are recorded
+ * @param tracing whether calls send a trace header
  */
 @RecordBuilder
 record HttpSettings(
@@ -38,7 +38,7 @@ record HttpSettings(
     USER
   }
 
-  /** Returns a number of redirects that can be followed, or says that it is none. */
+  /** Validates a redirect limit and returns it. */
   static int redirects(int max) {
     if (max < 0 || max > MAX_REDIRECTS) {
       throw new IllegalArgumentException("redirects must be 0 to 100, was " + max);
@@ -46,7 +46,7 @@ record HttpSettings(
     return max;
   }
 
-  /** Returns the same for an echo, with limits that it keeps. */
+  /** Returns these settings adapted to the warm-up server. */
   HttpSettings forWarmUp(Origin echo) {
     return HttpSettingsBuilder.builder(this)
         .origin(echo)
@@ -56,7 +56,7 @@ record HttpSettings(
         .build();
   }
 
-  /** Whether calls say in which trace they belong, and whether that trace is to be kept. */
+  /** Whether calls send a trace header, and whether the trace is sampled. */
   enum Tracing {
     NONE,
     SAMPLED,

@@ -24,7 +24,7 @@ public final class HttpStatusException extends IOException implements ResponseDe
     return response.status();
   }
 
-  /** Returns the response, with its body also where the call was to stream or to discard it. */
+  /** Returns the response. It has a body even if the call was set to stream or discard it. */
   public Response response() {
     return response;
   }

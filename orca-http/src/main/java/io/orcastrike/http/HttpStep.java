@@ -5,7 +5,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call as a step of its iteration: timed, judged, with its parts.
+ * Runs a call as a step: times it, checks the response and records its phases.
  *
  * <p>Used by one thread, once.
  */

@@ -11,9 +11,9 @@ import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A user's HTTP within an iteration. Each call is a step, by default of the name {@code GET
- * /items/{item}}: method and path as they are written, so that all items are one step. The user
- * keeps its cookies, and its own connections, from iteration to iteration.
+ * A user's HTTP session within an iteration. Each call is a step, named by default after its method
+ * and path template, such as {@code GET /items/{item}}, so all items share one step. The user keeps
+ * its cookies, and its own connections, from iteration to iteration.
  *
  * <p>Safe for use by many threads that the iteration starts, as a browser loads what a page needs.
  */
@@ -27,12 +27,12 @@ public final class HttpUser {
     this.iteration = iteration;
   }
 
-  /** Begins a call that is a step of that name. */
+  /** Starts a call with the given step name. */
   public HttpCall step(String name) {
     return new HttpCall(this, name);
   }
 
-  /** Begins a call that is a step of the name {@code METHOD path}. */
+  /** Starts a call with the default step name, {@code METHOD path}. */
   public HttpCall request() {
     return new HttpCall(this, null);
   }
@@ -76,7 +76,7 @@ public final class HttpUser {
    * Returns the value of one of the user's cookies, such as a CSRF token that scripts copy into a
    * header.
    *
-   * @throws NoSuchElementException if the user has none of that name, naming those that it has
+   * @throws NoSuchElementException if the user has no such cookie; lists the available ones
    */
   public String cookie(String name) {
     UserState kept = state();
@@ -92,7 +92,7 @@ public final class HttpUser {
     return value;
   }
 
-  /** Forgets the user's cookies, as one who has closed the browser. */
+  /** Clears the user's cookies, as if the browser had been closed. */
   public void forgetCookies() {
     UserState kept = state();
     if (kept != null) {
@@ -127,7 +127,7 @@ public final class HttpUser {
     }
   }
 
-  /** Keeps a resource for some seconds. */
+  /** Marks a resource as cached for the given number of seconds. */
   void keep(String target, long seconds) {
     UserState kept = state();
     if (kept != null) {

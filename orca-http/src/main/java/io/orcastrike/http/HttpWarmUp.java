@@ -7,14 +7,17 @@ import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Calls an echo of its own, as the drone runs iterations, until the code of a client runs as fast
- * as it will, so that the first seconds of a run measure the target.
+ * Warms up the client's code against a loopback server, so that the first seconds of a run measure
+ * the target and not the JIT compiler.
  */
 final class HttpWarmUp {
   /** Code is compiled once for all clients of a process, so it is warmed up once. */
   private static final ReentrantLock WARMING = new ReentrantLock();
 
-  /** At least: longer than a second, since the first end of one voids compiled code as well. */
+  /**
+   * The minimum length of a round. It exceeds a second, since the first rollover of a second also
+   * deoptimizes code.
+   */
   private static final Duration PIECE = Duration.ofMillis(1_500);
 
   private static Duration warmed = Duration.ZERO;
@@ -22,8 +25,8 @@ final class HttpWarmUp {
   private HttpWarmUp() {}
 
   /**
-   * Warms up until that was done for as long as a drone needs in this process; who comes meanwhile
-   * waits. No thread and no socket is left.
+   * Warms up until this process has had the warm-up time that the drone asks for. Concurrent
+   * callers wait. Leaves no threads or sockets behind.
    *
    * @return whether anything was left to do
    */
@@ -43,8 +46,8 @@ final class HttpWarmUp {
   }
 
   /**
-   * Warms up in pieces, each with a client of its own: what a client does at its beginning and its
-   * end is done before code is compiled, which the JVM drops where it goes a way that it never saw.
+   * Warms up in rounds, each with a new client. The JIT compiler then sees the opening and closing
+   * paths early, and need not deoptimize for them later.
    */
   private static void run(HttpSettings settings, DroneContext drone, Duration length) {
     long pieces = Math.max(1, length.dividedBy(PIECE));

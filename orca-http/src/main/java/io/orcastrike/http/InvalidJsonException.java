@@ -1,6 +1,6 @@
 package io.orcastrike.http;
 
-/** Says that a body which had to be JSON is none. */
+/** Thrown when a body is read as JSON but is not valid JSON. */
 public final class InvalidJsonException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

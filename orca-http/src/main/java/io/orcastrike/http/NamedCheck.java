@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** A check of a name. */
+/** A check built from a name and a predicate. */
 record NamedCheck(String name, Predicate<Response> check, Function<Response, String> instead)
     implements HttpCheck {
   private static final int MAX_CHARACTERS = 60;

@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where access tokens come from: the token endpoint of OAuth 2 (RFC 6749), for one of its clients.
+ * Obtains access tokens for one client from an OAuth 2 token endpoint (RFC 6749).
  *
  * <pre>{@code
  * OAuth login = http.oauth("https://login.example/token", "load-test", secret); // in prepare
@@ -59,8 +59,8 @@ public final class OAuth {
   }
 
   /**
-   * Returns the token of the user that runs an iteration, who keeps it from one to the next
-   * (password grant).
+   * Returns the token of the iteration's user (password grant). The user keeps it across
+   * iterations.
    */
   public AccessToken token(Iteration iteration, String name, String password) {
     return iteration.ofUser(
@@ -80,7 +80,7 @@ public final class OAuth {
   /**
    * Asks for a token.
    *
-   * @throws IOException if there is none, with what the endpoint says
+   * @throws IOException if none is granted; includes the endpoint's response
    */
   Grant ask(Map<String, String> fields) throws IOException, InterruptedException {
     Map<String, String> form = new TreeMap<>(fields);
@@ -114,7 +114,7 @@ public final class OAuth {
     }
   }
 
-  /** Both are encoded before they are joined, by section 2.3.1. */
+  /** Encodes client id and secret before joining them (RFC 6749, 2.3.1). */
   private String credentials() {
     String both =
         URLEncoder.encode(client, StandardCharsets.UTF_8)

@@ -9,7 +9,7 @@ import org.jsoup.nodes.Element;
 import org.jsoup.nodes.FormElement;
 
 /**
- * An HTML page, in which CSS selectors such as {@code #login} or {@code a.next} find things.
+ * An HTML page that you query with CSS selectors such as {@code #login} or {@code a.next}.
  *
  * <pre>{@code
  * Page login = user.get("/login").page();
@@ -30,7 +30,7 @@ public final class Page {
   /**
    * Returns a form, with the values that the page gives its fields.
    *
-   * @throws NoSuchElementException if there is no such form, naming those that there are
+   * @throws NoSuchElementException if there is no such form; lists the available forms
    */
   public Form form(String selector) {
     Element found = first(selector);
@@ -52,8 +52,8 @@ public final class Page {
   }
 
   /**
-   * Returns an attribute of the first element; an address such as that of {@code href} as a whole
-   * URL.
+   * Returns an attribute of the first matching element. Links such as {@code href} become absolute
+   * URLs.
    *
    * @throws NoSuchElementException if there is no such element, or it has no such attribute
    */

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What a page needs besides itself: styles, scripts, pictures and icons of the client's target. All
- * are loaded at the same time, as far as the user has connections.
+ * Loads a page's styles, scripts, images and icons from the client's target. They load in parallel,
+ * up to the connection limit.
  */
 final class PageResources {
   private static final String LINKS =
@@ -31,7 +31,7 @@ final class PageResources {
     this.route = user.http().route("GET", "/{resource}");
   }
 
-  /** Loads what the user has not kept, and tells whether all came. */
+  /** Loads the resources that the user has not cached, and tells whether all succeeded. */
   boolean load(Response page) throws InterruptedException {
     List<Callable<Boolean>> missing =
         targets(page.page()).filter(each -> !user.hasKept(each)).map(this::loading).toList();
@@ -57,7 +57,7 @@ final class PageResources {
         .distinct();
   }
 
-  /** Returns where an address leads; nowhere, if it is none of HTTP. */
+  /** Parses a URL; empty if it is not a valid HTTP URL. */
   private static Stream<RequestAddress> addresses(String address) {
     try {
       return Stream.of(RequestAddress.of(address));
@@ -79,7 +79,7 @@ final class PageResources {
     };
   }
 
-  /** Returns for how many seconds it need not be asked for again, by RFC 9111. */
+  /** Returns how many seconds the response may be cached (RFC 9111). */
   private static long lifetime(Response response) {
     String control = String.join(",", response.headers("Cache-Control")).toLowerCase(Locale.ROOT);
     Matcher age = MAX_AGE.matcher(control);

@@ -32,12 +32,12 @@ public final class Part {
     return new Part(name, null, null, new CallBody.Bytes(FormEncoding.text(value).getBytes(UTF_8)));
   }
 
-  /** Returns a file of the disk, which is read when it is sent, under its own name. */
+  /** Returns a file part with the file's own name. The file is read when it is sent. */
   public static Part file(String name, Path file) {
     return file(name, file, BINARY);
   }
 
-  /** Returns a file of the disk with its content type. */
+  /** Returns a file part with the given content type. */
   public static Part file(String name, Path file, String type) {
     return new Part(name, String.valueOf(file.getFileName()), type, CallBody.File.of(file));
   }
@@ -47,7 +47,7 @@ public final class Part {
     return new Part(name, fileName, type, new CallBody.Bytes(content.clone()));
   }
 
-  /** Returns the lines above the content, with the empty one. */
+  /** Returns the part's boundary and headers, including the blank line. */
   byte[] head(String boundary) {
     StringBuilder head = new StringBuilder("--" + boundary + "\r\n");
     head.append("Content-Disposition: form-data; name=\"").append(escaped(name)).append('"');
@@ -64,7 +64,7 @@ public final class Part {
     return content;
   }
 
-  /** As browsers do it. */
+  /** Escapes quotes and line breaks as browsers do. */
   private static String escaped(String text) {
     return text.replace("\"", "%22").replace("\r", "%0D").replace("\n", "%0A");
   }

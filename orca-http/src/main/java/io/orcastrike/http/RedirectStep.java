@@ -10,17 +10,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Immutable.
  *
- * @param hasLeft whether a redirect has led away from the first origin, also when one led back
- * @param fragment of the address, with its {@code #}, which is not sent; empty: it has none
+ * @param hasLeft whether a redirect has led away from the first origin, even if another led back
+ * @param fragment the URL's fragment with its {@code #}, or empty; never sent
  */
 record RedirectStep(
     String method, RequestAddress address, boolean hasLeft, boolean hasBody, String fragment) {
 
   /**
-   * Returns where a status and a {@code Location} lead, as browsers have it: POST becomes GET by
-   * 301, 302 and 303, all but HEAD by 303; null: nowhere.
+   * Returns the next request, or null if the response is not a redirect. As in browsers, 301 and
+   * 302 turn POST into GET, and 303 does so for every method but HEAD.
    *
-   * @throws IOException if it leads to what is no URL
+   * @throws IOException if {@code Location} is not a valid URL
    */
   @Nullable RedirectStep next(int status, @Nullable String location) throws IOException {
     if (location == null || location.isBlank() || !isRedirect(status)) {

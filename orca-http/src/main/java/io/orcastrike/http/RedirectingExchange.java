@@ -17,7 +17,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a call sends and gets: one request and one response, or more where it is redirected.
+ * Sends a call's request, follows redirects and returns the final response.
  *
  * <p>Used by one thread, once.
  */
@@ -29,7 +29,7 @@ final class RedirectingExchange {
   private final HttpSettings settings;
   private final StepTimings parts = new StepTimings();
 
-  /** That is added to what is sent; null: none, or the author has written it. */
+  /** The trace header to add; null if tracing is off or the test sets its own. */
   private @Nullable Traceparent trace;
 
   RedirectingExchange(HttpCall call, Route route, String target) {
@@ -40,7 +40,7 @@ final class RedirectingExchange {
     this.settings = user.http().settings();
   }
 
-  /** Returns what the parts took, up to now. */
+  /** Returns the phase timings so far. */
   StepTimings parts() {
     return parts;
   }
@@ -93,8 +93,8 @@ final class RedirectingExchange {
   }
 
   /**
-   * Returns where the call goes on; null: nowhere. A body goes to another origin only where the
-   * author lets it, and never from one with TLS to one without.
+   * Returns the redirect to follow, or null. A body goes to another origin only if the call allows
+   * it, and never from HTTPS to HTTP.
    */
   private @Nullable RedirectStep next(RedirectStep hop, WireResponse reply) throws IOException {
     RedirectStep next =
@@ -150,7 +150,7 @@ final class RedirectingExchange {
     return new WireRequest(hop.method(), head.bytes(), body);
   }
 
-  /** Returns the author's fields: another origin gets harmless ones only, and those of a body. */
+  /** Returns the call's headers. Another origin gets only harmless headers and content headers. */
   private List<HeaderField> fields(RedirectStep hop) {
     boolean isLost = call.body() != null && !hop.hasBody();
     return isLost || hop.hasLeft()

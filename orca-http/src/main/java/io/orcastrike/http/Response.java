@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A response, the last one where the call was redirected.
+ * An HTTP response; the final one if the call was redirected.
  *
  * <p>Safe for use by many threads, as long as nobody changes the bytes of its body.
  */
@@ -40,7 +40,7 @@ public final class Response {
   private final @Nullable KeptBody body;
 
   /**
-   * Makes a response.
+   * Creates a response.
    *
    * @param call method and path as the author wrote them
    * @param body null: it was not kept
@@ -58,12 +58,12 @@ public final class Response {
     return status;
   }
 
-  /** Returns the value of the first header field of that name, in any case. */
+  /** Returns the value of the first header field with this name, ignoring case. */
   public Optional<String> header(String name) {
     return Optional.ofNullable(head.first(name));
   }
 
-  /** Returns the values of all header fields of that name, in any case, in their order. */
+  /** Returns the values of all header fields with this name, ignoring case, in their order. */
   public List<String> headers(String name) {
     return head.all(name);
   }
@@ -76,7 +76,7 @@ public final class Response {
   /**
    * Returns the body, decoded; not copied.
    *
-   * @throws IllegalStateException if it was not kept, as the call said
+   * @throws IllegalStateException if the call streamed or discarded the body
    */
   public byte[] body() {
     if (body == null) {
@@ -91,14 +91,14 @@ public final class Response {
     }
   }
 
-  /** Decodes the body, where it was kept, so that it can be asked for. */
+  /** Decodes the body if it was kept. */
   void decode() throws IOException {
     if (body != null) {
       body.bytes();
     }
   }
 
-  /** Returns the body as text, in the charset of {@code Content-Type}; without one in UTF-8. */
+  /** Returns the body as text, in the charset of {@code Content-Type}, or else in UTF-8. */
   public String text() {
     return new String(body(), charset());
   }
@@ -109,7 +109,7 @@ public final class Response {
   }
 
   /**
-   * Returns what a regular expression finds first in the body: its group, if it has one.
+   * Returns the first match of a regular expression in the body, or its first group if it has one.
    *
    * @throws NoSuchElementException if it finds nothing
    */
@@ -124,8 +124,8 @@ public final class Response {
   }
 
   /**
-   * Returns a parameter of the address that the response redirects to, or else came from, such as
-   * the code at the end of a login. It may stand in the query or in the fragment.
+   * Returns a query or fragment parameter, such as a login's authorization code. Reads the redirect
+   * URL if there is one, otherwise the response's own URL.
    *
    * @throws NoSuchElementException if the address has none of that name
    */
@@ -143,10 +143,10 @@ public final class Response {
   }
 
   /**
-   * Returns what a JSON pointer such as {@code /items/0/price} names: a text as it is, anything
-   * else as JSON; empty, if nothing is there or null is.
+   * Returns the value at a JSON pointer such as {@code /items/0/price}, or empty if it is missing
+   * or null. Strings are returned unquoted, anything else as JSON.
    *
-   * @throws InvalidJsonException if the body is no JSON
+   * @throws InvalidJsonException if the body is not JSON
    */
   public Optional<String> json(String pointer) {
     Charset charset = charset();
@@ -157,8 +157,8 @@ public final class Response {
   }
 
   /**
-   * Returns its status line and the beginning of its body: more than anybody keeps, so that a
-   * secret at the end of that is whole here.
+   * Returns the status line and the start of the body. It is longer than what is kept, so a secret
+   * at the cut-off can still be masked.
    */
   String beginning() {
     return head.statusLine() + "\n" + text(MAX_SHOWN);
@@ -194,7 +194,7 @@ public final class Response {
     }
   }
 
-  /** Returns call and status, for people. */
+  /** Describes the call and its status. */
   @Override
   public String toString() {
     return "http %s from %s".formatted(status, call);

@@ -47,7 +47,7 @@ final class Route {
     this.plain = path.hasPlaces() ? null : plain(settings);
   }
 
-  /** The whole request, where nothing in it differs from call to call. */
+  /** Prebuilds the request for calls that never vary. */
   private WireRequest plain(HttpSettings settings) {
     RequestHead head = new RequestHead(method, target());
     settings.headers().addTo(head, origin, isOwn, List.of());
@@ -57,7 +57,7 @@ final class Route {
     return new WireRequest(method, head.bytes(), null);
   }
 
-  /** Tells whether requests of the method say their length even where they have no body. */
+  /** Tells whether this method sends a content length even without a body. */
   static boolean hasLength(String method) {
     return method.equals("POST") || method.equals("PUT") || method.equals("PATCH");
   }
@@ -75,17 +75,17 @@ final class Route {
     return name;
   }
 
-  /** Returns the name for messages: a query may have a secret in it. */
+  /** Returns the name for messages, without the query, which may hold a secret. */
   String call() {
     return RequestAddress.withoutQuery(name);
   }
 
-  /** Returns the path with values in its places. */
+  /** Returns the path with its placeholders filled in. */
   String target(Object... values) {
     return basePath + path.with(values);
   }
 
-  /** Returns the request to send where the call adds nothing; null: the path has places. */
+  /** Returns the prebuilt request for calls that add nothing; null if the path has placeholders. */
   @Nullable WireRequest plain() {
     return plain;
   }

@@ -7,7 +7,7 @@ import io.orcastrike.http.wire.PhaseTimings;
 import java.time.Duration;
 
 /**
- * What the parts of a step took: of all its exchanges, where it was redirected.
+ * The phase timings of a step, summed over its redirects.
  *
  * <p>Used by one thread.
  */
@@ -37,7 +37,7 @@ final class StepTimings {
     return one < 0 ? other : other < 0 ? one : one + other;
   }
 
-  /** Notes how long all took that a page needs. */
+  /** Records how long the page's resources took to load. */
   void resources(long nanos) {
     resources = nanos;
   }
@@ -46,7 +46,7 @@ final class StepTimings {
     return retries;
   }
 
-  /** Records those that there were. */
+  /** Records the phases that occurred. */
   void recordTo(Iteration it, PartNames names) {
     record(it, names.waiting(), wait);
     record(it, names.connect(), connect);
@@ -64,7 +64,7 @@ final class StepTimings {
   }
 
   /**
-   * The names of a step's parts, made once for each step.
+   * The names of a step's phases, built once per step.
    *
    * <p>Immutable.
    */

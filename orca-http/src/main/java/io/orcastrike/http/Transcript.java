@@ -11,15 +11,15 @@ import java.nio.charset.Charset;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Words what was sent and received, for people. */
+/** Formats requests and responses as readable text. */
 final class Transcript {
-  /** The most bytes of a body that anybody reads. */
+  /** The maximum number of body bytes shown. */
   static final int MAX_CHARACTERS = 1_000_000;
 
-  /** By so many characters it is known whether something is a text. */
+  /** How many characters are inspected to tell text from binary. */
   private static final int LOOKED_AT = 1_000;
 
-  /** A name and password are encoded there, so that nobody would find the secret. */
+  /** Matches authorization headers, whose encoded credentials would escape secret masking. */
   private static final Pattern AUTHORIZATION =
       Pattern.compile("(?im)^((?:Proxy-)?Authorization:(?: Basic| Bearer)?).*$");
 
@@ -32,7 +32,7 @@ final class Transcript {
     return request.body() == null ? sent : sent + text(request.body()) + "\n";
   }
 
-  /** Returns the lines of a head without names and passwords. */
+  /** Returns the header lines with credentials masked. */
   static String head(String lines) {
     String masked = AUTHORIZATION.matcher(lines).replaceAll("$1 ***");
     return IN_ADDRESS.matcher(masked).replaceAll("***@");
@@ -54,7 +54,7 @@ final class Transcript {
     return text(bytes.toByteArray(), MAX_CHARACTERS, UTF_8);
   }
 
-  /** Returns the beginning of a body as text; of one that is no text, how long it is. */
+  /** Returns the start of a body as text, or only its length if it is binary. */
   static String text(byte[] body, int maxBytes, Charset charset) {
     String text = new String(body, 0, Math.min(body.length, maxBytes), charset);
     long odd = text.chars().limit(LOOKED_AT).filter(Transcript::isOdd).count();

@@ -29,7 +29,7 @@ final class UserState implements AutoCloseable {
     return own;
   }
 
-  /** Keeps a resource as long as a browser would, so that it is not asked for again. */
+  /** Marks a resource as cached, so that it is not requested again until it expires. */
   void keep(String target, long seconds) {
     if (seconds > 0 && freshUntil.size() < MAX_KEPT) {
       freshUntil.put(target, System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds));

@@ -1,4 +1,4 @@
-/** HTTP steps for load tests: plain blocking calls inside an iteration, timed part by part. */
+/** HTTP steps for load tests: plain blocking calls inside an iteration, timed phase by phase. */
 @NullMarked
 package io.orcastrike.http;
 

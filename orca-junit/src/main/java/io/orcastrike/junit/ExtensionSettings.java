@@ -12,15 +12,15 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What is set outside of the tests.
+ * The settings configured outside the tests.
  *
  * @param smoke whether runs are short and small
  * @param scale of a smoke run
  * @param duration of a smoke run, at most
  * @param failures the share of a smoke run's iterations that may fail
- * @param lag up to which a run is trusted instead of what its test says; empty: as the test says
+ * @param lag the maximum lag of a valid run; overrides the test's value if present
  * @param reports the folder of all reports
- * @param parameters that count instead of a test's own
+ * @param parameters overrides for a test's own parameters
  */
 record ExtensionSettings(
     boolean smoke,
@@ -43,7 +43,7 @@ record ExtensionSettings(
    * Reads the settings.
    *
    * @param given the configuration parameters of JUnit
-   * @param environment has parameters too; a system property counts more
+   * @param environment also supplies parameters; system properties take precedence
    * @throws ParameterException naming the setting that is wrong
    */
   static ExtensionSettings of(
@@ -66,7 +66,9 @@ record ExtensionSettings(
         given(environment));
   }
 
-  /** By their names, which JUnit's configuration parameters cannot be asked for. */
+  /**
+   * Reads parameters from the environment and system properties, since JUnit cannot list its own.
+   */
   private static Map<String, String> given(TestEnvironment environment) {
     Map<String, String> parameters = new HashMap<>(environment.parameters());
     for (String key : System.getProperties().stringPropertyNames()) {

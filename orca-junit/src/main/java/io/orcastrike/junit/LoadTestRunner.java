@@ -9,7 +9,7 @@ import io.orcastrike.spi.TestNotFoundException;
 import java.util.function.Supplier;
 
 /**
- * Runs load tests within a test of JUnit, to their end whatever happens.
+ * Runs load tests inside a JUnit test, and always waits for them to end.
  *
  * <pre>{@code
  * RunReport report = LoadTestRunner.run(Orca.test(ShopTest::new).drones(3).parameter("rate", "20"));
@@ -27,10 +27,10 @@ public final class LoadTestRunner {
   /**
    * Runs a test.
    *
-   * @return what the run came to, also where it never began to load
+   * @return the report, even if the load never started
    * @throws AssertionError if there is no such test
    * @throws InterruptedException if the calling thread is interrupted, as JUnit's time-outs do; the
-   *     run is aborted and over by then, so that its load does not meet the next test
+   *     run is aborted and over by then, so that its load does not overlap the next test
    */
   public static RunReport run(Orca.Builder asked) throws InterruptedException {
     Run run = start(asked);

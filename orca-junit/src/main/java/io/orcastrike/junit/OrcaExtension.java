@@ -15,33 +15,33 @@ import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
- * Runs what {@link OrcaTest} asks for, and gives an {@link OrcaRunner} to any test that takes one.
- * An assertion that fails after a run says where its report is.
+ * Runs {@link OrcaTest} methods and injects {@link OrcaRunner} parameters. If an assertion fails
+ * after a run, its message points to the report.
  *
  * <p>Settings are configuration parameters of JUnit, given as {@code -Dorca.smoke=true} or in
- * {@code junit-platform.properties}; what is given on the command line counts:
+ * {@code junit-platform.properties}; the command line takes precedence. Defaults are listed last:
  *
  * <ul>
- *   <li>{@code orca.smoke}: whether runs are short and small; no
- *   <li>{@code orca.smoke.scale}: by what each load is multiplied then; 0.1
- *   <li>{@code orca.smoke.duration}: after which time it ends; 10s
+ *   <li>{@code orca.smoke}: whether runs are short and small; false
+ *   <li>{@code orca.smoke.scale}: the load factor of a smoke run; 0.1
+ *   <li>{@code orca.smoke.duration}: its maximum duration; 10s
  *   <li>{@code orca.smoke.failures}: the share of iterations that may fail; 0
  *   <li>{@code orca.max-lag}: the lag up to which times are taken as measured; 0ms
  *   <li>{@code orca.reports}: the folder of all reports; target/orca
- *   <li>{@code orca.param.NAME}: a parameter of every load test, instead of what the test gives; as
- *       a system property, or in the variable {@code ORCA_PARAM_NAME} as on the command line
+ *   <li>{@code orca.param.NAME}: a parameter of every load test, overriding the test's value; as a
+ *       system property, or in the variable {@code ORCA_PARAM_NAME} as on the command line
  * </ul>
  *
  * <p>Secrets come from the environment as on the command line, from {@code ORCA_SECRET_<NAME>} or
  * the file that {@code ORCA_SECRET_<NAME>_FILE} names. This is the one place outside of the command
- * line that reads the environment: JUnit has nobody else to hand it in.
+ * line that reads the environment, because JUnit offers no way to pass it in.
  *
  * <p>Safe for use by many threads.
  */
 public final class OrcaExtension implements ParameterResolver, InvocationInterceptor {
   private static final Namespace NAMESPACE = Namespace.create(OrcaExtension.class);
 
-  /** Made by JUnit. */
+  /** Called by JUnit. */
   public OrcaExtension() {}
 
   @Override
@@ -52,7 +52,7 @@ public final class OrcaExtension implements ParameterResolver, InvocationInterce
             && AnnotationSupport.isAnnotated(parameter.getDeclaringExecutable(), OrcaTest.class));
   }
 
-  /** Resolves a report to nothing at first: time-outs count from the method's invocation only. */
+  /** Resolves a report to null for now, since timeouts cover only the method's invocation. */
   @Override
   public @Nullable Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
     return parameter.getParameter().getType() == OrcaRunner.class ? runner(context) : null;

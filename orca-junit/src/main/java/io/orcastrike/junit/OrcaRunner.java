@@ -17,8 +17,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.AssertionFailedError;
 
 /**
- * Runs load tests that a test of JUnit puts together itself, by the same settings and with the same
- * files as {@link OrcaTest}: a parameter of any test that has {@link OrcaExtension}.
+ * Runs load tests that a JUnit test configures in code, with the same settings and report files as
+ * {@link OrcaTest}. Any test that uses {@link OrcaExtension} can take it as a parameter.
  *
  * <pre>{@code
  * @ExtendWith(OrcaExtension.class)
@@ -59,10 +59,9 @@ public final class OrcaRunner {
   }
 
   /**
-   * Runs a load test to its end, as {@link LoadTestRunner#run(Orca.Builder)} does. Parameters set
-   * outside count instead of those given here, and so do scale and duration of a smoke run. Secrets
-   * that the builder has no source for come from the environment. The verdict is left to the
-   * caller.
+   * Runs a load test to its end, as {@link LoadTestRunner#run(Orca.Builder)} does. External
+   * parameters override those given here, and so do scale and duration of a smoke run. Secrets that
+   * the builder has no source for come from the environment. The verdict is left to the caller.
    *
    * @throws AssertionError if there is no such test
    * @throws InterruptedException if the calling thread is interrupted, as time-outs do
@@ -88,7 +87,7 @@ public final class OrcaRunner {
     }
   }
 
-  /** An earlier build's page is not that of a run that could not begin. */
+  /** Returns the report's timestamp, used to ignore a report left by an earlier build. */
   private static long lastModified(Path folder) {
     return folder.resolve(PAGE).toFile().lastModified();
   }
@@ -104,7 +103,7 @@ public final class OrcaRunner {
     }
   }
 
-  /** Fails unless the run passed or, where it is small, did its work. */
+  /** Fails unless the run passed. A smoke run only has to work. */
   void judge(RunReport report) {
     if (settings.smoke()) {
       OrcaAssertions.assertThat(report).works(settings.failures());

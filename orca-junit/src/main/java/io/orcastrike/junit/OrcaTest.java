@@ -10,9 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A test of JUnit that runs a load test and fails unless it passes. The method then looks at
- * figures that the plan has no thresholds for, of the report that it may take as a parameter; it
- * may be empty.
+ * Marks a JUnit test that runs a load test and fails unless it passes. The method may be empty, or
+ * take the report as a parameter and assert on figures that the plan has no thresholds for.
  *
  * <pre>{@code
  * class ShopLoadTest {
@@ -23,14 +22,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * }
  * }</pre>
  *
- * <p>The load runs when all {@code @BeforeEach} have, within the time that a {@code @Timeout}
+ * <p>The load runs after all {@code @BeforeEach} methods, within the time that a {@code @Timeout}
  * allows. The report is written into a folder of its own, {@code
- * target/orca/<class>/<method>/report.html}, and its place is published.
+ * target/orca/<class>/<method>/report.html}, and its location is published.
  *
- * <p>A smoke run, as {@code -Dorca.smoke} makes of each of them, is short and small and asks
- * whether the load test works: it fails when iterations do, or when the load does not begin or end
- * as it should. It does not ask for figures, which a tenth of the load cannot show: the plan's
- * thresholds stand in the report but do not fail the test, and the method is not called.
+ * <p>{@code -Dorca.smoke} turns every test into a short, small smoke run, which checks only that
+ * the load test works. It fails when iterations do, or when the load does not begin or end as it
+ * should. It does not check figures, which a tenth of the load cannot show: the plan's thresholds
+ * appear in the report but do not fail the test, and the method is not called.
  *
  * <p>Settings are those of {@link OrcaExtension}.
  */
@@ -50,9 +49,9 @@ public @interface OrcaTest {
   /** Returns parameters of the load test, each as {@code "rate=20"}. */
   String[] parameters() default {};
 
-  /** Returns by what every load is multiplied; a smoke run has a scale of its own. */
+  /** Returns the factor applied to every workload. A smoke run uses its own scale. */
   double scale() default 1;
 
-  /** Returns whether this is a smoke run whatever is set outside. */
+  /** Returns whether to force a smoke run, regardless of external settings. */
   boolean smoke() default false;
 }

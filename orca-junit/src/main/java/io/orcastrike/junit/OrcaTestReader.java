@@ -4,7 +4,7 @@ import io.orcastrike.core.Orca;
 import java.util.Arrays;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Reads an annotation into the run that it asks for. */
+/** Converts an annotation into a run configuration. */
 final class OrcaTestReader {
   private OrcaTestReader() {}
 

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Gives each run of a JVM a folder that no other has, the same from build to build. */
+/** Gives each run in a JVM a unique folder, which stays the same across builds. */
 final class ReportFolders {
   private final Map<Path, Integer> taken = new ConcurrentHashMap<>();
 
@@ -15,7 +15,9 @@ final class ReportFolders {
     return number == 1 ? folder : folder.resolveSibling(folder.getFileName() + "-" + number);
   }
 
-  /** Names of methods may have blanks and more in other languages than Java. */
+  /**
+   * Replaces spaces and other special characters that other JVM languages allow in method names.
+   */
   private static String fileName(String name) {
     return name.replaceAll("[^\\p{L}\\p{N}._$-]", "_");
   }

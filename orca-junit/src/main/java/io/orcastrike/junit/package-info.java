@@ -1,4 +1,4 @@
-/** Load tests as tests of JUnit: an annotation, settings from outside, and files that stay. */
+/** Runs load tests as JUnit tests, with an annotation, external settings and saved reports. */
 @NullMarked
 package io.orcastrike.junit;
 

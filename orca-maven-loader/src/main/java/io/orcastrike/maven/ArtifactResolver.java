@@ -30,13 +30,13 @@ import org.eclipse.aether.util.graph.selector.ExclusionDependencySelector;
 import org.eclipse.aether.util.repository.SimpleArtifactDescriptorPolicy;
 
 /**
- * The steps from coordinates to files: the exact version, its POM, the libraries, the files of all.
- * Of several coordinates, all but the first are taken as libraries that the first one needs.
+ * Resolves coordinates to files: the exact version, its POM, its dependencies, then all jars. Any
+ * coordinates after the first are treated as its dependencies.
  *
  * <p>Used by one thread.
  */
 final class ArtifactResolver {
-  /** What every test class loader takes from its host. */
+  /** The libraries that the host provides to every test class loader. */
   private static final List<Exclusion> OF_THE_HOST =
       List.of(
           new Exclusion("io.orcastrike", "orca-api", "*", "*"),
@@ -104,7 +104,7 @@ final class ArtifactResolver {
     return new DefaultArtifact(of.group(), of.artifact(), "jar", version);
   }
 
-  /** Asks which build of a snapshot is the newest, once, so that POM and jar are of the same. */
+  /** Resolves the newest build of a snapshot once, so that POM and jar match. */
   private VersionResult version() throws TestNotFoundException {
     try {
       return system.resolveVersion(
@@ -147,7 +147,7 @@ final class ArtifactResolver {
     return result;
   }
 
-  /** Collects as Maven does for the class path of the test's own project, its versions managed. */
+  /** Collects dependencies as Maven does for the test's own project, with managed versions. */
   private DependencyNode collect(Artifact test, ArtifactDescriptorResult description)
       throws TestNotFoundException {
     List<Dependency> needed =
@@ -216,7 +216,7 @@ final class ArtifactResolver {
   }
 
   /**
-   * What coordinates came to.
+   * The result of resolving coordinates.
    *
    * @param version of the test; of a snapshot, with its timestamp
    * @param files in the order of the class path, the test's own jar first

@@ -13,7 +13,8 @@ import org.eclipse.aether.util.artifact.JavaScopes;
 import org.eclipse.aether.util.graph.visitor.PreorderNodeListGenerator;
 
 /**
- * The libraries of a test that belong on its class path, in Maven's order, and how they came there.
+ * The libraries of a test that belong on its class path, in Maven's order, and their dependency
+ * paths.
  */
 record ClassPath(List<DependencyNode> nodes) {
   private static final Set<String> SCOPES = Set.of(JavaScopes.COMPILE, JavaScopes.RUNTIME, "");
@@ -32,13 +33,13 @@ record ClassPath(List<DependencyNode> nodes) {
     return SCOPES.contains(dependency.getScope());
   }
 
-  /** Leaves out what a POM names for its own libraries only (type pom), and archives. */
+  /** Excludes dependencies of type pom, and archives. */
   private static boolean isForClassPath(Artifact artifact) {
     return Boolean.parseBoolean(
         artifact.getProperty(ArtifactProperties.CONSTITUTES_BUILD_PATH, "false"));
   }
 
-  /** Words the way from the test to a library, as in {@code test -> a -> library}. */
+  /** Formats the dependency path from the test to a library, as in {@code test -> a -> library}. */
   static String path(DependencyNode root, Artifact library) {
     List<String> names = new ArrayList<>();
     find(root, library, names);
@@ -59,7 +60,7 @@ record ClassPath(List<DependencyNode> nodes) {
     return false;
   }
 
-  /** Words the way to what could not be described. Only the message has it. */
+  /** Returns the path to the dependency that failed. Only the exception's message has it. */
   static String path(DependencyCollectionException thrown) {
     return String.valueOf(thrown.getMessage())
         .replaceFirst("(?s).*Failed to collect dependencies at ", "")

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a test in a Maven repository is found by, written {@code group:artifact:version}, {@code
+ * The Maven coordinates of a test, written {@code group:artifact:version}, {@code
  * group:artifact:version:class} or {@code group:artifact:version#class}.
  *
  * <p>Immutable.
@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param group such as {@code com.acme}
  * @param artifact such as {@code shop-test}
  * @param version one version, which may be a snapshot; no range, not LATEST or RELEASE
- * @param className empty: the only test there is
+ * @param className the test class; empty if there is only one test
  */
 public record Coordinates(
     String group, String artifact, String version, Optional<String> className) {
@@ -32,7 +32,7 @@ public record Coordinates(
   /**
    * Checks the parts.
    *
-   * @throws IllegalArgumentException naming the part that cannot be
+   * @throws IllegalArgumentException naming the invalid part
    */
   public Coordinates {
     require(NAME, "group", group);
@@ -50,17 +50,17 @@ public record Coordinates(
   }
 
   /**
-   * Tells whether a text is meant as coordinates, right or wrong, and not as a path with or without
-   * a class: it has two colons at least and no slash.
+   * Tells whether text looks like coordinates, valid or not, rather than a path: it has at least
+   * two colons and no slash.
    */
   public static boolean isCoordinates(String text) {
     return TEXT.matcher(text).matches() && text.indexOf('/') < 0 && text.indexOf('\\') < 0;
   }
 
   /**
-   * Reads coordinates.
+   * Parses coordinates.
    *
-   * @throws TestNotFoundException saying what is wrong with them
+   * @throws TestNotFoundException if they are invalid; the message says why
    */
   public static Coordinates parse(String text) throws TestNotFoundException {
     try {
@@ -91,7 +91,7 @@ public record Coordinates(
     }
   }
 
-  /** Tells whether another file may have the same coordinates tomorrow, or was made for a day. */
+  /** Tells whether the version is a snapshot, with or without a timestamp. */
   public boolean isSnapshot() {
     return version.endsWith("SNAPSHOT") || TIMESTAMP.matcher(version).matches();
   }

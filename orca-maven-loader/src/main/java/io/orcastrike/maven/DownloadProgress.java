@@ -12,8 +12,7 @@ import org.eclipse.aether.transfer.TransferEvent;
 import org.eclipse.aether.transfer.TransferListener;
 
 /**
- * How far a search is, told in lines now and then; and the way to end it between two pieces of a
- * file.
+ * Reports download progress periodically, and can cancel a download between chunks.
  *
  * <p>Safe for use by many threads.
  */
@@ -40,17 +39,17 @@ final class DownloadProgress {
     this.nextNanos = options.clock().nanos();
   }
 
-  /** Ends the search as soon as the next piece of a file comes. */
+  /** Cancels the download when the next chunk arrives. */
   void cancel() {
     cancelled = true;
   }
 
-  /** Says how many files the class path has. */
+  /** Sets how many files the class path has. */
   void expect(int number) {
     update(() -> expected = number);
   }
 
-  /** Tells the last line, if anything had to be fetched. */
+  /** Reports the last line, if anything had to be fetched. */
   void end() {
     lock.lock();
     try {
@@ -75,7 +74,7 @@ final class DownloadProgress {
     }
   }
 
-  /** Tells whether the search has ended since it would have fetched more than it may. */
+  /** Tells whether the download was cancelled for exceeding the size limit. */
   boolean isTooMuch() {
     lock.lock();
     try {
@@ -119,7 +118,7 @@ final class DownloadProgress {
         });
   }
 
-  /** Ends the search if it is to end, or would have more than it may with so many bytes more. */
+  /** Throws if the download is cancelled, or the additional bytes would exceed the limit. */
   private void requireRoom(long more) throws TransferCancelledException {
     lock.lock();
     try {

@@ -15,17 +15,17 @@ import java.util.Optional;
 import org.eclipse.aether.artifact.Artifact;
 
 /**
- * A jar in the local repository, as its bytes are now. Resolving looks only whether a cached file
- * exists, so whole it must be found here.
+ * A jar in the local repository, with its current digest. The resolver checks only that a cached
+ * file exists, so its integrity is checked here.
  */
 record LocalArtifact(Path path, LockedFile locked) {
-  /** The record at the end of a zip, with the longest comment. */
+  /** The maximum size of a zip's end record, including its comment. */
   private static final int MAX_END_BYTES = 22 + 65_535;
 
   /**
    * Reads a file.
    *
-   * @throws TestNotFoundException if it is no jar, or not the one whose checksum lies beside it
+   * @throws TestNotFoundException if it is not a jar, or does not match its checksum file
    */
   static LocalArtifact of(Artifact artifact) throws TestNotFoundException {
     Path path = artifact.getFile().toPath();
@@ -65,7 +65,7 @@ record LocalArtifact(Path path, LockedFile locked) {
             artifact.getVersion());
   }
 
-  /** Looks for the beginning and the end of a jar; its content is for whoever opens it. */
+  /** Checks the zip signatures at the start and end of a jar, but not its content. */
   private static void requireWhole(Path path) throws IOException {
     try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
       byte[] end = new byte[(int) Math.min(file.length(), MAX_END_BYTES)];
@@ -84,7 +84,7 @@ record LocalArtifact(Path path, LockedFile locked) {
     return new String(bytes, StandardCharsets.ISO_8859_1);
   }
 
-  /** What was downloaded with the file; none if it was installed. */
+  /** Returns the checksum downloaded with the file; empty if it was installed locally. */
   private static Optional<String> checksumBeside(Path path) throws IOException {
     Path file = path.resolveSibling(path.getFileName() + ".sha1");
     if (!Files.isRegularFile(file) || Files.size(file) > 1_000) {

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds tests by their {@link Coordinates}: fetches the test's jar and the libraries it needs into
- * Maven's local repository, and locks exactly the files that will be loaded. Where they come from
- * is the settings' and the builder's alone; what may be loaded is the builder's alone, and without
- * {@link Builder#allow} nothing may.
+ * Maven's local repository, and locks exactly the files that will be loaded. Only Maven's settings
+ * and the builder choose the repositories. Only the builder decides what may be loaded; by default
+ * nothing may (see {@link Builder#allow}).
  *
  * <p>Safe for use by many threads.
  */
@@ -34,7 +34,7 @@ public final class MavenLoader implements TestLoader {
     this.options = options;
   }
 
-  /** Begins a loader that asks Maven's own repositories and allows nothing. */
+  /** Returns a builder that initially uses Maven's own repositories and allows no tests. */
   public static Builder builder() {
     return new Builder();
   }
@@ -55,9 +55,8 @@ public final class MavenLoader implements TestLoader {
   }
 
   /**
-   * Fetches libraries and what they need, as a project that names them all would have them, but for
-   * what every test gets from its host. Nothing need be allowed: whoever names them runs code here
-   * anyway.
+   * Fetches libraries and their dependencies as Maven would for a project, except those that the
+   * host provides. The allow list does not apply, since the caller can already run code here.
    *
    * @param coordinates of each: {@code group:artifact:version}
    * @return the files, in the order of the class path
@@ -106,7 +105,7 @@ public final class MavenLoader implements TestLoader {
   }
 
   /**
-   * Says where a loader looks and what it may load.
+   * Configures a loader's repositories and what it may load.
    *
    * <p>Used by one thread at a time.
    */
@@ -127,9 +126,9 @@ public final class MavenLoader implements TestLoader {
     private Builder() {}
 
     /**
-     * Adds a repository, to be asked before those of the settings and before Central.
+     * Adds a repository, to be searched before those of the settings and before Central.
      *
-     * @param id by which the settings know its user and password, and its mirror
+     * @param id the id of its credentials and mirror in the settings
      * @param url http, https or file; without user and password
      * @throws IllegalArgumentException if it is another kind of URL, or the id was given before
      */
@@ -157,7 +156,7 @@ public final class MavenLoader implements TestLoader {
       return this;
     }
 
-    /** What is not well-formed is not repeated: a password may stand in it. */
+    /** Parses a URL. Errors do not quote it, since it may contain a password. */
     private static URI uri(String id, String url) {
       try {
         return new URI(url);
@@ -180,7 +179,7 @@ public final class MavenLoader implements TestLoader {
       return this;
     }
 
-    /** Asks no repository, and takes what is in the local one. */
+    /** Sets whether to use only the local repository. */
     public Builder offline(boolean value) {
       offline = value;
       return this;
@@ -192,20 +191,22 @@ public final class MavenLoader implements TestLoader {
       return this;
     }
 
-    /** Allows tests of a group, and of the groups below it; their libraries may be anyone's. */
+    /**
+     * Allows tests of a group, and of the groups below it; their libraries may be from any group.
+     */
     public Builder allow(String group) {
       allowed.add(group);
       return this;
     }
 
-    /** Allows every test there is. */
+    /** Allows tests of any group. */
     public Builder allowAll() {
       all = true;
       return this;
     }
 
     /**
-     * Sets how long a repository may be silent, 30 s by default; 10 s of it to be connected to.
+     * Sets the read timeout, 30 s by default. The connect timeout is the same, capped at 10 s.
      *
      * @throws IllegalArgumentException unless it is from 1 ms to 1 day
      */
@@ -215,7 +216,7 @@ public final class MavenLoader implements TestLoader {
     }
 
     /**
-     * Sets how long a search may take in all, 10 min by default.
+     * Sets the total time limit for a resolution, 10 min by default.
      *
      * @throws IllegalArgumentException unless it is from 1 ms to 1 day
      */
@@ -225,7 +226,7 @@ public final class MavenLoader implements TestLoader {
     }
 
     /**
-     * Sets how many bytes a search may fetch in all, 1 GB by default.
+     * Sets the total download limit for a resolution, 1 GB by default.
      *
      * @throws IllegalArgumentException unless it is at least 1
      */
@@ -238,8 +239,8 @@ public final class MavenLoader implements TestLoader {
     }
 
     /**
-     * Passes on how far a search is, four times a second at most. Called on threads of the search,
-     * one at a time.
+     * Sets a listener for progress lines, at most four a second. It is called on the resolver's
+     * threads, one at a time.
      */
     public Builder progress(Consumer<String> lines) {
       progress = lines;

@@ -10,16 +10,16 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * How a loader was built.
+ * The settings of a loader.
  *
  * @param repositories urls by their ids, in the order in which they are asked
- * @param settings empty: the one of Maven, if there is one
- * @param localRepository empty: what the settings say
- * @param allowed groups, with those below them
+ * @param settings empty for Maven's own, if any
+ * @param localRepository empty for the one in the settings
+ * @param allowed the allowed groups, including subgroups
  * @param all whether every group is allowed
- * @param timeout the longest silence of a repository
- * @param deadline the longest search
- * @param maxBytes that a search may fetch
+ * @param timeout the read timeout
+ * @param deadline the time limit for a resolution
+ * @param maxBytes the download limit for a resolution
  */
 @RecordBuilder
 record MavenLoaderSettings(

@@ -24,8 +24,8 @@ import org.eclipse.aether.repository.RemoteRepository;
 import org.eclipse.aether.repository.RepositoryPolicy;
 
 /**
- * The repositories that a search asks, with all that Maven's settings say of them: mirrors,
- * servers, proxies, profiles.
+ * The repositories to search, with Maven's settings applied: mirrors, servers, proxies and
+ * profiles.
  */
 final class Repositories implements AutoCloseable {
   // Where the library keeps its connections, which it closes when they are collected as garbage.
@@ -101,7 +101,10 @@ final class Repositories implements AutoCloseable {
         .toList();
   }
 
-  /** The library takes all system properties for text, and a test may have left others. */
+  /**
+   * Checks that all system properties are strings, as the resolver assumes. A test may have added
+   * others.
+   */
   private static void requireText() throws TestNotFoundException {
     for (Map.Entry<Object, Object> each : System.getProperties().entrySet()) {
       if (!(each.getKey() instanceof String && each.getValue() instanceof String)) {
@@ -124,7 +127,7 @@ final class Repositories implements AutoCloseable {
     }
   }
 
-  /** Names places only: what a parser says quotes what it has read, which may be a password. */
+  /** Reports only locations, since a parser's message could quote a password. */
   private static TestNotFoundException unreadable(
       MavenLoaderSettings options, IllegalStateException e) {
     String where = options.settings().map(String::valueOf).orElse("settings.xml");

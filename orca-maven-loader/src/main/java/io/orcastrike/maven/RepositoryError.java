@@ -14,13 +14,13 @@ import org.eclipse.aether.transfer.RepositoryOfflineException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one repository answered.
+ * An error from one repository.
  *
  * @param text in few words, such as "not found"
  */
 record RepositoryError(RemoteRepository repository, Kind kind, String text) {
 
-  /** What is to be made of an answer; of several, the first here says most. */
+  /** The kinds of error, most informative first. */
   enum Kind {
     CHECKSUM(
         "a file that was damaged or exchanged on its way or in the repository; nothing was kept",

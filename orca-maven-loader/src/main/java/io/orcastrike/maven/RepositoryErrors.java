@@ -17,7 +17,7 @@ import org.eclipse.aether.transfer.ArtifactTransferException;
 import org.eclipse.aether.transfer.MetadataTransferException;
 import org.jspecify.annotations.Nullable;
 
-/** What the repositories answered to a question that nobody could answer. */
+/** The errors from all repositories for a failed request. */
 final class RepositoryErrors {
   // A later answer of the same repository is about the file itself, after what names its version.
   private final Map<String, RepositoryError> byRepository = new LinkedHashMap<>();
@@ -27,10 +27,9 @@ final class RepositoryErrors {
   }
 
   /**
-   * Words the trouble. Without the exceptions: their messages quote URLs, in which a password may
-   * stand.
+   * Builds the exception. Causes are omitted, since they quote URLs that may contain a password.
    *
-   * @param otherwise what to say if no repository had to be asked
+   * @param otherwise the text to use if no repository reported an error
    */
   TestNotFoundException trouble(String what, String otherwise) {
     Optional<RepositoryError> telling =
@@ -42,7 +41,7 @@ final class RepositoryErrors {
             what, this, telling.get().kind().cause, telling.get().kind().remedy);
   }
 
-  /** Words the trouble, with a cause that is likelier than any when the file is just not there. */
+  /** Builds the exception, with the likely cause to report if the file is simply missing. */
   TestNotFoundException trouble(String what, String otherwise, String causeOfMissing) {
     boolean missing =
         byRepository.values().stream()

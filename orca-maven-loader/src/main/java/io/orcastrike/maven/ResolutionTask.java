@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Runs a search on a thread of its own, so that neither its deadline nor an interruption has to
- * wait for a repository: they cut its connections, and so end that thread, too.
+ * Resolves artifacts on a separate thread, so that a deadline or interrupt need not wait for a
+ * repository. Either one closes the connections, which also ends the thread.
  */
 final class ResolutionTask {
   private ResolutionTask() {}

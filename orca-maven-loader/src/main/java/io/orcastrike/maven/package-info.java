@@ -1,6 +1,6 @@
 /**
- * Load tests by their Maven coordinates. {@link io.orcastrike.maven.MavenLoader} is the way in; all
- * that a repository, a POM or a settings file says is read by Maven's own library.
+ * Loads tests by their Maven coordinates. {@link io.orcastrike.maven.MavenLoader} is the entry
+ * point. Maven's own library reads all repositories, POMs and settings.
  */
 @NullMarked
 package io.orcastrike.maven;

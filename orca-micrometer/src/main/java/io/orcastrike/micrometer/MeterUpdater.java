@@ -14,13 +14,13 @@ import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/** What the meters of a run show. */
+/** Updates the meters of a run. */
 final class MeterUpdater {
   private static final Tags NONE = Tags.empty();
 
   private MeterUpdater() {}
 
-  /** Shows how a run stands. */
+  /** Updates the meters from a run's progress. */
   static void of(Meters meters, Progress progress) {
     run(meters, true, progress.elapsed());
     meters.gauge(
@@ -38,7 +38,7 @@ final class MeterUpdater {
     meters.gauge("drones.cpu", NONE, worst(drones, drone -> drone.health().cpuShare()));
   }
 
-  /** Shows what a run came to. */
+  /** Updates the meters from the final report. */
   static void of(Meters meters, RunReport report) {
     run(meters, false, report.elapsed());
     meters.gauge("verdict", Tags.of("verdict", word(report.verdict())), 1);

@@ -11,12 +11,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The meters of one run: made when first set, a bounded number.
+ * A bounded set of meters for one run. Each is registered when first set.
  *
- * <p>Used by one thread at a time; the meters are read by any.
+ * <p>Used by one thread at a time; any thread may read the meters.
  */
 final class Meters {
-  /** Some ten times as many as a large plan has. */
+  /** About ten times as many as a large plan has. */
   static final int MAX_METERS = 20_000;
 
   private static final String PREFIX = "orca.";
@@ -28,7 +28,7 @@ final class Meters {
 
   private record Key(String name, Tags tags) {}
 
-  /** What a meter shows. */
+  /** The current value of a meter. */
   private static final class Value {
     private final Meter.Id id;
     private volatile double number;
@@ -47,7 +47,7 @@ final class Meters {
     this.tags = tags;
   }
 
-  /** Begins meters in place of those that an earlier run of the same tags has left. */
+  /** Creates the set, removing the meters of an earlier run with the same tags. */
   static Meters in(MeterRegistry registry, Tags tags) {
     Search.in(registry)
         .name(name -> name.startsWith(PREFIX))
@@ -57,7 +57,7 @@ final class Meters {
     return new Meters(registry, tags);
   }
 
-  /** Shows a sum that only grows. */
+  /** Sets a counter's total, which never decreases. */
   void count(String name, Tags its, long sum) {
     @Nullable Value value = values.get(new Key(name, its));
     if (value == null) {
@@ -76,7 +76,7 @@ final class Meters {
     gauge(name, null, its, number);
   }
 
-  /** Shows microseconds as seconds. */
+  /** Sets a gauge in seconds from a value in microseconds. */
   void seconds(String name, Tags its, double micros) {
     gauge(name, SECONDS, its, micros / 1e6);
   }
@@ -111,7 +111,7 @@ final class Meters {
     return value;
   }
 
-  /** Removes what this has made. */
+  /** Removes these meters from the registry. */
   void remove() {
     values.values().forEach(value -> registry.remove(value.id));
   }

@@ -9,15 +9,15 @@ import io.orcastrike.spi.ResultSink;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows a run as meters of a registry, renewed once a second; each has the tag {@code plan}. A sink
- * is for one run. The meters stay after its end, so that the last figures are read too, until a run
- * of the same tags takes their place; with {@link #removedAtEnd()} they go with the run.
+ * Publishes a run as Micrometer meters, updated once a second and tagged with {@code plan}. Use one
+ * sink per run. The meters remain afterwards, so that the final values can be read, until a run
+ * with the same tags replaces them. {@link #removedAtEnd()} removes them when the run ends.
  *
  * <pre>{@code
  * Orca.test(ShopTest::new).sink(MicrometerSink.to(registry)).start();
  * }</pre>
  *
- * <p>Used by one thread at a time; its meters are read by any.
+ * <p>Used by one thread at a time; any thread may read its meters.
  */
 public final class MicrometerSink implements ResultSink {
   private final MeterRegistry registry;
@@ -31,15 +31,15 @@ public final class MicrometerSink implements ResultSink {
     this.isRemovedAtEnd = isRemovedAtEnd;
   }
 
-  /** Makes a sink to a registry, which stays the caller's to close. */
+  /** Creates a sink for a registry. The caller must close the registry. */
   public static MicrometerSink to(MeterRegistry registry) {
     return new MicrometerSink(registry, Tags.empty(), false);
   }
 
   /**
-   * Returns a sink whose meters have one more tag, such as the stage that is tested. Runs of one
-   * plan that go on at the same time need one to be told apart. The id of the run is not a good one
-   * where time series are kept for long: each value makes new ones.
+   * Returns a sink whose meters have an additional tag, such as the environment. Concurrent runs of
+   * one plan need a tag to tell them apart. Avoid the run's id if retention is long: each value
+   * creates new time series.
    */
   public MicrometerSink tag(String name, String value) {
     return new MicrometerSink(registry, tags.and(name, value), isRemovedAtEnd);

@@ -7,14 +7,13 @@ import io.orcastrike.report.SeriesKey;
 import io.orcastrike.report.SeriesStats;
 
 /**
- * What the meters of a series show: how many ended, percentiles of the run up to now, and how many
- * took at most so long. The last are sums, so that percentiles of any time and of any runs together
- * can be computed of them; percentiles cannot.
+ * Updates the meters of a series: its count, percentiles so far, and cumulative histogram buckets.
+ * Unlike percentiles, buckets can be aggregated over any time range and across runs.
  */
 final class SeriesMeterUpdater {
   private static final double[] QUANTILES = {0.5, 0.9, 0.95, 0.99, 0.999, 1};
 
-  /** In seconds; each at most 2.5 times the one before. */
+  /** The bucket bounds in seconds, each at most 3 times the previous one. */
   private static final double[] BOUNDS = {
     0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60
   };

@@ -1,6 +1,6 @@
 /**
- * How a run goes, as meters of a Micrometer registry: what Spring, Quarkus or Micronaut already
- * have on the way to Prometheus, OpenTelemetry or another system.
+ * Publishes a run's metrics to a Micrometer registry, such as the one that Spring, Quarkus or
+ * Micronaut exports to Prometheus or OpenTelemetry.
  */
 @NullMarked
 package io.orcastrike.micrometer;

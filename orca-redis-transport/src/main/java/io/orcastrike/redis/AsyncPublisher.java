@@ -9,15 +9,15 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends messages without waiting for each one's acknowledgement, as long as not too much is under
- * way. A failure is told by the next call.
+ * Publishes messages without waiting for acknowledgements, up to an in-flight limit. The next call
+ * reports a failure.
  *
  * <p>Safe for use by many threads.
  */
 final class AsyncPublisher {
   private static final int MAX_BYTES = 16 * 1024 * 1024;
 
-  /** What a message counts at least; so at most 1,024 are under way. */
+  /** The minimum size counted per message, so at most 1,024 are in flight. */
   private static final int MIN_BYTES = 16 * 1024;
 
   private final RedisReplies answers;
@@ -33,7 +33,7 @@ final class AsyncPublisher {
   /**
    * Sends a message.
    *
-   * @throws IOException if it cannot be sent, or an earlier one was not taken
+   * @throws IOException if it cannot be sent, or an earlier one failed
    */
   void send(RedisConnection link, String channel, byte[] message) throws IOException {
     int bytes = Math.max(message.length, MIN_BYTES);
@@ -69,7 +69,7 @@ final class AsyncPublisher {
     }
   }
 
-  /** Waits, for a bounded time, until all is acknowledged. Nothing can be sent then. */
+  /** Waits a bounded time for all acknowledgements. Nothing can be sent afterwards. */
   void close() {
     boolean interrupted = Thread.interrupted();
     try {

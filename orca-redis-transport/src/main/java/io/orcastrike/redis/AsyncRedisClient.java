@@ -17,9 +17,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client whose connections have asynchronous commands only. The library makes each of its
- * thousand commands in two more ways for every connection, which takes a third of a process's
- * start.
+ * A client whose connections have asynchronous commands only. Lettuce otherwise builds synchronous
+ * and reactive APIs for every connection, which takes a third of the startup time.
  */
 final class AsyncRedisClient extends RedisClient {
   AsyncRedisClient(ClientResources resources) {

@@ -13,9 +13,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The readers of each channel. Redis is asked for a channel when the first reader comes and after
- * each new connection, and told when the last one goes. Messages are handed over by the client
- * library's own thread, which never waits here.
+ * Tracks the readers of each channel. It subscribes for the first reader and after each reconnect,
+ * and unsubscribes when the last reader leaves. Messages are delivered on Lettuce's thread, which
+ * never blocks here.
  *
  * <p>Safe for use by many threads.
  */
@@ -23,7 +23,7 @@ final class ChannelSubscriptions extends RedisPubSubAdapter<String, byte[]> {
   private final Map<String, Set<Mailbox>> mailboxes = new ConcurrentHashMap<>();
   private final Set<Mailbox> all = ConcurrentHashMap.newKeySet();
 
-  /** Guards the link, and that what Redis was asked for is what is in the map. */
+  /** Guards the connection, and keeps the Redis subscriptions in sync with the map. */
   private final ReentrantLock lock = new ReentrantLock();
 
   private @Nullable RedisConnection link;
@@ -38,7 +38,7 @@ final class ChannelSubscriptions extends RedisPubSubAdapter<String, byte[]> {
   }
 
   /**
-   * Receives all channels over a new link.
+   * Subscribes to all channels on a new connection.
    *
    * @throws IOException if it does not confirm them
    */
@@ -52,7 +52,7 @@ final class ChannelSubscriptions extends RedisPubSubAdapter<String, byte[]> {
     }
   }
 
-  /** Receives nothing from now on, because of this. */
+  /** Drops the connection and records the reason. */
   void leave(IOException reason) {
     lock.lock();
     try {
@@ -76,7 +76,7 @@ final class ChannelSubscriptions extends RedisPubSubAdapter<String, byte[]> {
     }
   }
 
-  /** Wakes all who wait for a message. Nobody can be added then. */
+  /** Wakes all waiting readers. No reader can be added afterwards. */
   void close() {
     lock.lock();
     try {

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a transport connected: asks for a sign of life again and again, and when it is missing, for
- * whatever reason, throws both connections away and makes new ones. One thread of its own does it.
+ * Keeps a transport connected. A dedicated thread checks both connections regularly and replaces
+ * them after any failure.
  */
 final class ConnectionMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionMonitor.class);
@@ -40,14 +40,14 @@ final class ConnectionMonitor implements AutoCloseable {
   /**
    * Connects, and stays connected from then on.
    *
-   * @throws IOException if it cannot; nothing is tried again then
+   * @throws IOException if the first attempt fails; it is not retried
    */
   void start() throws IOException {
     connect();
     thread.start();
   }
 
-  /** Returns the link to publish on. */
+  /** Returns the connection to publish on. */
   RedisConnection link() throws IOException {
     RedisConnection now = link;
     if (now == null) {
@@ -126,7 +126,7 @@ final class ConnectionMonitor implements AutoCloseable {
     }
   }
 
-  /** So that a thousand drones do not come back in the same instant. */
+  /** Adds jitter, so that the drones do not all reconnect at once. */
   private static Duration jittered(Duration pause) {
     return Duration.ofNanos(
         ThreadLocalRandom.current().nextLong(pause.toNanos() / 2, pause.toNanos() + 1));
@@ -137,7 +137,7 @@ final class ConnectionMonitor implements AutoCloseable {
     return twice.compareTo(timing.longestPause()) < 0 ? twice : timing.longestPause();
   }
 
-  /** Ends the upkeep. What is connected is closed with the {@link LettuceClient}. */
+  /** Stops monitoring. Open connections are closed with the {@link LettuceClient}. */
   @Override
   public void close() {
     thread.interrupt();

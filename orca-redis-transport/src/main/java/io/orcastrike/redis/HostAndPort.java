@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A server's place in the network.
+ * The host and port of a server.
  *
  * @param name without brackets
  */
@@ -13,7 +13,7 @@ record HostAndPort(String name, int port) {
   private static final Pattern FORM =
       Pattern.compile("(?:\\[([0-9a-fA-F:.]+)]|([^:,\\[\\]\\s]+))(?::(\\d{1,5}))?");
 
-  /** Reads {@code name[:port]}, where a name of IPv6 stands in brackets. */
+  /** Parses {@code name[:port]}. An IPv6 address must be in brackets. */
   static Optional<HostAndPort> of(String text, int defaultPort) {
     Matcher parts = FORM.matcher(text);
     if (!parts.matches()) {

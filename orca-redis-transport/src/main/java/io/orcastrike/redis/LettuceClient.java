@@ -27,8 +27,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The client library, told to keep nothing, repeat nothing and wait for nothing for long. It does
- * not connect again by itself: {@link ConnectionMonitor} does, and in one way whatever was wrong.
+ * A Lettuce client with short timeouts, no offline buffering and no retries. It does not reconnect:
+ * {@link ConnectionMonitor} does, the same way for every failure.
  */
 final class LettuceClient implements AutoCloseable {
   private static final int MAX_QUEUED = 8_192;
@@ -57,7 +57,10 @@ final class LettuceClient implements AutoCloseable {
     lettuce.setOptions(options());
   }
 
-  /** As the library makes its own, but for whom it asks: a name is kept as long as its TTL. */
+  /**
+   * Creates a resolver like Lettuce's own, for the given DNS server. Names are cached for their
+   * TTL.
+   */
   private static AddressResolverGroup<InetSocketAddress> resolver(HostAndPort dns) {
     InetSocketAddress server = new InetSocketAddress(dns.name(), dns.port());
     return new DnsAddressResolverGroup(
@@ -105,7 +108,7 @@ final class LettuceClient implements AutoCloseable {
     return lettuce;
   }
 
-  /** Returns the server, asked as the address's user. */
+  /** Returns the URI of a server, with the address's credentials. */
   RedisURI uri(HostAndPort host) {
     RedisURI uri = sentinel(host);
     String password = address.password();
@@ -116,7 +119,7 @@ final class LettuceClient implements AutoCloseable {
     return uri;
   }
 
-  /** Returns a sentinel; these have users and passwords of their own, mostly none. */
+  /** Returns the URI of a sentinel, without credentials. Sentinels have their own, usually none. */
   RedisURI sentinel(HostAndPort host) {
     return RedisURI.builder()
         .withHost(host.name())

@@ -9,22 +9,22 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What a Redis is to allow Orca's users: the channels of one namespace and the five commands for
- * them, no keys, nothing else. A rule is a line of an ACL file, and after its first word what
- * {@code ACL SETUSER} takes. The password stands in it as its SHA-256 only.
+ * Builds Redis ACL rules for Orca's users. They allow only the channels of one namespace and the
+ * five commands for them, and no keys. A rule is a line of an ACL file; without its first word, it
+ * is the arguments of {@code ACL SETUSER}. It contains only the SHA-256 of the password.
  *
  * <p>What a user can still do with its password, beyond its role:
  *
  * <ul>
- *   <li>A drone can hear what the leader tells any other; a leader can do all that leaders do, to
- *       each drone of the namespace.
- *   <li>Before Redis 7 a rule cannot tell publishing from receiving, so a drone can also speak as a
- *       leader, and as any other drone. {@link #ruleForRedis6} is therefore the same for both
- *       roles.
+ *   <li>A drone can read the leader's messages to other drones; a leader can control every drone in
+ *       the namespace.
+ *   <li>Before Redis 7 a rule cannot tell publishing from receiving, so a drone can also
+ *       impersonate a leader or any other drone. {@link #ruleForRedis6} is therefore the same for
+ *       both roles.
  *   <li>Each can send as much as it likes.
  * </ul>
  *
- * <p>Who wants to trust drones less than that gives each group of them a namespace.
+ * <p>For more isolation, give each group of drones its own namespace.
  */
 public final class RedisAcl {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
@@ -71,12 +71,12 @@ public final class RedisAcl {
     };
   }
 
-  /** Returns channels that a role hears: those of one run, one test and one drone of that name. */
+  /** Returns the channels a role subscribes to, with the name in place of each wildcard. */
   static List<String> received(Role role, String namespace, String name) {
     return received(role).stream().map(form -> channel(namespace, form, name)).toList();
   }
 
-  /** Returns channels that a role speaks on, likewise. */
+  /** Returns the channels a role publishes to, with the name in place of each wildcard. */
   static List<String> published(Role role, String namespace, String name) {
     return published(role).stream().map(form -> channel(namespace, form, name)).toList();
   }

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a Redis is and who asks: one server, one that the domain name system knows by its service,
- * a master that sentinels know, or a cluster.
+ * The address and credentials for Redis: a single server, a DNS SRV name, a master found through
+ * sentinels, or a cluster.
  *
  * <pre>
  * redis://[user[:password]@]host[:port]              rediss://… with TLS
@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * redis-cluster://[…@]host[:port],host[:port]        rediss-cluster://…
  * </pre>
  *
- * <p>Behind the names, {@code ?dns=host[:port]} says which server to ask for them, instead of those
- * that the system knows.
+ * <p>Add {@code ?dns=host[:port]} after the host names to use that DNS server instead of the
+ * system's.
  *
- * <p>Immutable. What it prints has no password.
+ * <p>Immutable. Its string form omits the password.
  */
 public final class RedisAddress {
   private static final Pattern FORM =
@@ -58,10 +58,10 @@ public final class RedisAddress {
   }
 
   /**
-   * Reads an address. User and password in it are percent-encoded; better, they are not in it but
-   * given to {@link #as}.
+   * Parses an address. User and password must be percent-encoded; prefer passing them to {@link
+   * #as}.
    *
-   * @throws IllegalArgumentException if it is of none of the forms
+   * @throws IllegalArgumentException if the format is not supported
    */
   public static RedisAddress of(String uri) {
     Matcher parts = FORM.matcher(uri);
@@ -94,23 +94,23 @@ public final class RedisAddress {
     }
   }
 
-  /** In a form, + is a space; in an address it is a plus. */
+  /** Escapes +, which URLDecoder would turn into a space. */
   private static String plain(String text) {
     return text.replace("+", "%2B");
   }
 
   /**
-   * Returns this address for a user.
+   * Returns a copy with the given credentials.
    *
    * @param user empty for the default user
-   * @param password asked for at each connection made, on a thread of the transport, so that it may
-   *     be changed while this is in use
+   * @param password called for each new connection, on a thread of the transport, so the password
+   *     can be rotated
    */
   public RedisAddress as(String user, Supplier<String> password) {
     return with(user, password, trusted);
   }
 
-  /** Returns this address with the certificates, in PEM, to trust instead of the JVM's own. */
+  /** Returns a copy that trusts the certificates in a PEM file instead of the JVM's own. */
   public RedisAddress trusting(Path certificates) {
     return with(user, password, certificates);
   }
@@ -129,7 +129,7 @@ public final class RedisAddress {
     return uri.replaceFirst("^([^:/@]*://)?.*@", "$1***@");
   }
 
-  /** Returns the shell's command that asks the same without Orca. */
+  /** Returns a shell command that tests this address without Orca. */
   public String howToAsk() {
     return place instanceof RedisTopology.Service service
         ? "dig +short SRV " + service.name()
@@ -144,7 +144,7 @@ public final class RedisAddress {
     return tls;
   }
 
-  /** Returns the server to ask for names; null stands for those that the system knows. */
+  /** Returns the DNS server, or null to use the system's. */
   @Nullable HostAndPort dns() {
     return dns;
   }

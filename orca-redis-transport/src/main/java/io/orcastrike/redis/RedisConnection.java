@@ -26,12 +26,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Two connections to one server: one to publish, one to receive. Never mended, only replaced. */
+/** Two connections to one server: one to publish, one to receive. Never repaired, only replaced. */
 final class RedisConnection implements AutoCloseable {
   static final RedisCodec<String, byte[]> CODEC =
       RedisCodec.of(StringCodec.UTF8, ByteArrayCodec.INSTANCE);
 
-  /** A message that may take long to send. */
+  /** The size from which a message may be slow to send. */
   private static final int LARGE = 256 * 1024;
 
   private static final byte[] MASTER = "master".getBytes(StandardCharsets.US_ASCII);
@@ -58,7 +58,7 @@ final class RedisConnection implements AutoCloseable {
     receiving.setTimeout(timing.answerBehindMessage());
   }
 
-  /** Tells who wants to know what comes, and when a connection ends. */
+  /** Registers listeners for messages and disconnects. */
   void tell(RedisPubSubListener<String, byte[]> messages, Runnable ended) {
     RedisConnectionStateListener listener =
         new RedisConnectionStateListener() {
@@ -82,7 +82,7 @@ final class RedisConnection implements AutoCloseable {
     return sent.whenComplete((receivers, failure) -> largeUnderWay.decrementAndGet());
   }
 
-  /** Receives channels. One command for each, since only the first of several is confirmed. */
+  /** Subscribes to channels. One command for each, since only the first of several is confirmed. */
   void subscribe(Collection<String> channels) throws IOException {
     List<CompletionStage<Void>> confirmed = new ArrayList<>();
     for (String channel : channels) {
@@ -99,10 +99,10 @@ final class RedisConnection implements AutoCloseable {
   }
 
   /**
-   * Asks for a sign of life on both connections.
+   * Checks that both connections are alive.
    *
-   * @throws IOException if one is missing, or if this must be a master and is none: what is
-   *     published at a replica does not reach the others, and no error says so
+   * @throws IOException if one does not reply, or a master is required and this is a replica;
+   *     messages published to a replica silently fail to reach the other servers
    */
   void check() throws IOException {
     CompletionStage<Map<String, Object>> hello = hello();
@@ -127,7 +127,7 @@ final class RedisConnection implements AutoCloseable {
     return publishing.async();
   }
 
-  /** The one command that tells the role and that every user may give. */
+  /** Sends HELLO, the only command that reports the role and is allowed for every user. */
   private CompletionStage<Map<String, Object>> hello() {
     return publishing
         .async()

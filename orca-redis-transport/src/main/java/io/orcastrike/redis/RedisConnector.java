@@ -28,9 +28,9 @@ final class RedisConnector {
   }
 
   /**
-   * Connects to the first server that will do.
+   * Connects to the first usable server.
    *
-   * @throws IOException if none does; the first reason, with the others suppressed
+   * @throws IOException if there is none; the first reason, with the others suppressed
    */
   RedisConnection connect() throws IOException {
     List<IOException> failures = new ArrayList<>();
@@ -60,7 +60,10 @@ final class RedisConnector {
     };
   }
 
-  /** Drones spread over the servers of a cluster, which pass messages on to each other. */
+  /**
+   * Shuffles the hosts to spread drones over a cluster, whose servers forward messages to each
+   * other.
+   */
   private static List<HostAndPort> shuffled(List<HostAndPort> hosts) {
     List<HostAndPort> shuffled = new ArrayList<>(hosts);
     Collections.shuffle(shuffled);

@@ -14,9 +14,9 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a Redis how it stands, as the user that would meet a swarm there. Each question takes 2 s at
- * most. What the user's rules do not allow to be asked is answered by nothing: Orca itself needs
- * none of it.
+ * Queries the state of a Redis server, with the credentials used for the swarm. Each query takes at
+ * most 2 s. A query that the user's ACL forbids returns empty; Orca does not need these
+ * permissions.
  *
  * <p>Used by one thread at a time.
  */
@@ -36,8 +36,8 @@ public final class RedisProbe implements AutoCloseable {
   /**
    * Connects as a transport does.
    *
-   * @throws IOException if it cannot be reached or does not let this user in: the message names the
-   *     address and what to try
+   * @throws IOException if it cannot be reached or rejects this user: the message names the address
+   *     and what to try
    */
   public static RedisProbe connect(RedisAddress address) throws IOException {
     LettuceClient client = new LettuceClient(address, RedisTimeouts.DEFAULT);
@@ -55,7 +55,7 @@ public final class RedisProbe implements AutoCloseable {
     return link.version();
   }
 
-  /** Returns how long it took to be answered, each of so many times. */
+  /** Returns the round-trip times of {@code count} pings. */
   public List<Duration> roundTrips(int count) throws IOException {
     List<Duration> times = new ArrayList<>();
     for (int i = 0; i < count; i++) {
@@ -67,14 +67,14 @@ public final class RedisProbe implements AutoCloseable {
   }
 
   /**
-   * What the server's clock showed when it was asked.
+   * The offset of the server's clock.
    *
-   * @param ahead of this machine's
-   * @param within how far off that may be: half of the time that the answer took
+   * @param ahead how far it is ahead of this machine's
+   * @param within the uncertainty: half the round-trip time
    */
   public record ServerClock(Duration ahead, Duration within) {}
 
-  /** Returns how far its clock is ahead of this machine's, by the quickest of some answers. */
+  /** Returns the server's clock offset, from the fastest of several round trips. */
   public Optional<ServerClock> clock(int tries) throws IOException {
     @Nullable ServerClock best = null;
     for (int i = 0; i < tries; i++) {
@@ -98,7 +98,7 @@ public final class RedisProbe implements AutoCloseable {
     return Long.parseLong(new String(digits, StandardCharsets.US_ASCII));
   }
 
-  /** Returns a section of what the server says of itself, as lines {@code name:value}. */
+  /** Returns a section of the server's INFO, as {@code name:value} lines. */
   public Optional<List<String>> info(String section) throws IOException {
     return ifAllowed(commands().info(section)).map(text -> text.lines().toList());
   }
@@ -110,9 +110,9 @@ public final class RedisProbe implements AutoCloseable {
   }
 
   /**
-   * Returns what the user may not do and a role needs: {@code subscribe} or {@code publish} with a
-   * channel, or the server's own words. It is tried, and publishing only where nobody listens, so
-   * that one right is taken on trust: to announce, which a leader has by the same rule as others.
+   * Returns the permissions that a role needs and the user lacks: {@code subscribe} or {@code
+   * publish} with a channel. Each is tried, but nothing is published where others listen. So the
+   * permission to announce is assumed; the same rule grants a leader's other permissions.
    */
   public List<String> forbidden(RedisAcl.Role role, String namespace) throws IOException {
     List<String> forbidden = new ArrayList<>();
@@ -146,7 +146,7 @@ public final class RedisProbe implements AutoCloseable {
     }
   }
 
-  /** Passes on what is no refusal of a server that is there. */
+  /** Rethrows the exception unless it is an error reply from the server. */
   private static void requireRefusal(IOException e) throws IOException {
     if (!(e.getCause() instanceof RedisCommandExecutionException)) {
       throw e;

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
-/** Waits for answers of a Redis, and says in plain words why one is not as hoped. */
+/** Waits for Redis replies and explains failures in plain words. */
 final class RedisReplies {
   private static final Pattern REFUSAL =
       Pattern.compile(
@@ -25,17 +25,19 @@ final class RedisReplies {
   private final String place;
 
   /**
-   * @param place where the Redis is, to be named when it fails
+   * Creates an instance for one server.
+   *
+   * @param place the server's name in error messages
    */
   RedisReplies(String place) {
     this.place = place;
   }
 
   /**
-   * Waits for an answer.
+   * Waits for a reply.
    *
-   * @throws InterruptedIOException if the thread is interrupted meanwhile, and it stays so
-   * @throws IOException if there is none in time, or a refusal
+   * @throws InterruptedIOException if interrupted; the interrupt flag stays set
+   * @throws IOException on a timeout or an error reply
    */
   <T> T await(CompletionStage<T> answer, Duration max) throws IOException {
     try {
@@ -63,7 +65,7 @@ final class RedisReplies {
             + " give the address of the master, or of its sentinels");
   }
 
-  /** Returns what is to be said to people. */
+  /** Returns an exception with a readable message. */
   IOException explained(Throwable cause) {
     if (cause instanceof IOException e && e.getCause() instanceof RedisException) {
       return e;
@@ -114,7 +116,10 @@ final class RedisReplies {
     return place + " failed: " + causes.getLast().getMessage();
   }
 
-  /** Lettuce misses its handshake where the connection ended before that could begin. */
+  /**
+   * Detects a closed connection. Lettuce reports a missing handshake handler if it closed very
+   * early.
+   */
   private static boolean isEnded(String text) {
     return text.contains("closed prematurely")
         || text.contains("Connection reset")

@@ -3,11 +3,11 @@ package io.orcastrike.redis;
 import java.time.Duration;
 
 /**
- * How long what may take.
+ * The timeouts and intervals of a Redis connection.
  *
- * @param answer the longest wait for an answer of Redis, and for a connection
+ * @param answer the longest wait for a reply, and for a connection
  * @param checkEvery the time between two checks of the connections
- * @param longestPause the longest pause between two attempts to connect again
+ * @param longestPause the longest pause between two attempts to reconnect
  */
 record RedisTimeouts(Duration answer, Duration checkEvery, Duration longestPause) {
   static final RedisTimeouts DEFAULT =
@@ -17,14 +17,14 @@ record RedisTimeouts(Duration answer, Duration checkEvery, Duration longestPause
   static final Duration FIRST_PAUSE = Duration.ofMillis(50);
 
   /**
-   * The bound of an answer that may stand behind a message of 16 MB, on a slow line. What comes in
-   * may always be one; who is gone is noticed by the other connection.
+   * The timeout for a reply that may be queued behind a 16 MB message on a slow network. That is
+   * always possible when receiving; the other connection detects a dead server.
    */
   Duration answerBehindMessage() {
     return answer.multipliedBy(5);
   }
 
-  /** The bound of making a connection: to connect, to greet, and some air. */
+  /** The timeout for opening a connection: connect, handshake and a margin. */
   Duration connecting() {
     return answer.multipliedBy(2).plusMillis(500);
   }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What answers at an address, and where it is to be found. */
+/** The kind of Redis deployment at an address, and its hosts. */
 sealed interface RedisTopology {
   int PORT = 6379;
   int SENTINEL_PORT = 26_379;
@@ -19,7 +19,7 @@ sealed interface RedisTopology {
     }
   }
 
-  /** The servers that the domain name system knows for a service, of which the first is wanted. */
+  /** The servers in the DNS SRV records of a service. The first is preferred. */
   record Service(ServiceName name) implements RedisTopology {
     @Override
     public String toString() {
@@ -27,7 +27,7 @@ sealed interface RedisTopology {
     }
   }
 
-  /** The master of a name, as any of these sentinels knows it. */
+  /** A named master, found through any of these sentinels. */
   record Sentinels(List<HostAndPort> hosts, String master) implements RedisTopology {
     @Override
     public String toString() {
@@ -44,11 +44,11 @@ sealed interface RedisTopology {
   }
 
   /**
-   * Reads a place.
+   * Parses a topology.
    *
-   * @param kind what stands in an address between {@code redis} and the colon
-   * @param master what stands behind its {@code #}, for sentinels only
-   * @return empty if it is none
+   * @param kind the part of an address between {@code redis} and the colon
+   * @param master the part after its {@code #}, for sentinels only
+   * @return empty if the input is invalid
    */
   static Optional<RedisTopology> of(@Nullable String kind, String names, @Nullable String master) {
     if (kind != null && kind.equals("-sentinel")) {

@@ -7,10 +7,9 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Carries messages over the channels of a Redis, with two connections. When these are lost, new
- * ones are made and everything is subscribed to again; what is sent meanwhile is lost, and {@link
- * #publish} says so. A connection that has died silently, or whose server is no master any more, is
- * noticed within seconds.
+ * A transport over Redis pub/sub, with two connections. If they are lost, it reconnects and
+ * resubscribes. Messages sent meanwhile are lost, and {@link #publish} throws. A silently dead
+ * connection or a demoted master is detected within seconds.
  *
  * <p>Safe for use by many threads.
  */
@@ -32,8 +31,8 @@ public final class RedisTransport implements Transport {
   /**
    * Connects to a Redis.
    *
-   * @throws IOException if it cannot be reached or does not let this user in: the message names the
-   *     address and what to try
+   * @throws IOException if it cannot be reached or rejects this user: the message names the address
+   *     and what to try
    */
   public static RedisTransport connect(RedisAddress address) throws IOException {
     return connect(address, RedisTimeouts.DEFAULT);
@@ -55,9 +54,8 @@ public final class RedisTransport implements Transport {
   }
 
   /**
-   * Sends a message, as {@link Transport#publish} says, without waiting until Redis has
-   * acknowledged it, unless 16 MB or 1,024 messages are not acknowledged yet. So the exception may
-   * be about a message sent before.
+   * Sends a message; see {@link Transport#publish}. It waits for Redis only if 16 MB or 1,024
+   * messages are unacknowledged. An exception may therefore concern an earlier message.
    */
   @Override
   public void publish(String channel, byte[] message) throws IOException {
@@ -66,7 +64,9 @@ public final class RedisTransport implements Transport {
     outbox.send(upkeep.link(), channel, message);
   }
 
-  /** Receives channels, as {@link Transport#subscribe} says, once Redis has confirmed each. */
+  /**
+   * Subscribes to channels and waits until Redis confirms each; see {@link Transport#subscribe}.
+   */
   @Override
   public Subscription subscribe(String... channels) throws IOException {
     requireOpen();
@@ -74,8 +74,7 @@ public final class RedisTransport implements Transport {
   }
 
   /**
-   * Tells whether messages come and go now, as far as is known: a connection that has died silently
-   * counts as one for seconds.
+   * Tells whether the transport is connected. A silently dead connection takes seconds to detect.
    */
   public boolean isConnected() {
     return upkeep.isConnected();
@@ -87,9 +86,7 @@ public final class RedisTransport implements Transport {
     }
   }
 
-  /**
-   * Waits, for a few seconds at most, until all is sent, and gives back threads and connections.
-   */
+  /** Waits, for a few seconds at most, until all is sent, and releases threads and connections. */
   @Override
   public void close() {
     if (!closed.getAndSet(true)) {

@@ -2,7 +2,7 @@ package io.orcastrike.redis;
 
 import java.io.IOException;
 
-/** A Redis is there and does not let this user in: it will not by itself, however often asked. */
+/** Thrown when Redis is reachable but rejects this user. Retrying will not help. */
 public final class RefusedException extends IOException {
   private static final long serialVersionUID = 1;
 

@@ -4,17 +4,16 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The name under which the domain name system knows the servers of a service, such as {@code
- * _redis._tcp.02.orca}.
+ * A DNS SRV name, such as {@code _redis._tcp.02.orca}.
  *
- * @param text complete, without a dot at its end
+ * @param text the full name, without a trailing dot
  */
 record ServiceName(String text) {
   private static final int MAX_LENGTH = 253;
   private static final Pattern FORM =
       Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_-]{0,62}(?:\\.[A-Za-z0-9_][A-Za-z0-9_-]{0,62})*");
 
-  /** Reads a name; where it does not begin with a service, it is the name of a domain's Redis. */
+  /** Parses a name, prepending {@code _redis._tcp.} unless it starts with an underscore. */
   static Optional<ServiceName> of(String text) {
     String plain = text.endsWith(".") ? text.substring(0, text.length() - 1) : text;
     String whole = plain.startsWith("_") ? plain : "_redis._tcp." + plain;

@@ -17,12 +17,9 @@ import javax.naming.directory.DirContext;
 import javax.naming.directory.InitialDirContext;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Asks the domain name system for the servers of a service, with what the JDK has for that. Nothing
- * is kept from one question to the next.
- */
+/** Looks up DNS SRV records through JNDI. Nothing is cached. */
 final class SrvLookup {
-  /** More are not tried. */
+  /** The maximum number of hosts to try. */
   static final int MAX_HOSTS = 16;
 
   private static final String SRV = "SRV";
@@ -31,7 +28,9 @@ final class SrvLookup {
   private final RedisTimeouts timing;
 
   /**
-   * @param server to ask, instead of those that the system knows
+   * Creates a lookup.
+   *
+   * @param server the DNS server, or null to use the system's
    */
   SrvLookup(@Nullable HostAndPort server, RedisTimeouts timing) {
     this.server = server;
@@ -41,7 +40,7 @@ final class SrvLookup {
   /**
    * Returns the hosts of a service, at least one, in the order in which to try them.
    *
-   * @throws IOException if there are none, or nobody tells; the message names who was asked
+   * @throws IOException if there are none or the lookup fails; the message names the DNS server
    */
   @SuppressWarnings("BanJNDI") // what is asked is DNS alone, whose answers are texts, not objects
   List<HostAndPort> hosts(ServiceName name) throws IOException {
@@ -59,7 +58,7 @@ final class SrvLookup {
     }
   }
 
-  /** Two attempts at each server, of which a machine has three at most: 4.5 s in all. */
+  /** Configures two attempts for each of up to three DNS servers: 4.5 s in total. */
   private Properties environment() {
     Properties environment = new Properties();
     environment.setProperty(Context.INITIAL_CONTEXT_FACTORY, "com.sun.jndi.dns.DnsContextFactory");
@@ -70,7 +69,7 @@ final class SrvLookup {
     return environment;
   }
 
-  /** The context replaces the URL of the system's servers by theirs. */
+  /** Returns the DNS servers in use. The context fills in the system's servers. */
   private static String servers(DirContext context) throws NamingException {
     String urls = String.valueOf(context.getEnvironment().get(Context.PROVIDER_URL));
     return Arrays.stream(urls.split(" "))

@@ -10,9 +10,9 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * A server of a service, as the domain name system knows it (RFC 2782).
+ * A DNS SRV record (RFC 2782).
  *
- * @param priority servers of the lowest are tried first
+ * @param priority lower values are tried first
  * @param weight the share of first attempts among those of the same priority
  */
 record SrvRecord(int priority, int weight, HostAndPort host) {
@@ -20,7 +20,7 @@ record SrvRecord(int priority, int weight, HostAndPort host) {
   /**
    * Reads what JNDI returns: priority, weight, port and name.
    *
-   * @throws IllegalArgumentException if it is none
+   * @throws IllegalArgumentException if it is malformed
    */
   static SrvRecord of(String text) {
     String[] parts = text.split(" ", -1);
@@ -33,7 +33,7 @@ record SrvRecord(int priority, int weight, HostAndPort host) {
     return new SrvRecord(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]), host);
   }
 
-  /** Tells whether this says that there is no such service: its host is the root. */
+  /** Tells whether the host is the root, which means that the service is unavailable. */
   boolean isRefusal() {
     return host.name().isEmpty();
   }
@@ -41,11 +41,10 @@ record SrvRecord(int priority, int weight, HostAndPort host) {
   /**
    * Returns the hosts in the order in which to try them.
    *
-   * <p>Priorities follow each other from the lowest. Within one, with the weights w₁ … wₖ of those
-   * that are left and their sum W, a number r is drawn evenly from 0 … W, and the first host is
-   * next for which w₁ + … + wᵢ ≥ r: it is host i with a chance of about wᵢ/W. Those of weight 0
-   * stand before the others, as RFC 2782 asks, so that each has a small chance; among them chance
-   * alone decides.
+   * <p>Lower priorities come first. Within one, let w₁ … wₖ be the remaining weights and W their
+   * sum. A number r is drawn uniformly from 0 … W. The next host is the first with w₁ + … + wᵢ ≥ r,
+   * so host i has a probability of about wᵢ/W. Hosts of weight 0 are listed first, in random order,
+   * so that each has a small chance (RFC 2782).
    */
   static List<HostAndPort> inOrder(Collection<SrvRecord> records, RandomGenerator random) {
     TreeMap<Integer, List<SrvRecord>> byPriority =

@@ -1,6 +1,6 @@
 /**
- * Messages between leader and drones over the channels of a Redis. {@link
- * io.orcastrike.redis.RedisTransport} is the way in.
+ * Messages between leader and drones over Redis pub/sub. {@link io.orcastrike.redis.RedisTransport}
+ * is the entry point.
  */
 @NullMarked
 package io.orcastrike.redis;

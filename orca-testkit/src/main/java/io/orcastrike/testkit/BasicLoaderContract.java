@@ -19,17 +19,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * What every {@link TestLoader} keeps, even one whose tests share the classes of this program. A
- * loader that gives each test a class loader of its own extends {@link TestLoaderContract} instead.
+ * Contract tests for every {@link TestLoader}, even one whose tests share the classes of this
+ * program. A loader that gives each test a class loader of its own extends {@link
+ * TestLoaderContract} instead.
  */
 @Timeout(60)
 public abstract class BasicLoaderContract {
   private static final int FINDERS = 8;
 
-  /** Returns a loader of the kind under test; each call may return the same or another. */
+  /** Returns the loader under test, either a new or a shared instance. */
   protected abstract TestLoader loader() throws Exception;
 
-  /** Returns what the loader understands, for a test that is there throughout. */
+  /** Returns the address of a test that the loader can always find. */
   protected abstract String test() throws Exception;
 
   @Test

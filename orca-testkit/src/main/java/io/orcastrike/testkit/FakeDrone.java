@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A drone without a swarm, to prepare a test with; it remembers results.
+ * A fake drone for preparing a test without a swarm. It records results.
  *
  * <p>Safe for use by many threads.
  */
@@ -23,13 +23,13 @@ public final class FakeDrone implements DroneContext {
   private volatile @Nullable Set<Target> permitted;
   private final Map<String, String> results = new ConcurrentHashMap<>();
 
-  /** Makes a drone of a run without parameters, whose {@code setUp} returned nothing. */
+  /** Creates a drone with no parameters and no {@code setUp} values. */
   public FakeDrone() {
     this(Parameters.of(Map.of()), Map.of());
   }
 
   /**
-   * Makes a drone.
+   * Creates a drone.
    *
    * @param values what {@code setUp} returned
    */
@@ -53,7 +53,7 @@ public final class FakeDrone implements DroneContext {
     return values;
   }
 
-  /** Returns nothing: nobody waits for a fake drone. */
+  /** Returns zero, since a fake drone needs no warm-up. */
   @Override
   public Duration warmUp() {
     return Duration.ZERO;
@@ -63,7 +63,7 @@ public final class FakeDrone implements DroneContext {
   @Override
   public void warmUp(Scenario.Body body, Duration length) {}
 
-  /** Permits these targets only, from now on; before, all. */
+  /** Permits only these targets. By default, all are permitted. */
   public FakeDrone permitting(Target... targets) {
     permitted = Set.of(targets);
     return this;
@@ -82,7 +82,7 @@ public final class FakeDrone implements DroneContext {
     results.put(name, value);
   }
 
-  /** Returns what the test handed back, sorted by name. */
+  /** Returns the results that the test reported, sorted by name. */
   public Map<String, String> results() {
     return new TreeMap<>(results);
   }

@@ -16,28 +16,29 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An iteration without a run, to call a scenario's body with: steps run, pauses do not wait, and
- * everything is remembered. Feeders give the row at the iteration's number, or the one given here.
+ * A fake iteration for calling a scenario's body outside a run. Steps run, pauses return at once,
+ * and everything is recorded. Feeders return the row for the iteration number, unless one is set
+ * here.
  *
- * <p>Used as {@link Iteration} says.
+ * <p>Follows the threading rules of {@link Iteration}.
  */
 public final class FakeIteration implements Iteration, AutoCloseable {
   private final StandaloneIteration debugRun;
   private final IdentityHashMap<Feeder<?>, Object> rows = new IdentityHashMap<>();
 
-  /** Makes the iteration with number 0. */
+  /** Creates the iteration with number 0. */
   public FakeIteration() {
     this(0);
   }
 
-  /** Makes an iteration whose feeders find their files where the calling thread does. */
+  /** Creates an iteration whose feeders load files through the context class loader. */
   public FakeIteration(long number) {
     ClassLoader context = Thread.currentThread().getContextClassLoader();
     ClassLoader tests = context == null ? FakeIteration.class.getClassLoader() : context;
     this.debugRun = new StandaloneIteration(number, tests);
   }
 
-  /** Gives a feeder's row. */
+  /** Sets the row that a feeder returns. */
   public <T> FakeIteration withRow(Feeder<T> feeder, T row) {
     rows.put(feeder, row);
     return this;
@@ -74,7 +75,7 @@ public final class FakeIteration implements Iteration, AutoCloseable {
         .toList();
   }
 
-  /** Returns the ids of traces that were told, in order. */
+  /** Returns the reported trace ids, in order. */
   public List<String> traces() {
     return all(IterationEvent.Trace.class).map(IterationEvent.Trace::id).toList();
   }

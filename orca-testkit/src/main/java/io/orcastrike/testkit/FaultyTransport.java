@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * One process's way to a bus, which can be cut, made slow, and made to lose messages: those that it
- * sends and those that it receives. Nobody is told of a loss, as on a network.
+ * Wraps one process's transport to inject outages, delays and message loss. Both sent and received
+ * messages can be lost, silently, as on a network.
  *
  * <p>Safe for use by many threads.
  */
@@ -22,28 +22,28 @@ public final class FaultyTransport implements Transport {
   private volatile Duration delay = Duration.ZERO;
 
   /**
-   * Makes a way to a bus without faults so far.
+   * Wraps a transport, initially without faults.
    *
-   * @param bus is closed with this
-   * @param seed of the losses
+   * @param bus the underlying transport, closed with this one
+   * @param seed the random seed for losses
    */
   public FaultyTransport(Transport bus, long seed) {
     this.bus = bus;
     this.random = new Random(seed);
   }
 
-  /** Lets nothing through from now on, in neither direction. */
+  /** Drops all messages from now on, in both directions. */
   public void cutOff() {
     cut = true;
   }
 
-  /** Lets messages through again; those of meanwhile are lost. */
+  /** Lets messages through again. Those dropped meanwhile stay lost. */
   public void letIn() {
     cut = false;
   }
 
   /**
-   * Loses a share of all messages from now on, each of them by chance; 0: none.
+   * Drops each message with the given probability from now on.
    *
    * @param share 0 to 1
    */
@@ -54,7 +54,7 @@ public final class FaultyTransport implements Transport {
     lost = share;
   }
 
-  /** Hands messages that arrive from now on over later, in their order; zero: at once. */
+  /** Delays incoming messages from now on, keeping their order. Zero means no delay. */
   public void delay(Duration by) {
     if (by.isNegative()) {
       throw new IllegalArgumentException("a delay must be >= 0, was " + by);
@@ -95,10 +95,7 @@ public final class FaultyTransport implements Transport {
     }
   }
 
-  /**
-   * Holds messages back until they are due. Takes no more than {@link #MAX_LATE} from the bus in
-   * advance, which bounds what it holds itself.
-   */
+  /** Holds messages back until they are due. Buffers at most {@link #MAX_LATE}. */
   private final class Delayed implements Subscription {
     private static final int MAX_LATE = 16_384;
 
@@ -132,7 +129,7 @@ public final class FaultyTransport implements Transport {
       }
     }
 
-    /** Nothing before its time: the bus's subscription is closed. */
+    /** An early empty result means that the underlying subscription is closed. */
     private boolean isClosed(long until) {
       return System.nanoTime() - until < 0;
     }

@@ -7,15 +7,14 @@ import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Finds a port for a server that a test starts in another process, or starts again where it was.
+ * Finds a port for a server that a test starts in another process, or restarts on the same port.
  *
- * <p>A server in the same process is better given port 0. For others the usual way, to open port 0,
- * close it and hand its number on, has a gap: the system gives such numbers to outgoing connections
- * too, and one that comes meanwhile takes the port. The ports found here are below those that
- * Linux, macOS and Windows give away on their own, so that only a server can take them.
+ * <p>Prefer port 0 for a server in the same process. For other servers, opening port 0 and passing
+ * its number on is racy: an outgoing connection may take the port first. The ports found here are
+ * below the ephemeral ranges of Linux, macOS and Windows, so only a server can take them.
  *
- * <p>Safe for use by many threads. A port is taken by whoever opens it, not by asking for it: of
- * two calls one after the other, one in 12,000 gives the same.
+ * <p>Safe for use by many threads. Ports are not reserved: two consecutive calls return the same
+ * port one time in 12,000.
  */
 public final class FreePort {
   // Linux gives away ports from 32,768 on. The bus of a Redis cluster is 10,000 above its port.

@@ -17,9 +17,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
- * What every {@link IntervalSink} keeps, beside all that a {@link ResultSinkContract} asks. A test
- * class of such a sink extends this, and adds tests of what is its own: servers that go away and
- * come back, retries, their bounds.
+ * Contract tests for every {@link IntervalSink}, in addition to {@link ResultSinkContract}. Extend
+ * this class and add sink-specific tests, such as server outages, retries and retry limits.
  */
 public abstract class IntervalSinkContract extends ResultSinkContract {
 
@@ -29,7 +28,7 @@ public abstract class IntervalSinkContract extends ResultSinkContract {
   @Override
   protected abstract IntervalSink brokenSink() throws Exception;
 
-  /** Verifies that the place has these intervals of the run, each of them once, and no others. */
+  /** Verifies that the destination holds exactly these intervals, each once. */
   protected abstract void assertRecorded(RunReport report, List<RecordedInterval> intervals)
       throws Exception;
 

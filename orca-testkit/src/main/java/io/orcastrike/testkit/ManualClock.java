@@ -10,8 +10,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.LongStream;
 
 /**
- * A clock that stands still until it is advanced. A test waits for those who sleep by it, advances
- * it, and never sleeps itself.
+ * A clock that moves only when it is advanced. A test waits for threads to sleep on it and then
+ * advances it, so the test never has to sleep.
  *
  * <p>Safe for use by many threads.
  */
@@ -24,12 +24,12 @@ public final class ManualClock implements Clock {
   private final long wallOrigin;
   private long now;
 
-  /** Makes a clock that shows 2026-01-01T00:00Z. */
+  /** Creates a clock that shows 2026-01-01T00:00Z. */
   public ManualClock() {
     this(Instant.parse("2026-01-01T00:00:00Z"));
   }
 
-  /** Makes a clock that shows a time; its {@link #nanos()} begin at 0. */
+  /** Creates a clock set to the given time. Its {@link #nanos()} start at 0. */
   public ManualClock(Instant wall) {
     wallOrigin = wall.getEpochSecond() * 1_000_000_000L + wall.getNano();
   }
@@ -72,7 +72,7 @@ public final class ManualClock implements Clock {
   }
 
   /**
-   * Advances the time, and wakes those whose time has come.
+   * Advances the time and wakes the threads that are due.
    *
    * @throws IllegalArgumentException if the time is negative: clocks never go back
    */
@@ -90,10 +90,10 @@ public final class ManualClock implements Clock {
   }
 
   /**
-   * Waits until so many threads sleep by this clock, then advances it to when the first of them
-   * wants to wake.
+   * Waits until this many threads sleep on the clock, then advances it to the earliest wake-up
+   * time.
    *
-   * @throws AssertionError if there are fewer for 30 s
+   * @throws AssertionError if there are still fewer after 30 s
    */
   public void advanceToNext(int sleeping) throws InterruptedException {
     lock.lockInterruptibly();
@@ -107,9 +107,9 @@ public final class ManualClock implements Clock {
   }
 
   /**
-   * Waits until at least so many threads sleep by this clock.
+   * Waits until at least this many threads sleep on the clock.
    *
-   * @throws AssertionError if there are fewer for 30 s
+   * @throws AssertionError if there are still fewer after 30 s
    */
   public void awaitSleepers(int min) throws InterruptedException {
     lock.lockInterruptibly();
@@ -128,7 +128,7 @@ public final class ManualClock implements Clock {
     }
   }
 
-  /** Those whose time has not come; others are about to wake. */
+  /** Returns the wake-up times that are still in the future. */
   private LongStream waiting() {
     return sleepers.stream().mapToLong(Long::longValue).filter(until -> until > now);
   }

@@ -2,7 +2,7 @@ package io.orcastrike.testkit;
 
 import io.orcastrike.report.RunReport;
 
-/** Entry to assertions on what a run came to; import {@code assertThat} from here. */
+/** The entry point for assertions on run reports. Import {@code assertThat} from here. */
 public final class OrcaAssertions {
   private OrcaAssertions() {}
 

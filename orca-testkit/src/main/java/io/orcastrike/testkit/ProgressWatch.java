@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sink by which a test waits until a run stands in some way, to do something to it then.
+ * A sink that lets a test wait until a run reaches a given state.
  *
  * <p>Safe for use by many threads.
  */
@@ -22,13 +22,13 @@ public final class ProgressWatch implements ResultSink {
   private @Nullable Progress latest;
   private boolean ended;
 
-  /** Makes the watch of one run. */
+  /** Creates a watch for one run. */
   public ProgressWatch() {}
 
   /**
-   * Waits until the run's progress, which comes once a second, keeps a rule.
+   * Waits until the run's progress, reported once a second, matches a condition.
    *
-   * @throws AssertionError if it does not within 60 s, or the run ends before
+   * @throws AssertionError if it does not within 60 s, or the run ends first
    */
   public Progress await(Predicate<Progress> rule) throws InterruptedException {
     long nanos = TimeUnit.SECONDS.toNanos(MAX_WAITING_SECONDS);

@@ -5,8 +5,8 @@ import java.util.concurrent.Delayed;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends replies when they are due, on one thread, those due together in the order of their
- * requests: so a stalled server lets go first whoever has waited longest.
+ * Sends replies on one thread when they are due. Ties go in request order, so after a stall the
+ * oldest request is answered first.
  */
 final class ReplyScheduler implements AutoCloseable {
   private final DelayQueue<Due> waiting = new DelayQueue<>();

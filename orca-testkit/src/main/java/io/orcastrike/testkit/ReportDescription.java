@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Words what a reader of a failed assertion wants to know of a run. */
+/** Describes a run for the message of a failed assertion. */
 final class ReportDescription {
   private static final int MAX_ERRORS = 3;
   private static final int MAX_LINES = 5;
@@ -44,7 +44,7 @@ final class ReportDescription {
     return text.toString();
   }
 
-  /** Names what was measured, for those who asked for something else. */
+  /** Lists what was measured, for when an assertion names something else. */
   static String measured(RunReport report) {
     return report.series().stream()
         .filter(series -> !series.key().warmUp())
@@ -95,9 +95,7 @@ final class ReportDescription {
     return "%s times in %s: %s%s".formatted(error.count(), place, error.message(), line);
   }
 
-  /**
-   * Words the times that assertions look at: a line for each scenario, and for each of its steps.
-   */
+  /** Formats the measured times, one line per scenario and step. */
   private static final class ReportTimes {
     private ReportTimes() {}
 

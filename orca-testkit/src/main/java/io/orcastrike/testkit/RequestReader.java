@@ -49,7 +49,7 @@ final class RequestReader {
     bytes = Arrays.copyOf(bytes, 2 * bytes.length);
   }
 
-  /** Returns where the blank line that ends the head is over, or -1. */
+  /** Returns the offset after the blank line that ends the head, or -1. */
   private int endOfHead(int from) {
     for (int i = from; i + 3 < length; i++) {
       if (bytes[i] == '\r'

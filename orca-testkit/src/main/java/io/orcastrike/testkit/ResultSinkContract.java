@@ -8,8 +8,8 @@ import io.orcastrike.spi.ResultSink;
 import org.junit.jupiter.api.Test;
 
 /**
- * What every {@link ResultSink} keeps. A test class of a sink extends this, and adds tests of what
- * is the sink's own; of a {@link io.orcastrike.spi.IntervalSink}, {@link IntervalSinkContract}.
+ * Contract tests for every {@link ResultSink}. Extend this class and add sink-specific tests. For
+ * an {@link io.orcastrike.spi.IntervalSink}, extend {@link IntervalSinkContract} instead.
  *
  * <pre>{@code
  * class TextFileContractTest extends ResultSinkContract {
@@ -32,17 +32,20 @@ import org.junit.jupiter.api.Test;
  * }
  * }</pre>
  *
- * <p>A test that fails is named like the rule that the sink breaks.
+ * <p>Each test is named after the rule that it checks.
  */
 public abstract class ResultSinkContract {
 
-  /** Makes a sink whose results go to a place that is empty before each test. */
+  /** Creates a sink whose destination is empty before each test. */
   protected abstract ResultSink sink() throws Exception;
 
-  /** Makes a sink whose results can go nowhere: the folder is a file, the server is not there. */
+  /**
+   * Creates a sink that cannot deliver, for example because its folder is a file or its server is
+   * down.
+   */
   protected abstract ResultSink brokenSink() throws Exception;
 
-  /** Verifies that what the sink has left behind is well-formed and tells of this report. */
+  /** Verifies that the sink's output is well-formed and matches this report. */
   protected abstract void assertTells(RunReport report) throws Exception;
 
   @Test

@@ -13,7 +13,7 @@ import org.assertj.core.api.Assertions;
 import org.assertj.core.api.ObjectAssert;
 
 /**
- * Assertions on what a run came to. What fails shows the run: verdict, reasons, totals, thresholds,
+ * Assertions on a run's report. Failure messages show the verdict, reasons, totals, thresholds and
  * errors.
  *
  * <p>Used by one thread at a time.
@@ -34,15 +34,14 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
     return rule(there().verdict() == expected, "the verdict to be " + expected);
   }
 
-  /** Verifies that the verdict is another one. */
+  /** Verifies that the verdict is not the given one. */
   public RunReportAssert doesNotHaveVerdict(Verdict unexpected) {
     return rule(there().verdict() != unexpected, "the verdict not to be " + unexpected);
   }
 
   /**
-   * Verifies that the load began, ended by itself and did its work, whatever the thresholds say and
-   * however far the figures can be trusted: all data is there, iterations succeeded, and few
-   * failed.
+   * Verifies that the load started and ended normally, all data arrived, some iterations succeeded
+   * and few failed. Ignores thresholds and validity.
    *
    * @param maxFailures the share, 0 to 1, of iterations that may fail
    */
@@ -82,13 +81,13 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
     return rule(there().warnings().isEmpty(), "no warnings");
   }
 
-  /** Verifies that no iteration failed, and no step. */
+  /** Verifies that no iteration or step failed. */
   public RunReportAssert hasNoErrors() {
     boolean none = there().errors().isEmpty() && there().totals().failed() == 0;
     return rule(none, "no errors");
   }
 
-  /** Verifies that a message of one of the kinds of errors contains a text. */
+  /** Verifies that a sampled error message contains the text. */
   public RunReportAssert hasError(String text) {
     boolean found =
         there().errors().stream()
@@ -111,7 +110,7 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
     return rule(there().complete(), "the data of all drones");
   }
 
-  /** Verifies what the threshold of an expression, such as {@code p95 < 5 ms}, came to. */
+  /** Verifies the state of the threshold with this expression, such as {@code p95 < 5 ms}. */
   public RunReportAssert hasThreshold(String expression, ThresholdResult.State expected) {
     boolean found =
         there().thresholds().stream()
@@ -144,12 +143,12 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
     return number(there().totals().dropped().total(), "dropped iterations");
   }
 
-  /** Begins assertions on the total of a counter of the author's own; 0 where it never counted. */
+  /** Begins assertions on the total of a custom counter; 0 where it never counted. */
   public AbstractLongAssert<?> counter(String name) {
     return number(there().counters().getOrDefault(name, 0L), "counter \"%s\"".formatted(name));
   }
 
-  /** Begins assertions on the share, 0 to 1, of checks of a name that passed. */
+  /** Begins assertions on the named check's pass rate, 0 to 1. */
   public AbstractDoubleAssert<?> checkRate(String name) {
     List<CheckResult> checks =
         there().checks().stream().filter(check -> check.name().equals(name)).toList();

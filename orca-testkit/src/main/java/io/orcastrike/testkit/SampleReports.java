@@ -36,9 +36,9 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
-/** Reports that never were run, for tests of what reads reports. */
+/** Synthetic reports for testing code that reads reports. */
 public final class SampleReports {
-  /** A text that looks like markup, a terminal's commands, broken Unicode. */
+  /** A string containing markup, terminal escape codes and broken Unicode. */
   public static final String HOSTILE =
       "<script>alert(1)</script>&\"'|`*_\\ \u001b[31m \u0000 \ud800 \r\n \u20ac ]]> ../../etc";
 
@@ -46,18 +46,18 @@ public final class SampleReports {
 
   private SampleReports() {}
 
-  /** Returns a run of three drones that kept every threshold. */
+  /** Returns a run of three drones that passed every threshold. */
   public static RunReport passed() {
     return new Canned("shop", 2, 3, 1, SECONDS).report(Verdict.PASSED, List.of());
   }
 
-  /** Returns a run in which a threshold failed and some iterations did. */
+  /** Returns a run with a failed threshold and some failed iterations. */
   public static RunReport failed() {
     return new Canned("shop", 2, 3, 3, SECONDS)
         .report(Verdict.FAILED, List.of("threshold p95(scenario-0) < 5 ms failed"));
   }
 
-  /** Returns a run that never began to load: nothing was measured. */
+  /** Returns a run whose load never started, so nothing was measured. */
   public static RunReport neverBegan() {
     Canned canned = new Canned("shop", 0, 0, 0, 0);
     return canned.report(Verdict.NO_QUORUM, List.of("0 of 3 drones joined"));
@@ -78,7 +78,7 @@ public final class SampleReports {
     return new Canned("big", 100, 200, 100, 600).report(Verdict.PASSED, List.of());
   }
 
-  /** Returns how a run stood when so many seconds had passed. */
+  /** Returns a run's progress at the given second. */
   public static Progress progress(RunReport report, int second) {
     List<Interval> recent =
         report.timeline().stream().filter(interval -> interval.toSecond() <= second).toList();
@@ -106,7 +106,7 @@ public final class SampleReports {
   }
 
   /**
-   * Makes a report.
+   * Creates a report.
    *
    * @param name from which all names are made
    * @param errors how many kinds, one failed iteration each
@@ -181,7 +181,7 @@ public final class SampleReports {
           new SeriesStats(key(scenario, name, Outcome.FAILED), Distribution.EMPTY, service, 0));
     }
 
-    /** Each block of an equal part of what the series has. */
+    /** Splits each series into equal points. */
     private List<TimeSeries> timeSeries(int scenario) {
       int blocks = Math.min(seconds, 20);
       int length = seconds / blocks;
@@ -238,7 +238,7 @@ public final class SampleReports {
           .build();
     }
 
-    /** As the recorder clips them. */
+    /** Truncates the name as the recorder does. */
     private String clipped() {
       return name.substring(0, Math.min(name.length(), SlowIteration.MAX_TEXT_LENGTH));
     }

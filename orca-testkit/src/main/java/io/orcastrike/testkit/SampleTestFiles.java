@@ -13,8 +13,8 @@ import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
 /**
- * A load test that {@link TestLoaderContract} offers to a loader, in each shape that a loader may
- * want. It says what it is as text, and notes its calls.
+ * A load test that {@link TestLoaderContract} offers to a loader, in every form that a loader may
+ * need. The test identifies itself in {@code toString()} and logs its calls.
  *
  * <p>Immutable; its files are those of a temporary folder.
  *
@@ -29,7 +29,10 @@ public record SampleTestFiles(Path source, Path classes, Path library) {
   /** The resource beside the test. */
   public static final String RESOURCE = "offered.csv";
 
-  /** A system property with a line for each call; text only, as there are readers of them all. */
+  /**
+   * A system property with one line per call. It must be a string, since some code reads all
+   * properties.
+   */
   static final String CALLS = "orca.contract.calls";
 
   static final String LIBRARY_CLASS = "offered.lib.Library";
@@ -81,7 +84,7 @@ public record SampleTestFiles(Path source, Path classes, Path library) {
       }
       """;
 
-  /** Makes a test; another word makes another test of the same name. */
+  /** Compiles a test. A different word gives a different test with the same name. */
   static SampleTestFiles compile(Path folder, String word) throws IOException {
     Path libraryClasses = Files.createDirectories(folder.resolve("library"));
     Path librarySource = Files.createDirectories(folder.resolve("library-source"));

@@ -14,8 +14,8 @@ import org.assertj.core.api.AbstractLongAssert;
 import org.assertj.core.api.Assertions;
 
 /**
- * Assertions on what was measured of iterations, or of a step: warm-up apart; times of those that
- * succeeded, which of iterations are response times.
+ * Assertions on the measurements of iterations or a step, excluding warm-up. Times cover successes
+ * only. For iterations, they are response times.
  *
  * <p>Used by one thread at a time.
  */
@@ -37,12 +37,12 @@ public final class SeriesAssert {
     this.service = service;
   }
 
-  /** Goes on to a step of the scenario. */
+  /** Selects a step of the scenario. */
   public SeriesAssert step(String name) {
     return new SeriesAssert(report, scenario, Optional.of(name));
   }
 
-  /** Looks at service times from now on: from the actual start, not from when it was due. */
+  /** Switches to service times, measured from the actual start instead of the due time. */
   public SeriesAssert service() {
     return new SeriesAssert(report, scenario, step, true);
   }
@@ -98,7 +98,7 @@ public final class SeriesAssert {
     return Assertions.assertThat(count(Outcome.FAILED) / all).as(() -> description("error rate"));
   }
 
-  /** Verifies that none failed, and that there were any. */
+  /** Verifies that at least one ran and none failed. */
   public SeriesAssert hasNoErrors() {
     errorRate().isZero();
     return this;

@@ -16,9 +16,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The least client there can be for a {@link StubServer}: blocking, plain sockets, a pool without a
- * limit. It logs every call, so that its own overhead, the time of a call that the server does not
- * know of, is measured and not guessed: about 0.1 ms on virtual threads.
+ * A minimal client for a {@link StubServer}, with blocking sockets and an unlimited pool. It logs
+ * every call, so its overhead (the time that the server does not see) can be measured: about 0.1 ms
+ * on virtual threads.
  *
  * <p>Safe for use by many threads.
  */
@@ -35,19 +35,19 @@ public final class StubClient implements AutoCloseable {
    *
    * <p>Immutable.
    *
-   * @param path as it stands in the server's log; each call has its own
+   * @param path as it appears in the server's log; each call has its own
    * @param beginNanos of {@link System#nanoTime()}
    * @param endNanos of {@link System#nanoTime()}
    */
   public record Call(String path, long beginNanos, long endNanos) {}
 
-  /** Makes a client of a server in this process. */
+  /** Creates a client for a server in this process. */
   public StubClient(StubServer server) {
     this.server = new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port());
   }
 
   /**
-   * Asks the server.
+   * Sends a request and waits for the reply.
    *
    * @throws IOException if the reply is not a success, or there is none
    */

@@ -2,7 +2,7 @@ package io.orcastrike.testkit;
 
 import java.time.Duration;
 
-/** What a {@link StubServer} is told to do: how it answers each request. */
+/** Defines how a {@link StubServer} answers each request. */
 @FunctionalInterface
 public interface StubScript {
 
@@ -21,7 +21,7 @@ public interface StubScript {
     return (number, elapsed) -> reply;
   }
 
-  /** As this, but stalling once: who arrives within the stall waits until its end. */
+  /** Adds one stall to this script. Requests that arrive during it wait until it ends. */
   default StubScript stalling(Duration from, Duration length) {
     Duration end = from.plus(length);
     return (number, elapsed) -> {
@@ -31,7 +31,7 @@ public interface StubScript {
     };
   }
 
-  /** As this, but from a time on with replies of a kind. */
+  /** Returns a script that switches to this kind of reply at the given time. */
   default StubScript from(Duration begin, Kind kind) {
     return (number, elapsed) -> {
       Reply reply = reply(number, elapsed);
@@ -39,7 +39,7 @@ public interface StubScript {
     };
   }
 
-  /** What a reply says. */
+  /** The kind of reply. */
   enum Kind {
     /** Status 200. */
     SUCCESS,

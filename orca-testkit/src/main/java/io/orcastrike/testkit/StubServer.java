@@ -21,15 +21,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * An HTTP server on loopback that does as a script says and keeps an exact log: the truth that
- * measurements are checked against. It takes requests without a body, on connections that stay
- * open, each read by a virtual thread of its own; one thread sends all delayed replies when they
- * are due, in order.
+ * A scripted HTTP server on loopback. Its exact log is the ground truth for checking measurements.
+ * It accepts requests without a body on persistent connections, each read by its own virtual
+ * thread. One thread sends all delayed replies in order when they are due.
  *
- * <p>What it costs: a request takes about 50 microseconds of processor time, the {@link StubClient}
- * included, so 5,000 a second are a quarter of a core. Delayed replies leave about 0.1 ms late,
- * which the log knows. What the log cannot know is the way from and to the client, which the client
- * measures.
+ * <p>A request takes about 50 microseconds of processor time, the {@link StubClient} included, so
+ * 5,000 a second are a quarter of a core. Delayed replies leave about 0.1 ms late, which the log
+ * reflects. The log excludes transit time, which the client measures.
  *
  * <p>Safe for use by many threads.
  */
@@ -57,8 +55,8 @@ public final class StubServer implements AutoCloseable {
    *
    * @param number in the order of arrival, from 0
    * @param path as requested
-   * @param arrivedNanos when it was read whole, of {@link System#nanoTime()}
-   * @param repliedNanos when its reply was sent; empty: not, or not yet
+   * @param arrivedNanos when it was fully read, from {@link System#nanoTime()}
+   * @param repliedNanos when its reply was sent; empty if none has been sent
    */
   public record Request(long number, String path, long arrivedNanos, OptionalLong repliedNanos) {}
 
@@ -110,7 +108,7 @@ public final class StubServer implements AutoCloseable {
     return requests.get();
   }
 
-  /** Returns the requests up to now, in the order of arrival; also when closed. */
+  /** Returns the requests so far, in order of arrival. Also works after closing. */
   public List<Request> log() {
     return entries.stream()
         .map(Entry::seen)
@@ -119,7 +117,7 @@ public final class StubServer implements AutoCloseable {
   }
 
   /**
-   * Waits until so many requests have arrived.
+   * Waits until this many requests have arrived.
    *
    * @throws AssertionError if there are fewer after 60 s
    */
@@ -132,7 +130,7 @@ public final class StubServer implements AutoCloseable {
     }
   }
 
-  /** Stops listening, and hangs up on everybody; replies that are not due yet are not sent. */
+  /** Stops listening and closes all connections. Pending replies are not sent. */
   @Override
   public void close() {
     try {

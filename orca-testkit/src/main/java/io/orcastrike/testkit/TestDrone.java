@@ -7,7 +7,7 @@ import io.orcastrike.spi.TestLoader;
 import java.io.IOException;
 
 /**
- * A drone of a {@link TestSwarm}, to which things happen.
+ * A drone in a {@link TestSwarm} that a test can stop, kill or disconnect.
  *
  * <p>Safe for use by many threads.
  */
@@ -27,27 +27,24 @@ public final class TestDrone {
     return new TestDrone(name, link, Orca.drone(loader, swarm).name(name).start());
   }
 
-  /** Returns its name, as it stands in reports. */
+  /** Returns its name, as it appears in reports. */
   public String name() {
     return name;
   }
 
-  /** Returns its way to the others. */
+  /** Returns the drone's transport. */
   public FaultyTransport link() {
     return link;
   }
 
-  /**
-   * Ends the drone as the end of its process would: its load ends, and nobody hears of it again.
-   * Returns at once.
-   */
+  /** Simulates a crash: the drone's load ends and it sends nothing more. Returns at once. */
   public void kill() {
     link.cutOff();
     drone.close();
   }
 
   /**
-   * Ends the drone as one that is told to stop: it says so, and hands over what it has. Returns at
+   * Stops the drone gracefully: it announces the stop and sends its remaining data. Returns at
    * once.
    */
   public void stop() {

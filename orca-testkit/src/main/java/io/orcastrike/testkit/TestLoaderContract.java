@@ -21,15 +21,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What every {@link io.orcastrike.spi.TestLoader} keeps that gives a test a class loader of its
- * own. A test class of such a loader extends this, and adds tests of what is its own: how it
- * fetches files, what it says when it cannot.
+ * Contract tests for a {@link io.orcastrike.spi.TestLoader} that gives each test its own class
+ * loader. Extend this class and add loader-specific tests, such as fetching files and reporting
+ * failures.
  *
- * <p>To extend it, say how a test is offered to the loader: {@link #offer} is given a test in each
- * shape that a loader may want, a source, a folder of class files with a resource, and a library
- * that the test needs, as a jar. It puts them where the loader looks, such as into a repository as
- * an artifact with a dependency, and returns what {@code find} is to be told. {@link #loader}
- * returns loaders that all look there.
+ * <p>Implement {@link #offer}, which receives a test's source file, a folder with its classes and a
+ * resource, and a library jar that it needs. It puts them where the loader looks, such as into a
+ * repository as an artifact with a dependency, and returns the argument for {@code find}. {@link
+ * #loader} returns loaders that all look there.
  *
  * <pre>{@code
  * class JarLoaderContractTest extends TestLoaderContract {
@@ -50,8 +49,8 @@ import org.junit.jupiter.api.io.TempDir;
  * }
  * }</pre>
  *
- * <p>What the test's code does is seen through the system properties, the one place that it and the
- * contract share. Tests of one JVM must not extend it in parallel.
+ * <p>The contract observes the test through system properties, the only state they share.
+ * Subclasses must not run in parallel in one JVM.
  */
 public abstract class TestLoaderContract extends BasicLoaderContract {
   @TempDir Path offers;
@@ -59,14 +58,14 @@ public abstract class TestLoaderContract extends BasicLoaderContract {
   private String test = "";
 
   /**
-   * Puts a test where the loader finds it, in place of what was offered before under the same name:
-   * the main file holds only its classes and its resource.
+   * Puts a test where the loader finds it, replacing any earlier test with the same name. The main
+   * file holds only the test's classes and resource.
    *
-   * @return what the loader is to be told
+   * @return the address to pass to the loader
    */
   protected abstract String offer(SampleTestFiles test) throws Exception;
 
-  /** Returns what the loader might understand, for a test that is not there. */
+  /** Returns a plausible address of a test that does not exist. */
   protected abstract String unknown() throws Exception;
 
   @Override

@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A swarm within one process whose drones can be killed and cut off, to see what a load test, a
- * transport, a loader or a sink does when that happens: the leader and the drones are the real
- * ones, each has its own way to the bus, and the protocol's times are a tenth of those between
- * processes. A drone that nothing is heard of is lost after 1.5 s.
+ * An in-process swarm whose drones can be killed or disconnected, to see how a load test,
+ * transport, loader or sink reacts. The leader and drones are real, and each has its own link to
+ * the transport. Protocol timings are a tenth of normal, so a silent drone counts as lost after 1.5
+ * s.
  *
  * <pre>{@code
  * ProgressWatch watch = new ProgressWatch();
@@ -35,7 +35,7 @@ import java.util.function.Supplier;
 public final class TestSwarm implements AutoCloseable {
   static final ProtocolTiming TIMING = ProtocolTiming.SWARM.scaled(0.1);
 
-  /** What is asked here is not whether the machine is fit to measure on. */
+  /** A generous lag limit, since these tests are not about measurement accuracy. */
   private static final Duration WIDE = Duration.ofHours(1);
 
   private final TestLoader loader;
@@ -49,7 +49,7 @@ public final class TestSwarm implements AutoCloseable {
     this.leader = leader;
   }
 
-  /** A way to the bus of a swarm. */
+  /** Opens connections to the swarm's transport. */
   @FunctionalInterface
   public interface Connection {
 
@@ -57,7 +57,7 @@ public final class TestSwarm implements AutoCloseable {
     Transport connect() throws IOException;
   }
 
-  /** Starts drones that run a test of the class path, on a bus of their own. */
+  /** Starts drones that run a test from the class path, on their own transport. */
   public static TestSwarm of(int drones, Supplier<? extends LoadTest> test) throws IOException {
     ClassPathLoader loader = new ClassPathLoader(test);
     InProcessTransport bus = new InProcessTransport();
@@ -68,8 +68,8 @@ public final class TestSwarm implements AutoCloseable {
    * Starts drones.
    *
    * @param loader of the leader and of all drones
-   * @param test what the loader understands
-   * @param bus is asked once for the leader and once for each drone
+   * @param test the test's address for the loader
+   * @param bus called once for the leader and once for each drone
    */
   public static TestSwarm of(int drones, TestLoader loader, String test, Connection bus)
       throws IOException {
@@ -82,8 +82,8 @@ public final class TestSwarm implements AutoCloseable {
   }
 
   /**
-   * Begins a run on all drones. The limits of trust are wide: a lag of the machine makes no run
-   * invalid.
+   * Returns a builder for a run on all drones. Its lag limit is so high that a slow machine does
+   * not invalidate the run.
    */
   public Orca.Builder test() {
     return Orca.test(loader, test)
@@ -105,12 +105,12 @@ public final class TestSwarm implements AutoCloseable {
     return drones.get(number - 1);
   }
 
-  /** Returns the leaders' way to the drones. */
+  /** Returns the leader's transport. */
   public FaultyTransport leaderLink() {
     return leader;
   }
 
-  /** Ends the drones, waits until they have, and closes all transports. */
+  /** Stops the drones, waits for them, and closes all transports. */
   @Override
   public void close() throws InterruptedException {
     for (TestDrone drone : drones) {

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * What every {@link Transport} keeps while nothing disturbs it. A test class of a transport extends
- * this, and adds tests of what happens when it is disturbed.
+ * Contract tests for every {@link Transport} under normal conditions. Extend this class and add
+ * tests for failures.
  *
  * <pre>{@code
  * class RedisTransportContractTest extends TransportContract {
@@ -37,13 +37,12 @@ import org.junit.jupiter.api.Timeout;
  * }
  * }</pre>
  *
- * <p>A test that fails is named like the rule that the transport breaks. A rule that asks for
- * nothing to arrive gives what is wrong no time to come: it is checked when something that was sent
- * later has arrived.
+ * <p>Each test is named after the rule that it checks. To check that a message does not arrive, a
+ * test waits for a later message instead of sleeping.
  */
 @Timeout(60)
 public abstract class TransportContract {
-  /** The bound of a wait for something that comes. */
+  /** How long to wait for an expected event. */
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private static final int MAX_REPEATS = 2;
@@ -59,7 +58,7 @@ public abstract class TransportContract {
   private Transport there;
 
   /**
-   * Connects one more process to a bus that is the same for all of a test. May return the same
+   * Connects one more process to the transport that the whole test shares. May return the same
    * transport again, which is then closed more than once.
    */
   protected abstract Transport connect() throws Exception;
@@ -275,7 +274,7 @@ public abstract class TransportContract {
     inbox.close();
   }
 
-  /** Returns what a thread gets that waits for the next message already. */
+  /** Starts a reader thread and returns once it is waiting for a message. */
   private static Future<Optional<byte[]>> readerOf(Transport.Subscription inbox) {
     FutureTask<Optional<byte[]>> task = new FutureTask<>(() -> inbox.next(Duration.ofHours(1)));
     awaitThatWaits(Thread.ofVirtual().start(task));
@@ -388,7 +387,7 @@ public abstract class TransportContract {
         .hasMessageContaining("closed");
   }
 
-  /** Repeats it, as those do who use a transport: a message may be lost. */
+  /** Retransmits if needed, as real callers do, since a message may be lost. */
   private void assertCarries(byte[] message) throws Exception {
     try (Transport.Subscription inbox = there.subscribe(channel)) {
       Optional<byte[]> carried = Optional.empty();
@@ -400,7 +399,7 @@ public abstract class TransportContract {
     }
   }
 
-  /** Nothing is under way: what was sent before has arrived at this or another subscription. */
+  /** Checks without waiting, since all earlier messages have already arrived. */
   private static void assertIsEmpty(Transport.Subscription inbox) throws InterruptedException {
     assertThat(inbox.next(Duration.ZERO)).isEmpty();
   }

@@ -1,6 +1,6 @@
 /**
- * Load tests in JUnit: runs and their assertions, fakes for the parts of a test, contracts that
- * every implementation of an SPI keeps, and a server whose truth is known.
+ * Test support: assertions on runs, fakes, contract tests for SPI implementations, and a stub
+ * server with known timings.
  */
 @NullMarked
 package io.orcastrike.testkit;

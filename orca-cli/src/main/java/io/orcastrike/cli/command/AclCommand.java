@@ -49,7 +49,7 @@ public final class AclCommand implements Callable<Integer> {
       description = "The user's name; orca-leader or orca-drone by default.")
   private String user = "";
 
-  @Option(names = "--namespace", paramLabel = "NAME", description = "Of the swarm.")
+  @Option(names = "--namespace", paramLabel = "NAME", description = "Swarm's name.")
   private String namespace = Swarm.DEFAULT_NAMESPACE;
 
   @Option(

@@ -21,16 +21,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The good runs of a plan that are kept in a folder, for later ones to be measured by. A run is
- * measured by the middle one of them: a lucky run does not become a measure that no later one
- * meets, and a slow drift, of which each run adds too little to be seen, is still seen against the
- * middle of twenty.
+ * Earlier good runs of a plan, stored in a folder. A new run is compared with the median run. That
+ * way one lucky run cannot set an unreachable standard, and a slow drift still shows against the
+ * median of twenty.
  *
- * <p>Each file is whole or not there, and has a name of its own, so that several jobs may use one
- * folder at once.
+ * <p>Files are written atomically under unique names, so several jobs can share a folder.
  */
 final class Baseline {
-  /** How many are kept of a plan under one load. */
+  /** The number of runs kept per plan and load. */
   static final int MAX_RUNS = 20;
 
   /** How many files are looked at, the latest first. */
@@ -47,7 +45,7 @@ final class Baseline {
     this.folder = folder;
   }
 
-  /** Returns the run that another is to be measured by, if there is one of its plan and load. */
+  /** Returns the median stored run with the same plan and load, if any. */
   Optional<RunReport> measureOf(RunReport report) {
     List<RunReport> runs =
         kept(report).stream()
@@ -57,14 +55,14 @@ final class Baseline {
     return runs.isEmpty() ? Optional.empty() : Optional.of(runs.get((runs.size() - 1) / 2));
   }
 
-  /** Tells whether a run may be a measure: it was good, and had the load that was planned. */
+  /** Tells whether a run can be a baseline: passed, complete and not steered. */
   static boolean isGood(RunReport report) {
     return report.verdict() == Verdict.PASSED
         && report.complete()
         && report.steering().stream().noneMatch(SteeringEvent::accepted);
   }
 
-  /** Keeps a run, and of the earlier ones of its plan and load the latest. */
+  /** Stores a run, and prunes the oldest runs with the same plan and load. */
   void keep(RunReport report) throws IOException {
     String run = safe(report.info().runId());
     ResultJson.write(folder.resolve(prefix(report.info()) + run + ".json"), report);
@@ -74,7 +72,7 @@ final class Baseline {
     }
   }
 
-  /** Returns the files of a plan, as a shell names them. */
+  /** Returns a shell glob for a plan's files. */
   String pattern(Path shown, RunInfo info) {
     return ShellQuoting.quote(shown.resolve(prefix(info)).toString()) + "*.json";
   }

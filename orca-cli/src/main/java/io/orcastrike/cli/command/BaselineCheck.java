@@ -17,7 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Measures a run by the good ones kept in a folder, tells what came of it, and keeps it. */
+/** Compares a run with its baseline, prints the outcome, and stores a good run. */
 final class BaselineCheck {
   private final Console console;
   private final OutputOptions output;
@@ -37,7 +37,7 @@ final class BaselineCheck {
   }
 
   /**
-   * Measures a run.
+   * Compares a run with the baseline.
    *
    * @param files the folder of the run's files, where the comparison is written too
    * @return the exit code: that of the run, unless it passed and is worse or not comparable
@@ -107,7 +107,7 @@ final class BaselineCheck {
     }
   }
 
-  /** The result goes to the same place as that of the run, unless that is one JSON document. */
+  /** Prints to standard output, or to standard error with {@code --json}. */
   private void say(String text) {
     if (output.json) {
       text.lines().forEach(console.screen()::line);

@@ -14,9 +14,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files of a search: a folder named after its first run, and in it one for each trial.
+ * The files of a search: a folder named after its first run, with a subfolder per trial.
  *
- * <p>Used by one thread at a time, the folder of a trial by many.
+ * <p>Used by one thread at a time, but any thread may get a trial's folder.
  */
 final class CapacityFiles {
   private final Console console;
@@ -65,9 +65,9 @@ final class CapacityFiles {
   }
 
   /**
-   * Writes what the search came to; without a trial there is nothing.
+   * Writes the search result, unless no trial ran.
    *
-   * @param best the report of the trial that is to be looked at
+   * @param best the trial to show in the report
    */
   void write(CapacitySearchResult result, Optional<RunReport> best) {
     Path folder = base;
@@ -97,7 +97,7 @@ final class CapacityFiles {
     }
   }
 
-  /** Returns the files that were written, as a person would name them from here. */
+  /** Returns the written files, as paths to show the user. */
   List<Path> written() {
     return List.copyOf(written);
   }

@@ -119,7 +119,7 @@ public final class CheckCommand implements Callable<Integer> {
     }
   }
 
-  /** Of a test made of a recording: likely why a step fails that did not when it was recorded. */
+  /** Prints an imported test's hard-coded values, a likely cause of steps that fail on replay. */
   private void printRecordedValues() {
     Path file = console.directory().resolve(TestAddress.parse(test).file());
     if (!file.toString().endsWith(".java")) {

@@ -47,13 +47,10 @@ public final class CompareCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "BEFORE",
-      description = "The folder of a run, or its result.json: what is measured by.")
+      description = "The baseline run: its folder or its result.json.")
   private Path before = Path.of("");
 
-  @Parameters(
-      index = "1",
-      paramLabel = "AFTER",
-      description = "The same of the run that is judged.")
+  @Parameters(index = "1", paramLabel = "AFTER", description = "The run to compare with BEFORE.")
   private Path after = Path.of("");
 
   @Option(names = "--json", description = "Print the comparison as exactly one JSON document.")
@@ -62,7 +59,7 @@ public final class CompareCommand implements Callable<Integer> {
   @Option(
       names = "--out",
       paramLabel = "FILE",
-      description = "Write the report of AFTER there, with BEFORE laid over it, as HTML.")
+      description = "Write an HTML report of AFTER, overlaid with BEFORE, to this file.")
   private @Nullable Path out;
 
   @Mixin private CompareOptions options = new CompareOptions();

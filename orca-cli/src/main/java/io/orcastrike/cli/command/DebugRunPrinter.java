@@ -23,7 +23,7 @@ final class DebugRunPrinter {
   private final boolean verbose;
 
   /**
-   * Makes it.
+   * Creates a printer.
    *
    * @param verbose whether to print what was sent and received, too
    */

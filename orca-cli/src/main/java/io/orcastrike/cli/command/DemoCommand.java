@@ -58,7 +58,7 @@ public final class DemoCommand implements Callable<Integer> {
   @Option(names = "--rate", paramLabel = "PER-SECOND", description = "Shoppers; 100 by default.")
   private @Nullable String rate;
 
-  @Option(names = "--duration", paramLabel = "TIME", description = "Of the load; 20s by default.")
+  @Option(names = "--duration", paramLabel = "TIME", description = "Load duration; default 20s.")
   private @Nullable String duration;
 
   @Mixin private ValidityOptions validity = new ValidityOptions();

@@ -56,29 +56,28 @@ public final class DoctorCommand implements Callable<Integer> {
   @Option(
       names = "--role",
       paramLabel = "ROLE",
-      description =
-          "What this machine is to be, one of: ${COMPLETION-CANDIDATES}; drone by default.")
+      description = "This machine's role, one of: ${COMPLETION-CANDIDATES}; drone by default.")
   private AclCommand.Role role = AclCommand.Role.drone;
 
   @Option(
       names = "--allow",
       paramLabel = "GROUP|PATH",
-      description = "As of orca drone; may be repeated.")
+      description = "As in orca drone; may be repeated.")
   private List<String> allowed = new ArrayList<>();
 
   @Option(
       names = "--trust",
       paramLabel = "FILE",
-      description = "As of orca drone: a leader's public key; may be repeated.")
+      description = "As in orca drone: a leader's public key; may be repeated.")
   private List<Path> trusted = new ArrayList<>();
 
   @Option(
       names = "--sign-with",
       paramLabel = "FILE",
-      description = "As of orca lead: the private key.")
+      description = "As in orca lead: the private key.")
   private @Nullable Path key;
 
-  @Option(names = "--json", description = "Print what was found as one JSON document.")
+  @Option(names = "--json", description = "Print the findings as one JSON document.")
   private boolean json;
 
   @Mixin private SwarmOptions swarms = new SwarmOptions();

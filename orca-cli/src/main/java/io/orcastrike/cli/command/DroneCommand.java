@@ -67,60 +67,60 @@ public final class DroneCommand implements Callable<Integer> {
   @Option(
       names = "--name",
       paramLabel = "NAME",
-      description = "For people; else after the process.")
+      description = "The drone's name in reports; by default derived from its process.")
   private @Nullable String name;
 
   @Option(
       names = "--allow",
       paramLabel = "GROUP|PATH",
       description =
-          "Run tests of this group id and those below it, fetched from Maven repositories; or from"
-              + " this file or folder. May be repeated. Without it, none.")
+          "Allow tests from this Maven group id and its subgroups, or from this file or"
+              + " folder. May be repeated. None are allowed by default.")
   private List<String> allowed = new ArrayList<>();
 
   @Option(
       names = "--accept-inline",
-      description = "Run whatever test a leader hands out itself. See docs/security.md.")
+      description = "Run any test that a leader sends. See docs/security.md.")
   private boolean acceptInline;
 
   @Option(
       names = "--runs",
       paramLabel = "N",
-      description = "End after so many runs, to be started anew; by default never.")
+      description = "Exit after N runs, to be restarted; no limit by default.")
   private int runs;
 
   @Option(
       names = "--run-within",
       paramLabel = "TIME",
-      description = "End when no run has begun within that time; by default wait for ever.")
+      description = "Exit if no run starts within this time; by default wait forever.")
   private @Nullable Duration runWithin;
 
   @Option(
       names = "--finish-within",
       paramLabel = "TIME",
       description =
-          "When a signal ends this drone, finish the run that it takes part in, for up to that"
-              + " time; by default leave it at once.")
+          "On a signal, wait up to this long for the current run to finish; by default"
+              + " leave the run at once.")
   private Duration finishWithin = Duration.ZERO;
 
   @Option(
       names = "--unsent",
       paramLabel = "DIR",
-      description = "Keep results there that no leader took; orca-unsent by default.")
+      description = "Folder for results no leader received; orca-unsent by default.")
   private Path unsent = Path.of("orca-unsent");
 
   @Option(
       names = "--trust",
       paramLabel = "FILE",
-      description = "Do only what a leader with this public key says; may be repeated.")
+      description = "Obey only a leader with this public key; may be repeated.")
   private List<Path> trusted = new ArrayList<>();
 
   @Option(
       names = "--alive",
       paramLabel = "FILE",
       description =
-          "Write the time there each second while this drone is connected and at work, for health"
-              + " checks.")
+          "For health checks: write the time to this file each second while connected and"
+              + " responsive.")
   private @Nullable Path alive;
 
   @Mixin private LimitOptions limiting = new LimitOptions();
@@ -212,7 +212,7 @@ public final class DroneCommand implements Callable<Integer> {
     }
   }
 
-  /** The process ends: finishes the run for as long as it may, and hands over what there is. */
+  /** On shutdown, lets the run finish within the time limit and sends the remaining results. */
   private void finish(SwarmDrone drone) {
     if (drone.isBusy() && finishWithin.isPositive()) {
       console.screen().line("finishing the run first, then I end");

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What an earlier run, or search, has left in a folder that is asked for again. */
+/** The files that an earlier run or search left in a reused output folder. */
 final class EarlierFiles {
   private static final String TRIAL = "trial-\\d+";
 
-  /** Whatever else lies there is the user's, and stays. */
+  /** Orca's own files. All others stay in place. */
   private static final Pattern OURS =
       Pattern.compile(
           "private|(result|comparison|capacity)\\.json|report\\.html|junit\\.xml|summary\\.md"
@@ -24,7 +24,7 @@ final class EarlierFiles {
   private EarlierFiles() {}
 
   /**
-   * Moves it to a folder beside, of the same name with {@code .1}, or the next number that is free.
+   * Moves the files to a sibling folder with the suffix {@code .1}, or the next free number.
    *
    * @throws UncheckedIOException if a run still writes there, or it cannot be moved
    */

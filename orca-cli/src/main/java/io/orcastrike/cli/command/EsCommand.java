@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code orca es}: what is done to an Elasticsearch before runs bring results there. */
+/** {@code orca es}: prepares Elasticsearch to receive results. */
 @Command(
     name = "es",
     mixinStandardHelpOptions = true,
@@ -49,7 +49,7 @@ public final class EsCommand {
   public static final class Setup implements Callable<Integer> {
     private final Console console;
 
-    @Parameters(paramLabel = "URL", description = "Of one node, or more with commas; or cloud:ID.")
+    @Parameters(paramLabel = "URL", description = "Comma-separated node URLs, or cloud:ID.")
     private String url = "";
 
     @Option(

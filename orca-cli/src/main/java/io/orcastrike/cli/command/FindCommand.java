@@ -151,7 +151,7 @@ public final class FindCommand implements Callable<Integer> {
     }
   }
 
-  /** Makes a run, wherever its drones are. */
+  /** Creates a run, locally or on a swarm. */
   private interface Where {
     Orca.Builder run(CapacityFiles files) throws CliException;
   }

@@ -45,7 +45,7 @@ public final class ImportCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "FILE",
       arity = "0..1",
-      description = "A HAR, as browsers save it in their network tools, and Playwright too.")
+      description = "A HAR file, saved by a browser's network tools or by Playwright.")
   private @Nullable Path har;
 
   @Option(names = "--curl", paramLabel = "COMMAND", description = "Instead of FILE: one request.")
@@ -54,7 +54,7 @@ public final class ImportCommand implements Callable<Integer> {
   @Option(
       names = "--name",
       paramLabel = "CLASS",
-      description = "Of the test; by default made of the file's name.")
+      description = "Class name; by default based on the file name.")
   private @Nullable String name;
 
   @Option(
@@ -65,9 +65,7 @@ public final class ImportCommand implements Callable<Integer> {
               + " page.")
   private List<String> hosts = new ArrayList<>();
 
-  @Option(
-      names = "--resources",
-      description = "Load pages with their pictures, scripts and styles.")
+  @Option(names = "--resources", description = "Load pages with their images, scripts and styles.")
   private boolean resources;
 
   @Mixin private CommonOptions common = new CommonOptions();

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
 public final class KeysCommand implements Callable<Integer> {
   private final Console console;
 
-  @Parameters(paramLabel = "NAME", description = "Of the files, without their endings.")
+  @Parameters(paramLabel = "NAME", description = "The file name, without extension.")
   private String name = "";
 
   public KeysCommand(Console console) {

@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code orca kibana}: dashboards for what runs bring to Elasticsearch. */
+/** {@code orca kibana}: dashboards for the results in Elasticsearch. */
 @Command(
     name = "kibana",
     mixinStandardHelpOptions = true,
@@ -47,7 +47,7 @@ public final class KibanaCommand {
   public static final class Install implements Callable<Integer> {
     private final Console console;
 
-    @Parameters(paramLabel = "URL", description = "Of Kibana, as in a browser.")
+    @Parameters(paramLabel = "URL", description = "Kibana's browser URL.")
     private String url = "";
 
     @Option(

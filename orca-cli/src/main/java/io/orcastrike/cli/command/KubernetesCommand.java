@@ -74,7 +74,7 @@ public final class KubernetesCommand {
         "Exit codes: as orca run, and 3 when the cluster refuses or no quorum was found."
       })
   public static final class Run implements Callable<Integer> {
-    /** What an object of the cluster may hold. */
+    /** The size limit of a Kubernetes object. */
     private static final long MAX_BYTES = 1_000_000;
 
     private static final DateTimeFormatter TIME =
@@ -88,39 +88,39 @@ public final class KubernetesCommand {
         description = "One .java file, group:artifact:version, or the path of a jar in the image.")
     private String test = "";
 
-    @Option(names = "--drones", paramLabel = "N", description = "How many; 1 by default.")
+    @Option(names = "--drones", paramLabel = "N", description = "Drone count; default 1.")
     private int drones = 1;
 
     @Option(
         names = "--image",
         paramLabel = "IMAGE",
-        description = "What deploy/image/build made, where the cluster finds it; orca by default.")
+        description = "The image to pull, built by deploy/image/build; orca by default.")
     private String image = "orca";
 
     @Option(
         names = "--namespace",
         paramLabel = "NAME",
-        description = "Where to run; as kubectl does by default.")
+        description = "The namespace; kubectl's by default.")
     private String namespace = "";
 
     @Option(
         names = "--context",
         paramLabel = "NAME",
-        description = "The cluster, and who asks; as kubectl does by default.")
+        description = "The kubectl context; the current one by default.")
     private String context = "";
 
     @Option(
         names = "--secret",
         paramLabel = "NAME",
         description =
-            "A Secret of the cluster whose keys are variables of the pods, such as"
+            "A Secret whose keys become the pods' environment variables, such as"
                 + " ORCA_SECRET_PASSWORD.")
     private @Nullable String secret;
 
     @Option(
         names = "--out",
         paramLabel = "DIR",
-        description = "Write the files of the run there instead of orca-out/<run>/.")
+        description = "Folder for the run's files; orca-out/<run>/ by default.")
     private @Nullable Path out;
 
     @Mixin private LoadOptions load = new LoadOptions();
@@ -187,14 +187,14 @@ public final class KubernetesCommand {
           "mvn deploy, then orca kubernetes run group:artifact:version");
     }
 
-    /** Whoever reaches the run's Redis without it can do nothing. */
+    /** Generates a random password for the run's Redis. */
     private static String password() {
       byte[] random = new byte[24];
       new SecureRandom().nextBytes(random);
       return HexFormat.of().formatHex(random);
     }
 
-    /** A source that does not compile is told of here, not there. */
+    /** Collects the test's files. Compiles first, to fail early. */
     private Map<String, byte[]> files(Path file) throws CliException, IOException {
       JavaSource source = new JavaSource(file, maven.loader(console).build());
       source.pack(Optional.empty());

@@ -70,15 +70,15 @@ public final class LeadCommand implements Callable<Integer> {
   @Option(
       names = "--lock",
       paramLabel = "FILE",
-      description = "Instead of TEST: run exactly what a result.json ran, file by file.")
+      description = "Instead of TEST: run exactly the files listed in a result.json.")
   private @Nullable Path lock;
 
   @Option(
       names = "--fetch-within",
       paramLabel = "TIME",
       description =
-          "Stay up to that time after the run, until somebody has fetched the files in --out. In a"
-              + " container, /opt/orca/results does.")
+          "After the run, wait up to this long for the files in --out to be fetched (in a"
+              + " container, by /opt/orca/results).")
   private @Nullable Duration fetchWithin;
 
   @Mixin private TeamOptions team = new TeamOptions();
@@ -139,7 +139,7 @@ public final class LeadCommand implements Callable<Integer> {
     return exitCode;
   }
 
-  /** What the command line says to run. */
+  /** Returns the arguments that name the test. */
   private String given() {
     return lock == null
         ? ShellQuoting.quote(String.valueOf(test))

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** The page in a browser that shows a run and steers it: there before the run begins. */
+/** Serves the web page that shows and steers a run. Starts before the run. */
 final class LivePageLauncher implements AutoCloseable {
   private final AtomicReference<@Nullable Run> run = new AtomicReference<>();
   private final LivePage page;
@@ -22,7 +22,7 @@ final class LivePageLauncher implements AutoCloseable {
     page = LivePage.open(port, this::steer);
   }
 
-  /** Opens the page where one is asked for, and says where it is. */
+  /** Opens the page if requested, and prints its URL. */
   static Optional<LivePageLauncher> open(Console console, OutputOptions output)
       throws CliException {
     if (!output.live && output.livePort == null) {
@@ -46,7 +46,7 @@ final class LivePageLauncher implements AutoCloseable {
     return page;
   }
 
-  /** Has the page steer a run, now that there is one. */
+  /** Connects the page to the started run. */
   void steers(Run begun) {
     run.set(begun);
   }

@@ -35,7 +35,7 @@ public final class NewCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "NAME",
-      description = "Of the project and its folder: small letters, digits and hyphens.")
+      description = "Project and folder name: lowercase letters, digits and hyphens.")
   private String name = "";
 
   @Option(names = "--gradle", description = "Build it with Gradle instead of Maven.")

@@ -23,9 +23,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Where a Prometheus reads how a run goes, once in a while: there before the run begins. */
+/** Serves a run's metrics for Prometheus to scrape. Starts before the run. */
 final class PrometheusEndpoint implements AutoCloseable {
-  /** A Prometheus that reads as often as most do comes once more within it. */
+  /** Long enough for one more scrape at a typical interval. */
   private static final Duration LAST_READING = Duration.ofSeconds(20);
 
   private static final int MAX_AT_ONCE = 4;
@@ -47,7 +47,7 @@ final class PrometheusEndpoint implements AutoCloseable {
     server.start();
   }
 
-  /** Opens the page, and says where it is. */
+  /** Opens the endpoint and prints its URL. */
   static PrometheusEndpoint open(Console console, InetSocketAddress address) throws CliException {
     try {
       PrometheusEndpoint page = new PrometheusEndpoint(address);
@@ -69,12 +69,12 @@ final class PrometheusEndpoint implements AutoCloseable {
         .formatted(host.indexOf(':') < 0 ? host : "[" + host + "]", at.getPort());
   }
 
-  /** Makes the sink of the one run that the page shows. */
+  /** Creates the sink for the endpoint's single run. */
   ResultSink sink() {
     return new Shown(MicrometerSink.to(registry));
   }
 
-  /** Notes when the meters show the end. */
+  /** Notes when the meters are final. */
   private final class Shown implements ResultSink {
     private final ResultSink meters;
 
@@ -130,7 +130,7 @@ final class PrometheusEndpoint implements AutoCloseable {
     }
   }
 
-  /** On loopback a page in the browser could read along by a name of its own that leads there. */
+  /** Detects an unexpected Host header on loopback, to prevent DNS rebinding. */
   private boolean isForeign(@Nullable String host) {
     InetSocketAddress at = server.getAddress();
     return at.getAddress().isLoopbackAddress()
@@ -154,7 +154,7 @@ final class PrometheusEndpoint implements AutoCloseable {
     exchange.getResponseBody().write(bytes);
   }
 
-  /** Has the end read too where there is a reader: waits for it, a little while. */
+  /** Stops the server. If it has been scraped, first waits briefly for a final scrape. */
   @Override
   public void close() throws InterruptedException {
     try {

@@ -44,7 +44,7 @@ public final class ReportCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "FILE|DIR",
       description =
-          "A result.json, or the folder of a run; also of one whose leader ended before it did.")
+          "A result.json or a run's folder, even if the leader exited before the run" + " ended.")
   private Path given = Path.of("");
 
   @Option(
@@ -74,7 +74,7 @@ public final class ReportCommand implements Callable<Integer> {
     return 0;
   }
 
-  /** Tells whether a folder has more of a run than a result tells: or there is none. */
+  /** Tells whether a run's folder has no result yet, or has unsent batches. */
   private static boolean isUnfinished(Path folder) throws CliException {
     try {
       return Files.isDirectory(PrivateFolder.in(folder))
@@ -84,7 +84,7 @@ public final class ReportCommand implements Callable<Integer> {
     }
   }
 
-  /** Makes the result of what the leader had received, and of what drones have kept. */
+  /** Builds the result from the leader's journal and the drones' unsent batches. */
   private void finish(Path folder) throws CliException, InterruptedException {
     RunFiles files = new RunFiles(console, Optional.of(folder));
     try {

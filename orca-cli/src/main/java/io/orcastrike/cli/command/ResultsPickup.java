@@ -8,11 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Keeps a container until the results of its run have been fetched, since they end with it. */
+/** Keeps a container alive until its results are fetched, since they are lost when it exits. */
 final class ResultsPickup {
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
 
-  /** Whoever has fetched the files removes it, as {@code deploy/image/results} does. */
+  /** A marker file, removed after fetching, e.g. by {@code deploy/image/results}. */
   private static final String MARK = ".unfetched";
 
   private ResultsPickup() {}

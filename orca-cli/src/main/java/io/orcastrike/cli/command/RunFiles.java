@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Writes the files of a run into a folder of its own, named like the run, which is by the time. */
+/** Writes a run's files to its own folder, by default {@code orca-out/<run>}. */
 final class RunFiles implements ResultSink {
   private final Console console;
   private final Optional<Path> given;
@@ -36,7 +36,7 @@ final class RunFiles implements ResultSink {
     return "files";
   }
 
-  /** Returns the folder of a run that begins; what an earlier one has left there is moved away. */
+  /** Returns a new run's folder, after moving an earlier run's files away. */
   Path begin(String runId) {
     EarlierFiles.moveAway(folder(runId));
     return folder(runId);
@@ -47,7 +47,7 @@ final class RunFiles implements ResultSink {
     return console.directory().resolve(named(runId));
   }
 
-  /** As a person would name it from here. */
+  /** Returns the path to show the user. */
   Path named(String runId) {
     return given.orElseGet(() -> Path.of("orca-out", runId));
   }
@@ -73,7 +73,7 @@ final class RunFiles implements ResultSink {
     appendToJobSummary(report);
   }
 
-  /** Returns the files that were written, as a person would name them from here. */
+  /** Returns the written files, as paths to show the user. */
   List<Path> written() {
     return List.copyOf(written);
   }

@@ -23,7 +23,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Carries out one run: begins it, shows it, tells what it came to. */
+/** Starts one run, shows its progress and prints its result. */
 final class Runner {
   private final Console console;
   private final OutputOptions output;
@@ -35,7 +35,7 @@ final class Runner {
     this.baseline = Optional.empty();
   }
 
-  /** Makes a runner that also measures its run by earlier ones, where that was asked for. */
+  /** Creates a runner that also compares the run with a baseline, if requested. */
   Runner(Console console, OutputOptions output, BaselineOptions options) throws CliException {
     this.console = console;
     this.output = output;
@@ -48,10 +48,10 @@ final class Runner {
   /**
    * Runs a test.
    *
-   * @param builder of the run, to which is added where its results go
+   * @param builder the run's builder; this method adds the sinks
    * @param test as named on the command line
    * @param next the command to type next
-   * @param lesson adds to the summary what there is to learn from it
+   * @param lesson supplies an explanation for the summary
    * @return the exit code
    */
   int run(
@@ -95,7 +95,7 @@ final class Runner {
     }
   }
 
-  /** What did not arrive comes first. */
+  /** Suggests the next command: a replay if a sink missed results. */
   private String next(RunReport report, RunFiles files, Function<RunReport, String> next) {
     boolean isShort = report.deliveries().stream().anyMatch(delivery -> !delivery.complete());
     return isShort
@@ -106,7 +106,7 @@ final class Runner {
         : next.apply(report);
   }
 
-  /** Starts a run, or says why there is none. */
+  /** Starts a run, or throws with the reason. */
   static Run start(Orca.Builder builder, String test) throws CliException {
     try {
       return builder.start();

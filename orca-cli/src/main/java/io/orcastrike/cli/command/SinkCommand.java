@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code orca sink}: what is done to bring results elsewhere after a run. */
+/** {@code orca sink}: exports the results of a finished run. */
 @Command(
     name = "sink",
     mixinStandardHelpOptions = true,

@@ -11,9 +11,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * A result on the disk, as a command line names it: the file, or the folder of its run.
+ * A stored result, named on the command line by its file or its run's folder.
  *
- * @param file as a person would name it from here
+ * @param file the path to show the user
  * @param report what it holds
  */
 record StoredResult(Path file, RunReport report) {
@@ -35,7 +35,7 @@ record StoredResult(Path file, RunReport report) {
     }
   }
 
-  /** Writes a page where a command line said. */
+  /** Writes a report page to the given file. */
   static void write(Console console, ReportPage page, Path file) throws CliException {
     try {
       page.writeTo(console.directory().resolve(file));

@@ -27,7 +27,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the way to a swarm by the scheme of its address. */
+/** Connects to the swarm that the options name. */
 final class SwarmConnector {
   private static final Pattern LOOPBACK =
       Pattern.compile("://(localhost|127(\\.\\d+){3}|\\[::1])([:/]|$)");
@@ -42,7 +42,10 @@ final class SwarmConnector {
     this.options = options;
   }
 
-  /** Connects as a leader, which signs what it says where it has a key; whoever calls closes. */
+  /**
+   * Connects as a leader, which signs its messages if it has a key. The caller closes the
+   * transport.
+   */
   Transport connectToLead(@Nullable Path key) throws CliException {
     if (key == null) {
       warnUnsigned("--sign-with");
@@ -57,9 +60,10 @@ final class SwarmConnector {
   }
 
   /**
-   * Connects as a drone, which trusts those keys, or else everybody; whoever calls closes.
+   * Connects as a drone that trusts the given keys, or anyone if there are none. The caller closes
+   * the transport.
    *
-   * @param watched what stands between the Redis and the drone
+   * @param watched wraps the Redis transport
    * @param max how long to wait for the Redis; null: for ever
    */
   Transport connectToServe(
@@ -80,7 +84,7 @@ final class SwarmConnector {
     return new VerifyingTransport(watched.apply(connectWhenThere(max)), keys);
   }
 
-  /** On one machine, whoever can write to its Redis can do worse. */
+  /** Warns about unsigned messages, unless Redis is local: a local attacker can do worse. */
   private void warnUnsigned(String option) {
     if (options.on != null && !LOOPBACK.matcher(options.on.toString()).find()) {
       console
@@ -92,7 +96,7 @@ final class SwarmConnector {
     }
   }
 
-  /** Tries until it succeeds, as a drone does that has lost its Redis: they may start together. */
+  /** Retries until Redis is up, since it may start together with the drone. */
   private RedisTransport connectWhenThere(@Nullable Duration max)
       throws CliException, InterruptedException {
     RedisAddress address = address();
@@ -136,7 +140,7 @@ final class SwarmConnector {
         thrown);
   }
 
-  /** Returns the swarm that meets on a transport. */
+  /** Returns the swarm on a transport. */
   Swarm swarm(Transport transport) throws CliException {
     try {
       return new Swarm(transport, options.namespace, options.timing());
@@ -145,7 +149,7 @@ final class SwarmConnector {
     }
   }
 
-  /** Returns where to meet, as whoever the environment says. */
+  /** Returns the Redis address, with credentials from the environment. */
   RedisAddress address() throws CliException {
     if (options.on == null) {
       throw wrong("--on must say where the swarm meets, was not given", "--on redis://localhost");
@@ -173,7 +177,7 @@ final class SwarmConnector {
     }
   }
 
-  /** It may be changed meanwhile. */
+  /** Rereads the password, which may change. */
   private static String readAgain(Path file) {
     try {
       return passwordOf(file);

@@ -27,10 +27,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Carries out the trials of a search one after another, each into a folder of its own, and says a
- * line of each.
- */
+/** Runs the trials of a search in sequence. Each gets its own folder and one line of output. */
 final class TrialRunner implements SignalHandler.Target {
   private final Console console;
   private final OutputOptions output;
@@ -47,7 +44,7 @@ final class TrialRunner implements SignalHandler.Target {
 
   /** Makes the run of a trial. */
   interface Runs {
-    /** Returns a run at a rate, to which is added where its results go. */
+    /** Returns a run builder for a rate. The caller adds the sinks. */
     Orca.Builder at(double rate, CapacityFiles files) throws CliException;
   }
 
@@ -64,7 +61,7 @@ final class TrialRunner implements SignalHandler.Target {
     this.files = files;
   }
 
-  /** Runs the trials that a search wants, until it wants none or something ends it. */
+  /** Runs trials until the search is complete or stopped. */
   void run(CapacitySearch search, Runs runs, String test)
       throws CliException, InterruptedException {
     try (ExitGuard guard = ExitGuard.begin(console.screen());
@@ -77,7 +74,7 @@ final class TrialRunner implements SignalHandler.Target {
     }
   }
 
-  /** Tells whether there is another trial, after the pause that the target has before it. */
+  /** Pauses to let the target recover, then tells whether to continue. */
   private boolean goesOn() throws InterruptedException {
     return failed.isEmpty()
         && !stopped.await(trials.isEmpty() ? 0 : pause.toMillis(), TimeUnit.MILLISECONDS);
@@ -122,7 +119,7 @@ final class TrialRunner implements SignalHandler.Target {
     }
   }
 
-  /** Keeps the report of the highest rate kept, or the latest as long as none was. */
+  /** Keeps the report of the highest passing rate, or the latest if none has passed. */
   private void keep(Trial trial, RunReport report) {
     if (trial.outcome() == Outcome.KEPT && trial.rate() >= bestKept) {
       bestKept = trial.rate();
@@ -136,7 +133,7 @@ final class TrialRunner implements SignalHandler.Target {
     return List.copyOf(trials);
   }
 
-  /** The report of the trial that is to be looked at. */
+  /** The report of the trial to show. */
   Optional<RunReport> best() {
     return best;
   }

@@ -1,4 +1,4 @@
-/** The commands, one class for each, and what carries out their runs. */
+/** The commands, one class each, and the classes that execute their runs. */
 @NullMarked
 package io.orcastrike.cli.command;
 

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Collects what is to be looked at.
+ * Collects the checks to run.
  *
  * <p>Used by one thread at a time.
  */
@@ -31,7 +31,7 @@ public final class CheckList {
 
   private final List<Check> all = new ArrayList<>();
 
-  /** Adds this machine and what runs here. */
+  /** Adds checks of this machine and its JVM. */
   public CheckList machine() {
     Runtime runtime = Runtime.getRuntime();
     long memory = 0;
@@ -58,7 +58,7 @@ public final class CheckList {
     }
   }
 
-  /** Adds a Redis where a swarm meets. */
+  /** Adds a swarm's Redis. */
   public CheckList redis(RedisAddress address, RedisAcl.Role role, String namespace) {
     all.add(new TimeLimitedCheck("redis", PATIENCE, new RedisChecks(address, role, namespace)));
     return this;
@@ -79,20 +79,20 @@ public final class CheckList {
   /**
    * Adds a key.
    *
-   * @param secret whether it is the leader's own
+   * @param secret whether it is a private key
    */
   public CheckList key(Path file, boolean secret) {
     all.add(new FilePermissionChecks(file, secret));
     return this;
   }
 
-  /** Adds a sink, which is closed after it was looked at. */
+  /** Adds a sink, which is closed after its check. */
   public CheckList sink(String address, IntervalSink sink) {
     all.add(new TimeLimitedCheck("sink", PATIENCE, new SinkCheck(address, sink)));
     return this;
   }
 
-  /** Looks at all of it, one after another. */
+  /** Runs all checks in order. */
   public List<Finding> look() throws InterruptedException {
     List<Finding> found = new ArrayList<>();
     for (Check check : all) {

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Whether a key for signing can be read, and a secret one by nobody else.
+ * Checks that a signing key is readable, and a private key only by its owner.
  *
- * @param secret whether it is the leader's own
+ * @param secret whether it is a private key
  */
 record FilePermissionChecks(Path file, boolean secret) implements Check {
   private static final Set<PosixFilePermission> OPEN =
@@ -45,7 +45,7 @@ record FilePermissionChecks(Path file, boolean secret) implements Check {
     }
   }
 
-  /** Whether only some can put tests where a drone takes them from. */
+  /** Checks that a drone's test location is not world-writable. */
   record PolicyCheck(Path allowed) implements Check {
 
     @Override

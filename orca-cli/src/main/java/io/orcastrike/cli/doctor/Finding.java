@@ -5,17 +5,17 @@ package io.orcastrike.cli.doctor;
  *
  * <p>Immutable.
  *
- * @param check what was looked at, in a word or two
- * @param figure what was read there
+ * @param check what was checked, in a word or two
+ * @param figure the observed value
  * @param remedy what to do about it; empty: nothing
  */
 public record Finding(Level level, String check, String figure, String remedy) {
 
   /** How bad it is. */
   public enum Level {
-    /** As it should be, or nobody's business. */
+    /** Fine, or not relevant. */
     OK,
-    /** A swarm works, and may be slow, or less safe than it could be. */
+    /** The swarm will work, but may be slow or less secure. */
     WARNING,
     /** Something will not work. */
     TROUBLE

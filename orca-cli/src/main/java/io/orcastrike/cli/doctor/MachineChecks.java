@@ -8,16 +8,16 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * How much memory there is.
+ * Checks the available memory.
  *
- * @param heap that the JVM may take, in bytes
+ * @param heap the maximum heap size, in bytes
  * @param memory of the machine or container
  */
 record MachineChecks(long heap, long memory) implements Check {
   private static final long MEGABYTE = 1 << 20;
   private static final long MIN_HEAP = 200 * MEGABYTE;
 
-  /** Of sockets, stacks and the JVM's own. */
+  /** The heap's share; sockets, stacks and the JVM need the rest. */
   private static final double MAX_SHARE = 0.9;
 
   @Override
@@ -43,10 +43,10 @@ record MachineChecks(long heap, long memory) implements Check {
   }
 
   /**
-   * The Java that runs here.
+   * Checks the Java version.
    *
    * @param feature its number, such as 25
-   * @param version all of it
+   * @param version the full version
    */
   record JavaCheck(int feature, String version) implements Check {
     private static final int ADVISED = 25;
@@ -95,7 +95,7 @@ record MachineChecks(long heap, long memory) implements Check {
   }
 
   /**
-   * How many ports there are for connections that begin here.
+   * Checks the number of ports for outgoing connections.
    *
    * @param range the system's {@code ip_local_port_range}: the first and the last
    */
@@ -122,9 +122,9 @@ record MachineChecks(long heap, long memory) implements Check {
   }
 
   /**
-   * How much of the machine's processors there is.
+   * Checks the available CPU.
    *
-   * @param processors that the JVM counts on
+   * @param processors the count the JVM sees
    * @param cpuMax the control group's {@code cpu.max}: microseconds in each period, and the period
    */
   record ProcessorsCheck(int processors, Optional<String> cpuMax) implements Check {
@@ -164,7 +164,7 @@ record MachineChecks(long heap, long memory) implements Check {
     }
   }
 
-  /** Whether there is a place for files that are needed for a while: those of tests. */
+  /** Checks that there is room for the temporary files of tests. */
   record TemporaryFolderCheck(Path folder) implements Check {
     private static final long ENOUGH = 400L << 20;
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Whether a swarm can meet at a Redis: what is read there, with a check for each reading. */
+/** Checks that a Redis server is fit for a swarm, with one check per property. */
 record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) implements Check {
   private static final int PINGS = 50;
   private static final int CLOCKS = 5;
@@ -41,7 +41,7 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
   /**
    * How far behind a subscriber may fall before the Redis ends its connection.
    *
-   * @param limits its setting {@code client-output-buffer-limit}; nothing: it may not be asked
+   * @param limits the setting {@code client-output-buffer-limit}; empty if access is denied
    */
   record BufferCheck(Optional<String> limits) implements Check {
     private static final Pattern PUBSUB = Pattern.compile("pubsub (\\d+) (\\d+) (\\d+)");
@@ -76,10 +76,10 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
   }
 
   /**
-   * How far this machine's clock is from the Redis'. Drones start together whatever their clocks
-   * show, but an announcement of a run holds for a minute by the drone's own.
+   * Checks this machine's clock against that of Redis. Drones start together despite clock offsets,
+   * but a run's announcement expires after a minute by the drone's clock.
    *
-   * @param clock nothing: it may not be asked
+   * @param clock empty if access is denied
    */
   record ClockCheck(Optional<ServerClock> clock) implements Check {
     private static final Duration VISIBLE = Duration.ofSeconds(1);
@@ -111,9 +111,9 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
   }
 
   /**
-   * Whether a Redis writes to its disk, which can stall it, and is of no use to a swarm.
+   * Checks whether Redis persists to disk. That can stall it, and a swarm does not need it.
    *
-   * @param info its section {@code persistence}; nothing: it may not be asked
+   * @param info the section {@code persistence}; empty if access is denied
    * @param save its setting of that name
    */
   record PersistenceCheck(Optional<List<String>> info, Optional<String> save) implements Check {
@@ -144,9 +144,9 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
   }
 
   /**
-   * Whether a user of a Redis may do what its role needs.
+   * Checks that a Redis user has its role's permissions.
    *
-   * @param forbidden what it may not
+   * @param forbidden the missing permissions
    */
   record RightsCheck(RedisAcl.Role role, String namespace, List<String> forbidden)
       implements Check {
@@ -169,10 +169,10 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
 
   /** How long a Redis takes to answer. */
   record RoundTripCheck(List<Duration> times) implements Check {
-    /** A message takes as long, and so do clocks to be compared. */
+    /** Slower round trips delay messages and clock comparison. */
     private static final Duration SLOW = Duration.ofMillis(50);
 
-    /** What takes four times as long counts as lost. */
+    /** A quarter of the delay that counts as a loss. */
     private static final Duration STALLED = Duration.ofMillis(500);
 
     @Override

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Whether a repository of tests is there; who may take tests from it, its settings say. */
+/** Checks that a test repository is reachable. Does not check credentials. */
 record RepositoryCheck(String id, URI url) implements Check {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 

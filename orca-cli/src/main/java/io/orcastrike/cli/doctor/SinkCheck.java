@@ -4,9 +4,9 @@ import io.orcastrike.spi.IntervalSink;
 import java.util.List;
 
 /**
- * Whether results can be delivered to a sink, as a run asks before it begins.
+ * Checks that a sink accepts results, as a run does before it starts.
  *
- * @param address for people
+ * @param address for display
  */
 record SinkCheck(String address, IntervalSink sink) implements Check {
 

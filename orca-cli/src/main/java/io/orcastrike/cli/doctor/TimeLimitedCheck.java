@@ -8,9 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A check that ends in time, whatever it waits for.
+ * Runs a check with a timeout.
  *
- * @param name of what is looked at
+ * @param name the check's name
  */
 record TimeLimitedCheck(String name, Duration max, Check check) implements Check {
 

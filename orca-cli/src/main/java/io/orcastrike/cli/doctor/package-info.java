@@ -1,4 +1,4 @@
-/** What {@code orca doctor} looks at: a check for each thing, and how what it found is shown. */
+/** The checks of {@code orca doctor} and their findings. */
 @NullMarked
 package io.orcastrike.cli.doctor;
 

@@ -40,7 +40,7 @@ public final class ClusterRun implements AutoCloseable {
   private final AtomicBoolean isDeleted = new AtomicBoolean();
   private final Set<String> told = new HashSet<>();
 
-  /** Makes it; whoever calls closes, and with it all that it has made in the cluster. */
+  /** Creates a run. The caller must close it, which deletes its objects from the cluster. */
   public ClusterRun(Kubectl kubectl, Console console, String name) {
     this.kubectl = kubectl;
     this.console = console;
@@ -48,8 +48,8 @@ public final class ClusterRun implements AutoCloseable {
   }
 
   /**
-   * Makes the objects: the leader before its drones, which may need all machines there are. All
-   * belong to the leader's job, and are deleted with it.
+   * Creates the objects. The leader precedes the drones, which may fill all nodes. The leader's job
+   * owns the rest, so they are deleted with it.
    */
   public void create(RunObjects objects) throws CliException, InterruptedException {
     Runtime.getRuntime().addShutdownHook(new Thread(this::delete, "orca-kubernetes-exit"));
@@ -69,7 +69,10 @@ public final class ClusterRun implements AutoCloseable {
     apply(others);
   }
 
-  /** On the server: else kubectl copies each object into an annotation, which holds 256 KB. */
+  /**
+   * Applies server-side. Otherwise kubectl copies each object into an annotation, limited to 256
+   * KB.
+   */
   private void apply(List<ObjectNode> objects) throws CliException, InterruptedException {
     String list =
         objects.stream()
@@ -78,7 +81,7 @@ public final class ClusterRun implements AutoCloseable {
     kubectl.call(list, "apply", "--server-side", "-f", "-");
   }
 
-  /** Waits until the leader's pod runs, says what keeps pods from it, and returns its name. */
+  /** Waits for the leader's pod to run and returns its name. Prints why pods are pending. */
   public String awaitLeader() throws CliException, InterruptedException {
     long end = System.nanoTime() + MAX_START.toNanos();
     boolean isLate = false;
@@ -157,7 +160,7 @@ public final class ClusterRun implements AutoCloseable {
     return leader.exitCode().orElse(Verdict.NOT_COMPLETED.exitCode());
   }
 
-  /** Returns when the leader has ended, or when something between here and there ended it. */
+  /** Shows the leader's output until it exits or the connection drops. */
   private void show(String pod, boolean terminal, int lines)
       throws CliException, InterruptedException {
     ProcessBuilder call =
@@ -187,7 +190,7 @@ public final class ClusterRun implements AutoCloseable {
     }
   }
 
-  /** Asks again and again, as something between here and the cluster may end a quiet connection. */
+  /** Polls for the results, because an idle connection to the cluster may be dropped. */
   private void fetch(String pod, Path results)
       throws CliException, IOException, InterruptedException {
     Path archive = Files.createTempFile("orca-results", ".tar");

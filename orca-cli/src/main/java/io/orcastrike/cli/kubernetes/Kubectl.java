@@ -27,7 +27,7 @@ public final class Kubectl {
 
   private final List<String> options;
 
-  /** Makes it for a namespace of a cluster; each empty: the one that kubectl would take. */
+  /** Creates a client for a context and namespace. Empty values mean kubectl's defaults. */
   public Kubectl(String context, String namespace) {
     List<String> all = new ArrayList<>();
     if (!context.isEmpty()) {
@@ -39,7 +39,7 @@ public final class Kubectl {
     this.options = List.copyOf(all);
   }
 
-  /** Returns a call that has not begun. */
+  /** Prepares a call without starting it. */
   ProcessBuilder process(String... arguments) {
     List<String> command = new ArrayList<>(List.of("kubectl"));
     command.addAll(options);
@@ -47,7 +47,7 @@ public final class Kubectl {
     return new ProcessBuilder(command);
   }
 
-  /** Begins a call that goes on for long. */
+  /** Starts a long-running call. */
   Process start(ProcessBuilder call) throws CliException {
     try {
       return call.start();
@@ -60,7 +60,7 @@ public final class Kubectl {
     }
   }
 
-  /** Returns what a call answers in JSON. */
+  /** Runs a call and parses its JSON output. */
   JsonNode ask(String input, String... arguments) throws CliException, InterruptedException {
     try {
       return JSON.readTree(call(input, arguments));
@@ -70,9 +70,9 @@ public final class Kubectl {
   }
 
   /**
-   * Carries out a call, and returns what it printed.
+   * Runs a call and returns its output.
    *
-   * @param input for it to read
+   * @param input its standard input
    * @throws CliException if it fails, with its own reason
    */
   String call(String input, String... arguments) throws CliException, InterruptedException {

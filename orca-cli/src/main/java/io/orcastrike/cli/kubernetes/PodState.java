@@ -5,7 +5,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * How a pod of a run stands.
+ * The state of a run's pod.
  *
  * @param phase Pending, Running, Succeeded or Failed
  * @param obstacle why it is not started, in the cluster's words; empty: nothing is wrong
@@ -47,7 +47,7 @@ record PodState(
     return phase.equals("Succeeded") || phase.equals("Failed");
   }
 
-  /** Tells whether its image is not to be had. */
+  /** Tells whether its image cannot be pulled. */
   boolean lacksImage() {
     return obstacle.startsWith("ImagePullBackOff")
         || obstacle.startsWith("ErrImageNeverPull")

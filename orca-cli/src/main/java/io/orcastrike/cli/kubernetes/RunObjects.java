@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The objects of a run, as the Helm chart makes them: run.yaml beside this class is rendered from
- * it, for a test and an image of no real name.
+ * The Kubernetes objects of a run. They come from run.yaml, which is rendered from the Helm chart
+ * with placeholders for test and image.
  *
  * <p>Used by one thread at a time.
  */
@@ -28,7 +28,7 @@ public final class RunObjects {
     this.all = all;
   }
 
-  /** Returns the objects of a run of such a name, whose pods are of this image. */
+  /** Returns the objects for the given run name and image. */
   public static RunObjects named(String run, String image) throws IOException {
     try (InputStream in =
         Objects.requireNonNull(RunObjects.class.getResourceAsStream("run.yaml"))) {
@@ -41,7 +41,7 @@ public final class RunObjects {
     }
   }
 
-  /** Returns the job whose end is the verdict; all others belong to it. */
+  /** Returns the leader's job, which gives the verdict and owns all other objects. */
   public ObjectNode leader() {
     return only("Job", "-leader");
   }
@@ -66,7 +66,7 @@ public final class RunObjects {
     return this;
   }
 
-  /** Has the leader run this test, and the drones allow it, by options of theirs. */
+  /** Sets the leader's test, and the drone options that allow it. */
   public RunObjects test(String name, List<String> allowed) {
     ArrayNode lead = arguments(leader());
     lead.set(indexOf(lead, TEST), name);
@@ -76,7 +76,7 @@ public final class RunObjects {
     return this;
   }
 
-  /** Adds options that leader and drones have. */
+  /** Adds options for both leader and drones. */
   public RunObjects both(List<String> options) {
     options.forEach(arguments(drones())::add);
     return lead(options);

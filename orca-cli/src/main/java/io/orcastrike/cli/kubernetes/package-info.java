@@ -1,4 +1,4 @@
-/** Runs load tests in a Kubernetes cluster: the objects of a run, and what is done with them. */
+/** Runs load tests in a Kubernetes cluster and manages their objects. */
 @NullMarked
 package io.orcastrike.cli.kubernetes;
 

@@ -5,20 +5,20 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Options that have a run compared with earlier ones. */
+/** Options for comparing a run with earlier ones. */
 public final class BaselineOptions {
   @Option(
       names = "--baseline",
       paramLabel = "DIR",
       description =
-          "Compare with the good runs kept there, end with 99 when worse, and keep this one when"
-              + " not.")
+          "Compare with the good runs in DIR. Exit with 99 if worse; otherwise store this"
+              + " run there.")
   @Nullable
   public Path folder;
 
   @Mixin public CompareOptions compare = new CompareOptions();
 
-  /** Returns the flags that do the same. */
+  /** Returns these options as flags. */
   public String flags() {
     return folder == null ? "" : Flags.of(this, new BaselineOptions());
   }

@@ -8,12 +8,12 @@ import picocli.CommandLine.Option;
 public final class CommonOptions {
   @Option(
       names = {"-v", "--verbose"},
-      description = "Show what the framework logs, and whole stack traces.")
+      description = "Show the framework's log and full stack traces.")
   public boolean verbose;
 
   @Option(
       names = "--config",
       paramLabel = "FILE",
-      description = "Take options from a YAML file; flags and ORCA_ variables come first.")
+      description = "A YAML file of options; flags and ORCA_ variables override it.")
   @Nullable Path config;
 }

@@ -5,7 +5,7 @@ import io.orcastrike.report.compare.CompareSettings;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
-/** Options that say from where on a change counts. */
+/** Options for the smallest change that counts. */
 public final class CompareOptions {
   @Option(
       names = "--min-change",

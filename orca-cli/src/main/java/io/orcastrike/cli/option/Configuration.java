@@ -24,14 +24,14 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Values for options that no flag gave: {@code ORCA_…} variables, then the file of {@code
- * --config}.
+ * Supplies options not given as flags: from {@code ORCA_…} variables, then the {@code --config}
+ * file.
  */
 public final class Configuration implements IDefaultValueProvider {
   /** Maps, which are added to rather than replaced: ORCA_PARAM_rate=200, or a map in the file. */
   private static final Set<String> MAPS = Set.of("param", "tag");
 
-  /** Say themselves where values come from. */
+  /** Not looked up in the environment or the file. */
   private static final Set<String> OF_FLAGS_ONLY = Set.of("config", "show-config");
 
   public record Value(String text, String origin) {}
@@ -47,7 +47,7 @@ public final class Configuration implements IDefaultValueProvider {
     this.file = file;
   }
 
-  /** Reads what there is besides flags; the file is named by the last --config, or ORCA_CONFIG. */
+  /** Reads the environment, and the file named by the last --config or by ORCA_CONFIG. */
   public static Configuration of(Console console, List<String> arguments) throws CliException {
     String name = console.environment().getOrDefault("ORCA_CONFIG", "");
     for (int i = 0; i < arguments.size(); i++) {
@@ -76,7 +76,7 @@ public final class Configuration implements IDefaultValueProvider {
         : null;
   }
 
-  /** Returns the value of an option that is no map. */
+  /** Returns the value of a non-map option. */
   Optional<Value> find(OptionSpec option) {
     String key = key(option);
     if (!isKey(option) || MAPS.contains(key)) {
@@ -91,7 +91,7 @@ public final class Configuration implements IDefaultValueProvider {
         .map(value -> new Value(String.valueOf(value), fileName));
   }
 
-  /** Returns the entries of a map by name, those of the environment instead of the file's. */
+  /** Returns a map option's entries. The environment overrides the file. */
   public Map<String, Value> map(String key) {
     Map<String, Value> entries = new TreeMap<>();
     if (file.get(key) instanceof Map<?, ?> map) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-/** Tells each option's value and where it came from. */
+/** Lists each option's value and where it came from. */
 public final class ConfigurationPrinter {
   private ConfigurationPrinter() {}
 

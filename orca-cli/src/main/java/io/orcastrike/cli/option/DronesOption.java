@@ -4,12 +4,12 @@ import io.orcastrike.cli.process.CliException;
 import io.orcastrike.core.Orca;
 import picocli.CommandLine.Option;
 
-/** The option that says among how many drones of this process the load is divided. */
+/** The option for the number of drones in this process. */
 public final class DronesOption {
   @Option(
       names = "--drones",
       paramLabel = "N",
-      description = "Divide the load among that many drones; 1 by default.")
+      description = "Divide the load among N drones; 1 by default.")
   private int drones = 1;
 
   public void applyTo(Orca.Builder builder, String test) throws CliException {
@@ -20,7 +20,7 @@ public final class DronesOption {
     }
   }
 
-  /** Returns the flags that divide it the same. */
+  /** Returns these options as flags. */
   public String flags() {
     return Flags.of(this, new DronesOption());
   }

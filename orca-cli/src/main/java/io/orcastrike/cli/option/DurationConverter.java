@@ -7,9 +7,9 @@ import java.util.Map;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads and writes times as parameters of tests are read: 250ms, 2s, 1.5m, 1h, PT2S. */
+/** Parses and formats durations like test parameters: 250ms, 2s, 1.5m, 1h, PT2S. */
 public final class DurationConverter implements ITypeConverter<Duration> {
-  /** Returns a time as it can be read again. */
+  /** Formats a duration in parsable form. */
   public static String text(Duration time) {
     if (time.toNanosPart() == 0) {
       return time.toSeconds() + "s";

@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How an Elasticsearch, or a Kibana, is asked; credentials come from the environment only. */
+/** Connection options for Elasticsearch and Kibana. Credentials come from the environment only. */
 public final class ElasticsearchOptions {
   private static final String API_KEY = "ORCA_ES_API_KEY";
   private static final String USER = "ORCA_ES_USER";
@@ -25,12 +25,12 @@ public final class ElasticsearchOptions {
       names = "--es-certificates",
       paramLabel = "FILE",
       description =
-          "The certificates, in PEM, to trust instead of the JVM's own. An API key comes from"
-              + " ORCA_ES_API_KEY, or a user from ORCA_ES_USER and ORCA_ES_PASSWORD; with _FILE at"
-              + " the end, from a file.")
+          "PEM certificates to trust instead of the JVM's. Credentials come from"
+              + " ORCA_ES_API_KEY, or ORCA_ES_USER and ORCA_ES_PASSWORD; append _FILE to read"
+              + " the key or password from a file.")
   @Nullable Path certificates;
 
-  /** Returns the server at an address, as whoever the environment says. */
+  /** Returns the server's address, with credentials from the environment. */
   public ElasticsearchAddress server(String address, Console console) throws CliException {
     try {
       ElasticsearchAddress server = ElasticsearchAddress.at(address);
@@ -48,7 +48,7 @@ public final class ElasticsearchOptions {
   }
 
   /**
-   * Returns the way to a Kibana, as whoever the environment says.
+   * Returns a Kibana installer, with credentials from the environment.
    *
    * @throws IOException if the certificates cannot be read
    */

@@ -12,32 +12,32 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Options that say which runs a drone takes part in, whatever a leader asks for. */
+/** Options that limit which runs a drone joins, whatever a leader asks for. */
 public final class LimitOptions {
   @Option(
       names = "--target",
       paramLabel = "HOST[:PORT]",
       description =
-          "Send load there only; *.test.acme.com for all names below. May be repeated. Without it,"
-              + " anywhere. See docs/how-to/limits.md.")
+          "Send load only to this host; *.test.acme.com matches subdomains. Repeatable;"
+              + " any by default. See docs/how-to/limits.md.")
   private List<String> targets = new ArrayList<>();
 
   @Option(
       names = "--max-rate",
       paramLabel = "PER_SECOND",
-      description = "Take part in no run whose arrivals, of all drones, reach a higher rate.")
+      description = "Refuse runs with a higher arrival rate, summed over all drones.")
   private @Nullable Double maxRate;
 
   @Option(
       names = "--max-users",
       paramLabel = "N",
-      description = "Take part in no run with more users, of all drones.")
+      description = "Refuse runs with more users across all drones.")
   private @Nullable Integer maxUsers;
 
   @Option(
       names = "--max-duration",
       paramLabel = "TIME",
-      description = "Take part in no run whose load lasts longer, as in 15m.")
+      description = "Refuse runs whose load lasts longer, e.g. 15m.")
   private @Nullable Duration maxDuration;
 
   public DroneLimits limits() throws CliException {

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads where to listen: {@code 9464}, on this machine alone, or {@code 0.0.0.0:9464}. */
+/** Parses a listen address: {@code 9464} (loopback only) or {@code 0.0.0.0:9464}. */
 final class ListenAddressConverter implements ITypeConverter<InetSocketAddress> {
   private static final Pattern FORM = Pattern.compile("(?:(\\S+):)?(\\d{1,5})");
   private static final int MAX_PORT = 65_535;

@@ -1,6 +1,5 @@
 package io.orcastrike.cli.option;
 
-
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.core.Orca;
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Options that say what load is made. */
+/** Options that define the load. */
 public final class LoadOptions {
   @Option(
       names = "--param",
@@ -30,14 +29,14 @@ public final class LoadOptions {
   @Option(
       names = "--max-duration",
       paramLabel = "TIME",
-      description = "End every load after that time at the latest, as in 90s.")
+      description = "End every workload within this time, e.g. 90s.")
   @Nullable
   public Duration maxDuration;
 
   @Option(
       names = "--seed",
       paramLabel = "NUMBER",
-      description = "Make everything random as in the run with this seed.")
+      description = "Random seed, to repeat an earlier run's choices.")
   @Nullable Long seed;
 
   @Option(

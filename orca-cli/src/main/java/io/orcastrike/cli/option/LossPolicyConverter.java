@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads what is to become of a run that loses drones: {@code stop}, {@code respread:0.3}. */
+/** Parses the policy for lost drones: {@code stop}, {@code respread:0.3}. */
 public final class LossPolicyConverter implements ITypeConverter<LossPolicy> {
   private static final double TOLERATED = 0.5;
   private static final Pattern FORM = Pattern.compile("(carry-on|respread)(?::(0?\\.\\d+|0))?");

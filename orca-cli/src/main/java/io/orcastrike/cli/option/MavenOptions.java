@@ -11,14 +11,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Options that say where tests named by coordinates come from. */
+/** Options for resolving tests by Maven coordinates. */
 public final class MavenOptions {
   @Option(
       names = "--repository",
       paramLabel = "ID=URL",
       description =
-          "Look for tests there, too: https, http or file; may be repeated. Users and passwords"
-              + " stand in settings.xml.")
+          "Another repository for tests: https, http or file; may be repeated."
+              + " Credentials come from settings.xml.")
   private Map<String, String> repositories = new LinkedHashMap<>();
 
   @Option(
@@ -30,16 +30,16 @@ public final class MavenOptions {
   @Option(
       names = "--local-repository",
       paramLabel = "DIR",
-      description = "Keep what is fetched there; Maven's own by default.")
+      description = "Folder for downloads; Maven's own by default.")
   private @Nullable Path localRepository;
 
-  @Option(names = "--offline", description = "Take what is in the local repository, ask no other.")
+  @Option(names = "--offline", description = "Use only the local repository.")
   private boolean offline;
 
-  @Option(names = "--snapshots", description = "Run tests whose version is a snapshot, too.")
+  @Option(names = "--snapshots", description = "Also allow tests with a snapshot version.")
   private boolean snapshots;
 
-  /** Returns a loader that looks there, and may load nothing yet. */
+  /** Returns a loader builder with these options and no group allowed yet. */
   public MavenLoader.Builder loader(Console console) throws CliException {
     MavenLoader.Builder builder =
         MavenLoader.builder()
@@ -68,12 +68,12 @@ public final class MavenOptions {
     return repositories;
   }
 
-  /** Returns what holds on another machine, too, as a command there takes it. */
+  /** Returns the options that also apply on another machine, as arguments. */
   public List<String> words() {
     return Flags.words(this, new MavenOptions(), "--settings", "--local-repository", "--offline");
   }
 
-  /** Returns the flags that look in the same places. */
+  /** Returns these options as flags. */
   public String flags() {
     return Flags.of(this, new MavenOptions());
   }

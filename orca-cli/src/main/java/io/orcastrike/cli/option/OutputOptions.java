@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Options that say what is told of a run, and where. */
+/** Options for a run's output. */
 public final class OutputOptions {
   @Option(
       names = "--out",
       paramLabel = "DIR",
       description =
-          "Write the files of the run there instead of orca-out/<time>-<run>/; what an earlier run"
-              + " has left there is moved to DIR.1.")
+          "Folder for the run's files; orca-out/<run>/ by default. An earlier run's files"
+              + " in it are moved to DIR.1.")
   @Nullable
   public Path out;
 
@@ -25,15 +25,13 @@ public final class OutputOptions {
       description = "Print the verdict and the files only.")
   public boolean quiet;
 
-  @Option(
-      names = "--live",
-      description = "Show the run while it goes on, and steer it, in a browser on this machine.")
+  @Option(names = "--live", description = "Watch and steer the run in a browser on this machine.")
   public boolean live;
 
   @Option(
       names = "--live-port",
       paramLabel = "PORT",
-      description = "The same on a port of one's choice; by default any that is free.")
+      description = "Like --live, on this port; by default any free port.")
   @Nullable
   public Integer livePort;
 
@@ -42,7 +40,7 @@ public final class OutputOptions {
       paramLabel = "[HOST:]PORT",
       converter = ListenAddressConverter.class,
       description =
-          "Show a Prometheus how the run goes, at /metrics there; on this machine alone unless a"
+          "Serve Prometheus metrics at /metrics on this port; on loopback only unless a"
               + " host is given.")
   @Nullable
   public InetSocketAddress prometheus;

@@ -6,15 +6,12 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/**
- * Reads and writes shares as people say them: 5%, or 0.05; a plain 5 might be either, and is
- * neither.
- */
+/** Parses and formats shares: 5% or 0.05. A plain 5 is rejected as ambiguous. */
 public final class PercentConverter implements ITypeConverter<Double> {
   private static final Pattern PERCENT = Pattern.compile("(\\d{1,3}(?:\\.\\d{1,6})?) ?%");
   private static final Pattern SHARE = Pattern.compile("0?\\.\\d{1,8}|0");
 
-  /** Returns a share as it can be read again. */
+  /** Formats a share in parsable form. */
   static String text(double share) {
     return String.format(Locale.ROOT, "%.6f", share * 100).replaceFirst("\\.?0+$", "") + "%";
   }

@@ -4,7 +4,7 @@ import io.orcastrike.redis.RedisAddress;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads the address of a Redis, of which no password is shown from then on. */
+/** Parses a Redis address. The result never shows a password. */
 final class RedisAddressConverter implements ITypeConverter<RedisAddress> {
   @Override
   public RedisAddress convert(String text) {

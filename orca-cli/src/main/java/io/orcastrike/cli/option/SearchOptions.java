@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Options that say what rate is searched, and how. */
+/** Options for the capacity search. */
 public final class SearchOptions {
   /** How far below the first rate the search may go. */
   private static final double MAX_DOWN = 64;
@@ -28,56 +28,56 @@ public final class SearchOptions {
       paramLabel = "RULE",
       converter = ThresholdConverter.class,
       description =
-          "What is to be kept, as in \"p95(checkout) < 800 ms\" or \"errorRate < 1 %%\"; may be"
-              + " repeated; the plan's own thresholds by default.")
+          "A threshold to meet, e.g. \"p95(checkout) < 800 ms\" or \"errorRate < 1 %%\";"
+              + " may be repeated; the plan's thresholds by default.")
   private List<Threshold> thresholds = new ArrayList<>();
 
   @Option(
       names = "--from",
       paramLabel = "RATE",
-      description = "Begin with so many arrivals a second; the plan's highest rate by default.")
+      description = "Starting rate in arrivals per second; the plan's highest by default.")
   private @Nullable Double from;
 
   @Option(
       names = "--to",
       paramLabel = "RATE",
-      description = "Never try more arrivals a second than that.")
+      description = "Highest rate to try, in arrivals a second.")
   private double to = MAX_PER_SECOND;
 
   @Option(
       names = "--precision",
       paramLabel = "SHARE",
       converter = ShareConverter.class,
-      description = "How far apart the ends of the answer may be; 5%% by default.")
+      description = "Maximum gap between the result's bounds; 5%% by default.")
   private double precision = 0.05;
 
   @Option(
       names = "--hold",
       paramLabel = "TIME",
-      description = "Judge each rate for that time; 30s by default.")
+      description = "Time to measure each rate; 30s by default.")
   Duration hold = Duration.ofSeconds(30);
 
   @Option(
       names = "--settle",
       paramLabel = "TIME",
       description =
-          "Reach each rate within that time, which is not judged, and leave the target alone for as"
-              + " long after it; 5s by default.")
+          "Ramp-up time for each rate, which is not evaluated, and also the pause between"
+              + " trials; 5s by default.")
   Duration settle = Duration.ofSeconds(5);
 
   @Option(
       names = "--trials",
       paramLabel = "N",
-      description = "End after so many trials at the latest; 20 by default.")
+      description = "Maximum number of trials; 20 by default.")
   private int trials = 20;
 
   @Option(
       names = "--repeats",
       paramLabel = "N",
-      description = "Try each end of the answer so often; 3 by default.")
+      description = "Trials at each bound of the result; 3 by default.")
   private int repeats = 3;
 
-  /** Returns the thresholds to be kept. */
+  /** Returns the thresholds to meet. */
   public List<Threshold> thresholds(Plan plan) throws CliException {
     List<Threshold> kept = thresholds.isEmpty() ? plan.thresholds() : thresholds;
     if (kept.isEmpty()) {
@@ -107,7 +107,7 @@ public final class SearchOptions {
         : Optional.empty();
   }
 
-  /** Returns the search of a plan's rate. */
+  /** Returns a plan's capacity search. */
   public CapacitySearch search(Plan plan) throws CliException {
     double planned = SteadyLoad.highest(plan);
     if (planned == 0) {
@@ -136,7 +136,7 @@ public final class SearchOptions {
     }
   }
 
-  /** Returns what a rate is kept for. */
+  /** Returns a trial's load at a rate. */
   public SteadyLoad load(double rate) throws CliException {
     try {
       return new SteadyLoad(rate, settle, hold);
@@ -145,7 +145,7 @@ public final class SearchOptions {
     }
   }
 
-  /** Returns what these trials are too short to notice. */
+  /** Returns a warning if the trials may miss an overload. */
   public Optional<String> warning(Plan plan) throws CliException {
     double overshoot = new TrialLength(hold, thresholds(plan)).overshoot();
     if (overshoot <= precision) {
@@ -163,7 +163,7 @@ public final class SearchOptions {
                             (long) Math.ceil(hold.toSeconds() * overshoot / precision)))));
   }
 
-  /** Returns the flags that search the same. */
+  /** Returns these options as flags. */
   public String flags() {
     return Flags.of(this, new SearchOptions());
   }

@@ -19,13 +19,13 @@ public final class SinkOptions {
       names = "--sink",
       paramLabel = "ADDRESS",
       description =
-          "Bring the results there too: elasticsearch:https://host:9200, or"
-              + " elasticsearch:cloud:CLOUD_ID. May be given more than once.")
+          "Also send results to elasticsearch:https://host:9200 or"
+              + " elasticsearch:cloud:CLOUD_ID. May be repeated.")
   public List<String> addresses = new ArrayList<>();
 
   @Option(
       names = "--sink-required",
-      description = "Do not begin, and do not pass, unless the results arrive there.")
+      description = "Start and pass only if the sinks accept the results.")
   boolean required;
 
   @Option(
@@ -36,7 +36,7 @@ public final class SinkOptions {
 
   @Option(
       names = "--es-own-templates",
-      description = "Write without the templates of orca es setup: there are others.")
+      description = "Use your own index templates, not those of orca es setup.")
   boolean ownTemplates;
 
   @Option(
@@ -54,7 +54,7 @@ public final class SinkOptions {
   @Option(
       names = "--environment",
       paramLabel = "NAME",
-      description = "Where it runs, as service.environment: staging, say.")
+      description = "Where it runs, as service.environment, e.g. staging.")
   String environment = "";
 
   @Mixin private ElasticsearchOptions servers = new ElasticsearchOptions();
@@ -94,7 +94,7 @@ public final class SinkOptions {
     }
   }
 
-  /** Returns the flags that bring results to the same places. */
+  /** Returns these options as flags. */
   public String flags() {
     return addresses.isEmpty() ? "" : Flags.of(this, new SinkOptions());
   }

@@ -7,41 +7,41 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Options that say where leader and drones meet. */
+/** Options for connecting to a swarm. */
 public final class SwarmOptions {
   @Option(
       names = "--on",
       paramLabel = "ADDRESS",
       converter = RedisAddressConverter.class,
       description =
-          "Where the swarm meets: redis://host:6379, redis+srv://_redis._tcp.name,"
+          "The swarm's Redis: redis://host:6379, redis+srv://_redis._tcp.name,"
               + " redis-sentinel://host:26379,…#name or redis-cluster://host:6379,…; rediss for"
-              + " TLS. The password comes from"
-              + " ORCA_REDIS_PASSWORD or ORCA_REDIS_PASSWORD_FILE, the user from ORCA_REDIS_USER.")
+              + " TLS. The password comes from ORCA_REDIS_PASSWORD or ORCA_REDIS_PASSWORD_FILE,"
+              + " the user from ORCA_REDIS_USER.")
   @Nullable
   public RedisAddress on;
 
   @Option(
       names = "--namespace",
       paramLabel = "NAME",
-      description = "Keep apart from other swarms on the same server; \"default\" by default.")
+      description = "Separates swarms that share a server; \"default\" by default.")
   public String namespace = Swarm.DEFAULT_NAMESPACE;
 
   @Option(
       names = "--trust-certificates",
       paramLabel = "FILE",
-      description = "The certificates, in PEM, to trust with TLS instead of the JVM's own.")
+      description = "PEM certificates to trust for TLS instead of the JVM's.")
   @Nullable
   public Path certificates;
 
-  @Option(names = "--time-scale", hidden = true, description = "Of the protocol's waits, in tests.")
+  @Option(names = "--time-scale", hidden = true, description = "Scales protocol waits, for tests.")
   double timeScale = 1;
 
   public ProtocolTiming timing() {
     return timeScale == 1 ? ProtocolTiming.SWARM : ProtocolTiming.SWARM.scaled(timeScale);
   }
 
-  /** Returns the flags that lead to the same swarm; who connects there is told by no flag. */
+  /** Returns these options as flags, without credentials. */
   public String flags() {
     return Flags.of(this, new SwarmOptions());
   }

@@ -11,42 +11,42 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Options that say which drones of a swarm make a team, and how they are led. */
+/** Options for choosing and leading a team of drones. */
 public final class TeamOptions {
   @Option(
       names = "--quorum",
       paramLabel = "N",
-      description = "Begin with so many drones; 1 by default.")
+      description = "Drones needed to start; 1 by default.")
   int quorum = 1;
 
   @Option(
       names = "--max-drones",
       paramLabel = "N",
-      description = "Take up to so many, if they are ready when there is a quorum.")
+      description = "Use up to N drones, if they are ready when the quorum is met.")
   private int maxDrones;
 
   @Option(
       names = "--quorum-within",
       paramLabel = "TIME",
-      description = "Give up without a quorum after that time; 60s by default.")
+      description = "How long to wait for the quorum; 60s by default.")
   private @Nullable Duration quorumWithin;
 
   @Option(
       names = "--on-loss",
       paramLabel = "POLICY",
       description =
-          "When a drone is lost: stop (the default), carry-on or respread its load, as long as at"
-              + " most half of them are lost, or another share as in respread:0.3.")
+          "When a drone is lost: stop (the default), carry-on, or respread its load. The"
+              + " last two tolerate losing half the drones, or a share as in respread:0.3.")
   private LossPolicy losses = LossPolicy.STOP;
 
   @Option(
       names = "--sign-with",
       paramLabel = "FILE",
-      description = "Sign what drones are told with this private key: see orca keys.")
+      description = "Sign messages to drones with this private key; see orca keys.")
   @Nullable
   public Path key;
 
-  /** Has a run led on a swarm, with such a team. */
+  /** Sets a run's swarm and team options. */
   public void applyTo(Orca.Builder builder, Swarm swarm) throws CliException {
     try {
       builder.drones(quorum).maxDrones(maxDrones);
@@ -62,7 +62,7 @@ public final class TeamOptions {
         : swarm.timing(swarm.timing().withQuorumWithin(quorumWithin));
   }
 
-  /** Says on the screen for whom is waited. */
+  /** Prints how many drones are awaited. */
   public void announce(Console console, SwarmOptions swarms) {
     console
         .screen()
@@ -71,7 +71,7 @@ public final class TeamOptions {
                 .formatted(quorum, ShellQuoting.quote(String.valueOf(swarms.on))));
   }
 
-  /** Returns the flags that make the same team. */
+  /** Returns these options as flags. */
   public String flags() {
     return Flags.of(this, new TeamOptions());
   }

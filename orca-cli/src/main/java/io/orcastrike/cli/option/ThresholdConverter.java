@@ -5,7 +5,7 @@ import io.orcastrike.core.ThresholdParser;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads a threshold as it prints itself: {@code p95(checkout) < 800 ms}. */
+/** Parses a threshold in its printed form: {@code p95(checkout) < 800 ms}. */
 final class ThresholdConverter implements ITypeConverter<Threshold> {
   @Override
   public Threshold convert(String text) {

@@ -6,14 +6,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Options that say when the numbers are to be believed. */
+/** Options for a run's validity check. */
 public final class ValidityOptions {
   @Option(
       names = "--max-lag",
       paramLabel = "TIME",
       description =
-          "Take times as they were measured although the generator was late, up to that time at the"
-              + " 99th percentile; by default what it may have added is taken into account.")
+          "Accept measured times as they are if the drones' p99 lag is at most this; by"
+              + " default the delay that lag may have added is taken into account.")
   @Nullable Duration maxLag;
 
   void applyTo(Orca.Builder builder) {

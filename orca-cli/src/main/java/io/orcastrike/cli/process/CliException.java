@@ -4,7 +4,7 @@ import io.orcastrike.report.Verdict;
 import io.orcastrike.spi.ErrorMessage;
 import org.jspecify.annotations.Nullable;
 
-/** Ends a command for a reason its user can do something about; told without a stack trace. */
+/** Ends a command with an error that the user can fix. Printed without a stack trace. */
 public final class CliException extends Exception {
   private static final long serialVersionUID = 1L;
 
@@ -19,7 +19,7 @@ public final class CliException extends Exception {
     this.verdict = verdict;
   }
 
-  /** Words what happened, where, the likely cause and what to try. */
+  /** Creates an error with what happened, where, the likely cause and a remedy. */
   public static CliException of(String what, Object where, String cause, String remedy) {
     return new CliException(ErrorMessage.of(what, where, cause, remedy));
   }

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices that a test ends the process, and ends the run first, so that it still has a result and
- * never looks like a pass.
+ * Aborts the run when a test exits the JVM, so that the run still has a result and never looks like
+ * a pass.
  */
 public final class ExitGuard implements AutoCloseable {
   private static final long PATIENCE_SECONDS = 30;
@@ -26,19 +26,19 @@ public final class ExitGuard implements AutoCloseable {
     this.screen = screen;
   }
 
-  /** Begins before code of the test is called, which may be before there is a run. */
+  /** Installs the guard. Call it before any test code, even if there is no run yet. */
   public static ExitGuard begin(Screen screen) {
     ExitGuard guard = new ExitGuard(screen);
     Runtime.getRuntime().addShutdownHook(guard.hook);
     return guard;
   }
 
-  /** Ends a run, from now on. */
+  /** Sets the run to abort. */
   public void guard(Run begun) {
     run = begun;
   }
 
-  /** Lets the process end: the result has been told. */
+  /** Lets the process exit once the result is printed. */
   @Override
   public void close() {
     told.countDown();
@@ -65,7 +65,7 @@ public final class ExitGuard implements AutoCloseable {
     Runtime.getRuntime().halt(Verdict.NOT_COMPLETED.exitCode());
   }
 
-  /** A signal ends the process as ever; it comes without a call of exit. */
+  /** Reports a test's call of exit. Signals end the process as usual. */
   private void exitingWithoutRun() {
     Thread.getAllStackTraces().values().stream()
         .filter(ExitGuard::callsExit)

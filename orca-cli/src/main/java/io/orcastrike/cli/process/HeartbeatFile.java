@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file that holds the time, written anew again and again while something is alive and gone at the
- * end, for those who look after services: its age tells.
+ * A timestamp file for health checks, which look at its age. It is rewritten regularly while the
+ * service is alive, and deleted on close.
  *
  * <p>Safe for use by many threads.
  */
@@ -43,7 +43,7 @@ public final class HeartbeatFile implements AutoCloseable {
   /**
    * Begins to write a file once a second.
    *
-   * @param file in a folder that is there; null for none
+   * @param file in an existing folder; null for none
    */
   static @Nullable public HeartbeatFile start(@Nullable Path file, BooleanSupplier alive)
       throws CliException {
@@ -93,14 +93,14 @@ public final class HeartbeatFile implements AutoCloseable {
     }
   }
 
-  /** Whoever reads finds a whole time, whenever that is. */
+  /** Writes the time atomically. */
   private void write() throws IOException {
     Instant now = Instant.EPOCH.plusNanos(Clock.system().wallNanos());
     Files.writeString(next, now.truncatedTo(ChronoUnit.MILLIS) + "\n");
     Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** Removes the file; nothing if that was done. */
+  /** Removes the file. Idempotent. */
   @Override
   public void close() {
     ended.countDown();

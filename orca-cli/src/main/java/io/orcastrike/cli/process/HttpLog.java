@@ -21,7 +21,7 @@ public final class HttpLog extends AppenderBase<ILoggingEvent> implements AutoCl
     this.writer = writer;
   }
 
-  /** Begins to write the file anew. */
+  /** Starts the log, overwriting the file. */
   public static HttpLog open(Path file) throws CliException {
     try {
       HttpLog log = new HttpLog(new PrintWriter(Files.newBufferedWriter(file)));

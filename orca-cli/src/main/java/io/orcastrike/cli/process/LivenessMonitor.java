@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * Tells whether a drone is alive: connected, and asking for messages. The loop of a drone asks all
- * the time; one that hangs does not.
+ * Tells whether a drone is alive: connected and polling for messages. A drone polls constantly
+ * unless it hangs.
  *
  * <p>Safe for use by many threads.
  */
@@ -28,7 +28,7 @@ public final class LivenessMonitor {
     this.clock = clock;
   }
 
-  /** Returns the transport for the drone that is watched. */
+  /** Wraps the drone's transport to monitor it. */
   public Transport of(RedisTransport redis) {
     return of(redis, redis::isConnected);
   }
@@ -38,7 +38,7 @@ public final class LivenessMonitor {
     return new Watched(transport);
   }
 
-  /** Tells whether the drone is connected, and each of its loops has turned of late. */
+  /** Tells whether the drone is connected and all its loops have polled recently. */
   public boolean heartbeats() {
     long now = clock.nanos();
     return connected.getAsBoolean()

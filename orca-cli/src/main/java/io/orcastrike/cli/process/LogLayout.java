@@ -8,10 +8,9 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * A line of the log: the time of day, the level, who says it, and what. Whoever has a text logged
- * can neither begin another line with it nor steer the terminal. Not a pattern of logback, which
- * prepares everything that a pattern could ask for before anything is logged, time zones among it,
- * for which all jars are opened.
+ * Formats a log line: time, level, logger and message. Control characters are escaped, so a message
+ * cannot forge lines or control the terminal. A logback pattern would slow startup: it loads all
+ * that a pattern might need, including time zones, which opens every jar.
  */
 final class LogLayout extends LayoutBase<ILoggingEvent> {
   private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");

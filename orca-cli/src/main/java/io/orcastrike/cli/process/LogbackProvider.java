@@ -9,8 +9,8 @@ import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
 /**
- * Logback set up by {@link LogbackSetup}, and by nothing that logback would look for; named to
- * SLF4J by {@link StartupProperties}.
+ * Provides logback configured by {@link LogbackSetup} alone, without auto-discovery. {@link
+ * StartupProperties} registers it with SLF4J.
  */
 public final class LogbackProvider implements SLF4JServiceProvider {
   private final LoggerContext loggers = new LoggerContext();

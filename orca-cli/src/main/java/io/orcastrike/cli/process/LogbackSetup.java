@@ -10,21 +10,21 @@ import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
 
 /**
- * Sets up logging without reading a file, which would take longer than all else at the start:
- * warnings to standard error. The program hands it to logback by {@link LogbackProvider};
- * elsewhere, as in tests, logback finds it through META-INF/services.
+ * Configures logging in code, since reading a file would dominate startup. Warnings go to standard
+ * error. The program installs it through {@link LogbackProvider}; elsewhere, as in tests, logback
+ * finds it through META-INF/services.
  */
 public final class LogbackSetup extends ContextAwareBase implements Configurator {
   private static final String LEVEL = "orca.log";
 
-  /** Shows more from now on, if nothing was logged yet. */
+  /** Enables verbose logging, if nothing was logged yet. */
   public static void verbose(boolean verbose) {
     if (verbose) {
       System.setProperty(LEVEL, "INFO");
     }
   }
 
-  /** Shows what a program that runs for days does. */
+  /** Sets the log level for a long-running service. */
   public static void ofService(boolean verbose) {
     System.setProperty(LEVEL, verbose ? "DEBUG" : "INFO");
   }

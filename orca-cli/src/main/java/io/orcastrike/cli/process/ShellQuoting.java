@@ -1,10 +1,10 @@
 package io.orcastrike.cli.process;
 
-/** Words for a shell. */
+/** Quotes shell arguments. */
 public final class ShellQuoting {
   private ShellQuoting() {}
 
-  /** Returns a text as one word. */
+  /** Quotes a text as one argument. */
   public static String quote(String text) {
     return text.matches("[\\w@%+=:,./#-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
   }

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Ends a run when the process is told to end: at first gently with the full result, then at once.
+ * Ends a run on a signal. The first stops it gracefully with a full result; the second aborts it.
  *
- * <p>The JDK's class for signals is in a module that the compiler warns about without remedy, so it
- * is used by reflection. Where it is missing, a signal ends the process as it always did.
+ * <p>Uses the JDK's signal class by reflection, to avoid a compiler warning that cannot be
+ * suppressed. If the class is missing, signals end the process as usual.
  */
 public final class SignalHandler implements AutoCloseable {
   private static final Map<String, Verdict> MEANING =
@@ -21,7 +21,7 @@ public final class SignalHandler implements AutoCloseable {
 
   /** What is ended. */
   public interface Target {
-    /** Ends it gently, and does not wait. */
+    /** Stops gracefully, without waiting. */
     void stop(Verdict verdict, String reason);
 
     /** Ends it at once, and does not wait. */
@@ -87,7 +87,7 @@ public final class SignalHandler implements AutoCloseable {
     }
   }
 
-  /** Sets a handler and returns the one before; empty where signals are left alone. */
+  /** Sets a handler and returns the previous one; empty if the signal is unavailable. */
   private static Optional<Object> handle(String name, Object handler) {
     try {
       Class<?> signal = Class.forName("sun.misc.Signal");

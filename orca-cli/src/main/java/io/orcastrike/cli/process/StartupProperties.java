@@ -1,16 +1,16 @@
 package io.orcastrike.cli.process;
 
 /**
- * What libraries and the JDK look for at their start although it is not there, each time in all
- * jars. To open those takes a tenth of a second, so that the answers are given beforehand.
+ * System properties that keep libraries and the JDK from searching all jars at startup. Opening the
+ * jars takes a tenth of a second.
  */
 public final class StartupProperties {
-  /** What the JDK comes to by itself on Linux. */
+  /** The JDK's default on Linux. */
   private static final String LINUX_SELECTORS = "sun.nio.ch.EPollSelectorProvider";
 
   private StartupProperties() {}
 
-  /** Answers them; before anything else is done. */
+  /** Sets the properties. Call this first. */
   public static void answer() {
     answer("slf4j.provider", LogbackProvider.class.getName());
     answer("slf4j.internal.verbosity", "WARN"); // else it says that it was told

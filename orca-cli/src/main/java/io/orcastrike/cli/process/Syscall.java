@@ -8,10 +8,9 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * A call of the Linux kernel that takes a number, a {@code struct} and two more numbers. Made with
- * {@code java.lang.foreign}, whose classes are looked up by their names, since they came with Java
- * 22 and Orca runs on 21, too. All that is handed over is a {@code long}: other types are converted
- * by code that is made at the first call.
+ * A Linux system call that takes a number, a {@code struct} and two more numbers. Uses {@code
+ * java.lang.foreign} by reflection, since that needs Java 22 and Orca also runs on 21. All
+ * arguments are {@code long}: other types need conversion code, generated at the first call.
  */
 final class Syscall {
   private static final String FOREIGN = "java.lang.foreign.";
@@ -20,11 +19,11 @@ final class Syscall {
   private final MethodHandle handle;
 
   /**
-   * Finds the way to the kernel.
+   * Links the native function.
    *
-   * @throws ReflectiveOperationException where this JVM has none
-   * @throws IllegalStateException where it is not permitted, as the launcher does; it would be
-   *     warned of
+   * @throws ReflectiveOperationException if this JVM lacks the API
+   * @throws IllegalStateException if native access is not enabled, which would cause a warning; the
+   *     launcher enables it
    */
   Syscall() throws ReflectiveOperationException {
     if (Runtime.version().feature() < SINCE) {
@@ -74,7 +73,7 @@ final class Syscall {
    * Makes a call.
    *
    * @param struct a direct buffer, read and written by the kernel
-   * @return what the kernel returns; -1 where it refuses
+   * @return the kernel's result; -1 on failure
    */
   long call(long number, long first, ByteBuffer struct, long second, long third) throws Throwable {
     Class<?> segments = type("MemorySegment");

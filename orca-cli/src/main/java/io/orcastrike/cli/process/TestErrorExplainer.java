@@ -9,7 +9,7 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Tells what is wrong with a test, and where in the author's class. */
+/** Explains what is wrong with a test, and where in its code. */
 public final class TestErrorExplainer {
   private TestErrorExplainer() {}
 
@@ -18,9 +18,7 @@ public final class TestErrorExplainer {
     return new CliException(Verdict.USAGE, String.valueOf(thrown.getMessage()), thrown);
   }
 
-  /**
-   * Says why there was no run of a test; throws what is neither the author's nor the user's doing.
-   */
+  /** Explains why a test did not start. Rethrows what neither author nor user caused. */
   public static CliException of(String test, RuntimeException thrown) {
     String message = String.valueOf(thrown.getMessage());
     if (thrown instanceof InvalidPlanException) {
@@ -61,7 +59,7 @@ public final class TestErrorExplainer {
     return threw(thrown);
   }
 
-  /** Says why there was no run of a test; throws what is not the author's doing. */
+  /** Explains why a test did not start. Rethrows errors from outside the test. */
   public static CliException of(Error thrown) {
     if (place(thrown).isEmpty()) {
       throw thrown;

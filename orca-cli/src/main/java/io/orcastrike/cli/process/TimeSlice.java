@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has Linux give threads their turn sooner when they wake up: by default one may have to wait until
- * the snapshot of another is over, some milliseconds that would be measured as the target's time.
- * See {@code sched_runtime} in sched_setattr(2); Linux heeds it for ordinary threads since 6.12.
+ * Asks Linux to schedule waking threads sooner. By default a thread may wait some milliseconds for
+ * another's time slice to end, which would be measured as the target's latency. See {@code
+ * sched_runtime} in sched_setattr(2); it applies to ordinary threads since Linux 6.12.
  */
 public final class TimeSlice {
   /** The shortest that the kernel grants. */
@@ -19,14 +19,14 @@ public final class TimeSlice {
 
   private static final Path THREADS = Path.of("/proc/self/task");
 
-  /** The first version of {@code struct sched_attr}, and where in it is what. */
+  /** The size of {@code struct sched_attr} in its first version. Offsets follow. */
   private static final int SIZE = 48;
 
   private static final int POLICY = 4;
   private static final int RUNTIME = 24;
   private static final int SCHED_OTHER = 0;
 
-  /** The numbers of the system calls, which each kind of processor has of its own. */
+  /** The system call numbers, which depend on the architecture. */
   private record Numbers(long get, long set) {
 
     static @Nullable Numbers ofThisMachine() {
@@ -41,10 +41,9 @@ public final class TimeSlice {
   private TimeSlice() {}
 
   /**
-   * Shortens the snapshots of the threads that there are, and with them of all that those start
-   * later, where that can be done: on Linux alone there is such a folder. The compilers keep
-   * theirs. It takes a tenth of a second of a processor, which is what the way to the kernel takes
-   * in a young JVM.
+   * Shortens the time slices of all threads except the JIT compilers, if possible (Linux only).
+   * Threads that they start later inherit the setting. Linking the system call costs a tenth of a
+   * second of CPU in a fresh JVM.
    */
   public static void shorten() {
     Numbers numbers = Numbers.ofThisMachine();
@@ -72,7 +71,7 @@ public final class TimeSlice {
     }
   }
 
-  /** Also where it has gone meanwhile. */
+  /** Also true if the thread has exited. */
   private static boolean isCompiler(Path thread) {
     try {
       return Files.readString(thread.resolve("comm")).contains("CompilerThre");

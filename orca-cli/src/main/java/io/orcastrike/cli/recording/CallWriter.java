@@ -122,7 +122,9 @@ final class CallWriter {
             : ".send(%s, %s)".formatted(quoted(method), arguments));
   }
 
-  /** Returns the path with a place for each id, and adds the ids: 7 in /orders/7 is an orderId. */
+  /**
+   * Returns the path with a placeholder per id, and collects the ids: 7 in /orders/7 is an orderId.
+   */
   private String path(List<Field> ids) {
     String origin = exchange.origin().equals(visit.target()) ? "" : exchange.origin();
     StringBuilder path = new StringBuilder();
@@ -262,7 +264,7 @@ final class CallWriter {
     return code;
   }
 
-  /** In one line if it fits, else each piece in its own. */
+  /** Joins the pieces on one line if they fit, else one per line. */
   private String chain() {
     String line = String.join("", pieces).replace(BREAK, "");
     if (pieces.getFirst().equals("user")

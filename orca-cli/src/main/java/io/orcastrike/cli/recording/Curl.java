@@ -22,7 +22,7 @@ final class Curl {
   /**
    * Returns the request of a command; its response is not known.
    *
-   * @throws IllegalArgumentException if it is none, or names no URL
+   * @throws IllegalArgumentException if it is not a curl command, or has no URL
    */
   static Exchange read(String command) {
     List<String> words = words(command.strip());

@@ -16,13 +16,13 @@ import org.jsoup.nodes.Document;
 /**
  * A request and its response, as recorded.
  *
- * @param headers of the request, by their names in any case
+ * @param headers the request headers, case-insensitive
  * @param body of the request; empty: it had none
  * @param answered where the response came from, after redirects
- * @param responseHeaders by their names in any case
+ * @param responseHeaders also case-insensitive
  * @param responseBody as text; empty: there was none, or the recording left it out
  * @param startedAt when it was sent, in milliseconds of the epoch
- * @param endedAt when the response was there
+ * @param endedAt when the response arrived
  */
 @RecordBuilder
 record Exchange(
@@ -43,7 +43,7 @@ record Exchange(
   private static final Pattern NOT_IN_URI =
       Pattern.compile("(?<origin>^\\w+://[^/?#]*)|[ \"<>\\\\^`{|}\\[\\]]|%(?!\\p{XDigit}{2})");
 
-  /** Makes the names of header fields findable in any case. */
+  /** Makes header names case-insensitive. */
   Exchange {
     headers = anyCase(headers);
     responseHeaders = anyCase(responseHeaders);
@@ -60,7 +60,7 @@ record Exchange(
     return uri.getScheme() + "://" + String.valueOf(uri.getRawAuthority()).replaceFirst(".*@", "");
   }
 
-  /** Reads an address, in which browsers leave characters that a {@link URI} refuses. */
+  /** Parses a URL, escaping characters that browsers allow but {@link URI} rejects. */
   static URI parseUri(String address) {
     return URI.create(
         NOT_IN_URI

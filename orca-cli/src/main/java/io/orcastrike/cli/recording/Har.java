@@ -16,16 +16,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Reads a HAR, the archive that browsers and Playwright write of what they sent and got. */
+/** Reads a HAR file, in which browsers and Playwright record HTTP traffic. */
 final class Har {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private Har() {}
 
   /**
-   * Returns all exchanges that had a response, by their time.
+   * Returns all exchanges that had a response, in start order.
    *
-   * @throws IOException if it is no HAR
+   * @throws IOException if it is not a HAR
    */
   static List<Exchange> read(Path file) throws IOException {
     JsonNode entries = JSON.readTree(file.toFile()).at("/log/entries");

@@ -16,7 +16,7 @@ final class JavaText {
 
   private JavaText() {}
 
-  /** Returns a string literal; of a long text, several that are joined. */
+  /** Returns a string literal, or several joined ones for a long text. */
   static String quoted(String text) {
     if (text.length() <= MAX_LITERAL_LENGTH) {
       return '"' + escaped(text) + '"';
@@ -37,7 +37,7 @@ final class JavaText {
     return "\"\"\"\n" + content.replaceAll("\\G.{70,}?,(?=\\S)", "$0\\\\\n") + "\"\"\"";
   }
 
-  /** Returns a text that can neither end a string nor a comment. */
+  /** Escapes a text for a string literal or a line comment. */
   static String escaped(String text) {
     StringBuilder escaped = new StringBuilder();
     for (int i = 0; i < text.length(); i++) {
@@ -53,7 +53,7 @@ final class JavaText {
     return escaped.toString();
   }
 
-  /** Returns a name for a variable, made of any text. */
+  /** Derives a variable name from any text. */
   static String name(String text) {
     String type =
         ProjectTemplate.typeName(

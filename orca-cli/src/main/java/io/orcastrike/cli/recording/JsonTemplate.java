@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A recorded JSON body. It is sent as it was, with a place for each value that varies. */
+/** A recorded JSON body, with a placeholder for each value that varies. */
 record JsonTemplate(String text, List<Scalar> scalars) {
   private static final JsonFactory JSON = new JsonFactory();
 
-  /** A string or a whole number, and where it stands in the text. */
+  /** A string or integer, and its position in the text. */
   record Scalar(Field field, boolean isNumber, int from, int to) {}
 
-  /** Reads a body; empty: it is no JSON object or array. */
+  /** Parses a body; empty unless it is a JSON object or array. */
   static Optional<JsonTemplate> parse(String body) {
     List<Scalar> scalars = new ArrayList<>();
     try (JsonParser parser = JSON.createParser(body.toCharArray())) {

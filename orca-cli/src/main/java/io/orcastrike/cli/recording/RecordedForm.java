@@ -12,10 +12,10 @@ import org.jsoup.select.Elements;
 /**
  * A form of an earlier page that a request has submitted.
  *
- * @param page the place of the page among the exchanges
+ * @param page the page's index among the exchanges
  * @param selector finds the form there
- * @param fields names of all that the form has
- * @param cleared names of boxes and lists from which the user has taken a choice away
+ * @param fields the names of all its fields
+ * @param cleared names of checkboxes and lists where the user deselected something
  * @param filled what the user, or a script, has changed
  */
 record RecordedForm(
@@ -23,7 +23,7 @@ record RecordedForm(
   private static final String BUTTONS =
       "input[type=submit], input[type=image], button:not([type=button], [type=reset])";
 
-  /** Returns the form that leads where a request went; of several, the one most like it. */
+  /** Returns the form whose action is the request's URL; the best match if several. */
   static Optional<RecordedForm> find(List<Exchange> before, Exchange request) {
     boolean isGet = request.method().equals("GET");
     List<Field> sent = isGet ? request.query() : Field.parse(request.body());
@@ -45,7 +45,7 @@ record RecordedForm(
     return found.stream().min(Comparator.comparingInt(form -> form.filled().size()));
   }
 
-  /** Returns the shortest end of the form's path that finds no other. */
+  /** Returns the shortest unique suffix of the form's CSS path. */
   private static String selector(FormElement form) {
     // jsoup writes the number of a child in the digits of the locale, and cannot read those.
     String path =

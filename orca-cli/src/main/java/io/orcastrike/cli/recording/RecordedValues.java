@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a test sends as it was recorded although it looks made up for one session. Comments in the
- * test's source name it, so that whoever reads or runs the test sees it.
+ * Recorded values that a test sends unchanged although they look session-specific. Comments in the
+ * test's source mark them for anyone who reads or runs it.
  */
 public final class RecordedValues {
   /** How such a comment begins. */
@@ -13,7 +13,7 @@ public final class RecordedValues {
 
   private RecordedValues() {}
 
-  /** Returns the lines that tell of them, with a heading; empty: there are none. */
+  /** Lists these values under a heading; empty if there are none. */
   public static List<String> describe(String file, String source) {
     List<String> lines = new ArrayList<>();
     int number = 0;

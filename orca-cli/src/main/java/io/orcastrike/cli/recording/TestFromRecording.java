@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A load test made of what was recorded.
+ * A load test generated from a recording.
  *
  * @param source of the class
  * @param users test data beside it, in CSV; empty: none
  * @param secrets that the test asks for
- * @param calls how many there are
- * @param leftOut how many were left out, by what they were
+ * @param calls the number of calls
+ * @param leftOut the number of omitted calls, by kind
  * @param isSanitized whether the recording has no cookies and tokens, perhaps since they were left
  *     out
  */
@@ -26,11 +26,11 @@ public record TestFromRecording(
     boolean isSanitized) {
 
   /**
-   * Makes it of a HAR.
+   * Generates a test from a HAR.
    *
    * @param hosts whose calls are wanted although they served no page
    * @param withResources whether pages load their pictures, scripts and styles
-   * @throws IOException if the file is no HAR, or has no call for a test
+   * @throws IOException if the file is not a HAR, or has no usable call
    */
   public static TestFromRecording ofHar(
       Path har, String type, Collection<String> hosts, boolean withResources) throws IOException {
@@ -42,7 +42,7 @@ public record TestFromRecording(
   }
 
   /**
-   * Makes it of a curl command.
+   * Generates a test from a curl command.
    *
    * @throws IllegalArgumentException if it cannot be understood
    */

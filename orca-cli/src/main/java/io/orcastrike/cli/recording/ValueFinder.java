@@ -86,8 +86,8 @@ final class ValueFinder {
   }
 
   /**
-   * A short number occurs anywhere by chance. So {@code orderId} is looked for only in the response
-   * to a POST that speaks of an order.
+   * Finds a newly created id. Short numbers match by chance, so {@code orderId} is sought only in
+   * the response to a POST that mentions an order.
    */
   private static Optional<Extractor> createdId(Exchange response, String name, String value) {
     if (!response.method().equals("POST") || !isId(name) || !value.matches("\\d+")) {
@@ -121,7 +121,7 @@ final class ValueFinder {
                 Extractor.of("", "header(%s).orElseThrow()".formatted(quoted(field.getKey()))));
   }
 
-  /** In the address of what was created, or of where a redirect has led. */
+  /** Searches the Location header, or the path after redirects. */
   private static Optional<Extractor> inPath(Exchange response, String value) {
     String location = response.responseHeaders().get("Location");
     String address = location == null ? response.answered().getPath() : location;
@@ -174,7 +174,7 @@ final class ValueFinder {
     return Optional.empty();
   }
 
-  /** As it is, as a link has it, or as a script does. */
+  /** Searches for the value plain, URL-encoded or script-escaped. */
   private static Optional<Extractor> inText(String body, String value) {
     return byContext(body, value)
         .or(
@@ -187,7 +187,7 @@ final class ValueFinder {
                     .map(found -> found.within("%s.replace(\"\\\\/\", \"/\")")));
   }
 
-  /** Takes the fewest words before the value that find it, and none that will be different. */
+  /** Matches the value by as few preceding words as possible, avoiding generated ones. */
   private static Optional<Extractor> byContext(String body, String value) {
     if (body.strip().equals(value)) {
       return Optional.of(Extractor.of("", "text().strip()"));

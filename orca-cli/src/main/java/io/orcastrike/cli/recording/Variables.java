@@ -16,8 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Decides what stands in a test for each recorded value: a secret, a column of the test data, a
- * variable taken from an earlier response (correlation), or the value itself.
+ * Decides how a test supplies each recorded value: as a secret, a test data column, a variable from
+ * an earlier response (correlation), or a literal.
  *
  * <p>Calls are numbered by their place in the visit. Used by one thread.
  */
@@ -156,7 +156,7 @@ final class Variables {
         : Optional.empty();
   }
 
-  /** Returns the variable that holds the response of a call, which has one from now on. */
+  /** Returns the variable for a call's response, creating it if needed. */
   String response(int call) {
     Exchange exchange = exchanges.get(call);
     String name = "home";
@@ -173,7 +173,7 @@ final class Variables {
     return responses.containsKey(call);
   }
 
-  /** Returns the variable that begins calls with this code; a call declares it if it is new. */
+  /** Returns the supplier variable for this code, declared before the call if new. */
   String supplier(int call, String code) {
     return declare(call - 1, "Supplier<HttpCall>", "api", "() -> " + code);
   }

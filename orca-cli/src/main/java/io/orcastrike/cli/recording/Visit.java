@@ -10,12 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a user did: of all that was recorded, what a test has to do again.
+ * The part of a recording that a test must replay.
  *
  * @param exchanges without redirects, which a test follows by itself
- * @param leftOut how many exchanges were left out, by what they were
- * @param isSanitized whether there are no cookies and no tokens in it, which Chrome leaves out
- *     unless it is asked for them
+ * @param leftOut the number of omitted exchanges, by kind
+ * @param isSanitized whether it lacks cookies and tokens, which Chrome omits by default
  */
 record Visit(List<Exchange> exchanges, Map<String, Integer> leftOut, boolean isSanitized) {
   private static final Pattern TOKEN =
@@ -26,10 +25,10 @@ record Visit(List<Exchange> exchanges, Map<String, Integer> leftOut, boolean isS
       Map.of("X-XSRF-TOKEN", "XSRF-TOKEN", "X-CSRFToken", "csrftoken", "X-XSRFToken", "_xsrf");
 
   /**
-   * Takes a visit out of a recording: no pictures and scripts, and of other hosts only those that
-   * served a page, such as a login.
+   * Extracts a visit from a recording. Drops images, scripts, and hosts that served no page (a
+   * login page counts).
    *
-   * @param hosts others that are wanted
+   * @param hosts further hosts to keep
    */
   static Visit of(List<Exchange> recorded, Collection<String> hosts) {
     Map<String, Integer> leftOut = new TreeMap<>();

@@ -1,4 +1,4 @@
-/** Makes load tests of what a browser has recorded. */
+/** Generates load tests from browser recordings. */
 @NullMarked
 package io.orcastrike.cli.recording;
 

@@ -14,7 +14,7 @@ import java.util.List;
  */
 public record AllowedSources(List<Path> paths, List<String> groups) {
 
-  /** Tells them apart: a path exists, or looks like one. */
+  /** Sorts the values into paths and group ids. */
   public static AllowedSources of(List<String> allowed, Path directory) throws CliException {
     List<Path> paths = new ArrayList<>();
     List<String> groups = new ArrayList<>();
@@ -37,7 +37,7 @@ public record AllowedSources(List<Path> paths, List<String> groups) {
     return new AllowedSources(paths, groups);
   }
 
-  /** Says what a drone may run, for whoever started it. */
+  /** Describes what the drone may run. */
   public String describe(boolean inline) {
     List<String> said = new ArrayList<>();
     groups.forEach(group -> said.add("tests of " + group));

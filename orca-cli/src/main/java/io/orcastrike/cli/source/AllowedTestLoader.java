@@ -12,12 +12,12 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
 /**
- * Loads what a drone may run, and nothing else: files below what its own command line allows, tests
- * of the groups that it allows, and what a leader hands out if that is accepted.
+ * Loads only what a drone's command line allows: files under the allowed paths and tests of the
+ * allowed groups. Rejects inline tests.
  *
  * @param places what it may run
  * @param files loads files
- * @param maven loads coordinates, and knows itself which
+ * @param maven loads coordinates, and checks their group itself
  */
 public record AllowedTestLoader(AllowedSources places, TestLoader files, TestLoader maven)
     implements TestLoader {
@@ -52,7 +52,7 @@ public record AllowedTestLoader(AllowedSources places, TestLoader files, TestLoa
     return places.describe(false);
   }
 
-  /** Looks through links, so that none leads out of what is allowed. */
+  /** Resolves symbolic links, so that none escapes the allowed paths. */
   private boolean isAllowed(Path file) {
     try {
       Path real = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath().normalize();

@@ -32,7 +32,7 @@ final class BuildProcess {
 
   /** What a tool has printed. */
   record Output(int exitCode, List<String> lines) {
-    /** Returns the first lines of those that say something, to be shown within a message. */
+    /** Returns the first matching lines, for an error message. */
     String excerpt(Predicate<String> says) {
       return lines.stream()
           .filter(line -> !line.isBlank() && says.test(line))
@@ -66,9 +66,9 @@ final class BuildProcess {
   }
 
   /**
-   * Runs it to its end.
+   * Runs the tool to completion.
    *
-   * @param doing said on the screen, as it may take a while
+   * @param doing a progress message to print
    * @param environment more variables
    */
   Output run(Path folder, List<String> command, Map<String, String> environment, String doing)

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;
 
-/** Keeps a test that is handed out with the files of its run, to be run again. */
+/** Saves an inline test with its run's files, so that it can be run again. */
 public record BundleSaver(InlineBundle jar, Function<String, Path> folder) implements ResultSink {
 
   @Override

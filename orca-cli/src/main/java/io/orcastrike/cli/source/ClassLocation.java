@@ -7,9 +7,8 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 /**
- * The jar or folder that a class was read from. Its code source does not tell: with an archive of
- * classes that names where the jars were when the archive was made, and the installation may have
- * been moved since.
+ * Finds the jar or folder that a class was loaded from. The code source is unreliable: with a class
+ * data archive it gives the jars' original location, and the installation may have moved.
  */
 final class ClassLocation {
   private ClassLocation() {}

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A folder with a Gradle build. Gradle itself knows what is to be compiled anew. */
+/** A folder with a Gradle build. Gradle decides what to recompile. */
 final class GradleProject extends TestProject {
   private static final String ANSWER = "orca-class-path=";
 

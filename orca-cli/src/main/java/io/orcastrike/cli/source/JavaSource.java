@@ -57,7 +57,7 @@ public final class JavaSource {
     this.maven = maven;
   }
 
-  /** Returns what runs here: a source that names files has them with it, as on a drone. */
+  /** Returns a loader for a local run. A source with //FILES is bundled, as for a drone. */
   TestLoader loader(Optional<String> className) throws CliException {
     if (!named(FILES).isEmpty()) {
       return InlineBundleLoader.of(pack(className));

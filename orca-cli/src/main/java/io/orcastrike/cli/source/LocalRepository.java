@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The folder in which Maven keeps libraries. Settings, options and variables decide which it is, so
- * Maven has to say it.
+ * Finds Maven's local repository by asking Maven, since it depends on settings, options and
+ * variables.
  */
 final class LocalRepository {
-  /** Needs only what Maven has when it reads this: the plugin that answers. */
+  /** A pom that depends only on the dependency plugin, which Maven needs anyway. */
   private static final String QUESTION =
       """
       <project xmlns="http://maven.apache.org/POM/4.0.0">

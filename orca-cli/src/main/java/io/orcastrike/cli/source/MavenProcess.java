@@ -24,7 +24,7 @@ final class MavenProcess {
           "mvn <args>",
           "http://");
 
-  /** Where the class path of a module is written, below it. */
+  /** The class path file, relative to its module. */
   static final String CLASS_PATH_FILE = "target/orca/class-path";
 
   static final List<String> WRITE_CLASS_PATH =

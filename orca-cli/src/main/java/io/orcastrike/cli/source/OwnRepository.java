@@ -23,7 +23,7 @@ public record OwnRepository(Path folder) {
     return Files.exists(root.resolve("orca-api/pom.xml"));
   }
 
-  /** Returns the version of all that is in it. */
+  /** Returns the libraries' version. */
   public String version() throws CliException {
     try (DirectoryStream<Path> versions =
         Files.newDirectoryStream(folder.resolve("io/orcastrike/orca-api"), Files::isDirectory)) {
@@ -38,8 +38,8 @@ public record OwnRepository(Path folder) {
   }
 
   /**
-   * Copies what a local repository lacks, and snapshots that are of another build. Others may read
-   * and write there meanwhile.
+   * Copies missing files and differing snapshots to a local repository. Others may use it
+   * concurrently.
    */
   void copyTo(Path local) throws IOException {
     if (!Files.exists(folder)) {

@@ -45,7 +45,7 @@ public final class ProjectTemplate {
     return sources;
   }
 
-  /** Returns a name for a class, made of the words of any text. */
+  /** Derives a class name from the words of any text. */
   public static String typeName(String text) {
     StringBuilder type = new StringBuilder();
     for (String word : text.split("[^A-Za-z0-9]+", -1)) {

@@ -25,9 +25,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A test as a leader of a swarm has it.
+ * A test, resolved for a swarm's leader.
  *
- * @param name what its loader and those of the drones are told
+ * @param name the name passed to the leader's and drones' loaders
  * @param loader the leader's own
  * @param inline what the leader hands out to drones; empty: they find the test themselves
  * @param lock the files it must have; empty: whatever there is now
@@ -37,15 +37,15 @@ public record SwarmTestArgument(
     TestLoader loader,
     Optional<InlineBundle> inline,
     Optional<List<LockedFile>> lock) {
-  /** What a test that was handed out is called in the folder of its run. */
+  /** The file name of an inline test in its run's folder. */
   static final String STORED = "test.jar";
 
-  /** Begins a run of it. */
+  /** Returns a builder for a run. */
   public Orca.Builder run() {
     return inline.map(Orca::test).orElseGet(() -> Orca.test(loader, name));
   }
 
-  /** Finds out what TEST is on the command line; a source is compiled here and now. */
+  /** Resolves the TEST argument. Sources are compiled immediately. */
   public static SwarmTestArgument of(String given, Console console, MavenOptions maven)
       throws CliException, InterruptedException {
     TestAddress address = Coordinates.isCoordinates(given) ? null : address(given);
@@ -101,7 +101,7 @@ public record SwarmTestArgument(
         jar.address().toString(), InlineBundleLoader.of(jar), Optional.of(jar), Optional.empty());
   }
 
-  /** Finds the test of a run; one that was handed out is in the run's folder, and nowhere else. */
+  /** Returns a loader for a past run's test. An inline test is read from the run's folder. */
   public static TestLoader ofRun(Path run, Console console, MavenOptions maven) {
     return given -> {
       try {
@@ -137,7 +137,7 @@ public record SwarmTestArgument(
     }
   }
 
-  /** The drones look for a file at the same path, from wherever they were started. */
+  /** Makes a path absolute, so that drones find it from any working directory. */
   private static String absolute(String given, Console console) {
     TestAddress address = address(given);
     if (address == null

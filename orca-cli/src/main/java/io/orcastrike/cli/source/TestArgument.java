@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds out what TEST is on the command line. */
+/** Resolves the command line's TEST argument. */
 public final class TestArgument {
   private final Console console;
   private final MavenOptions maven;
@@ -25,7 +25,7 @@ public final class TestArgument {
     this.maven = maven;
   }
 
-  /** Returns a loader for a test, which is compiled here and now where it is a source. */
+  /** Returns a loader for a test. Sources are compiled immediately. */
   public TestLoader loader(String test) throws CliException, InterruptedException {
     TestAddress address;
     try {
@@ -52,7 +52,7 @@ public final class TestArgument {
     return any -> JarLoader.files(jar).find(any);
   }
 
-  /** Returns a loader for whichever test it is told of. */
+  /** Returns a loader that resolves any test name. */
   public TestLoader any() {
     return test -> {
       try {

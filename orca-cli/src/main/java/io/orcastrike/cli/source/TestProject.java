@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A folder with the sources of a test, compiled by the tool that its build file is for. */
+/** A folder with a test's sources, compiled by Maven or Gradle. */
 public abstract class TestProject {
   /** What every drone has. */
   private static final Pattern OF_DRONES =
@@ -41,7 +41,7 @@ public abstract class TestProject {
         : Optional.empty();
   }
 
-  /** Compiles what has changed, and returns the classes, then what they need. */
+  /** Compiles what has changed, and returns the classes, then their dependencies. */
   public abstract List<Path> classPath() throws CliException, InterruptedException;
 
   /**

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
-/** What a search came to, as text for people: the answer first. */
+/** Formats the result of a capacity search, answer first. */
 public final class CapacityText {
   private final CapacitySearchResult result;
   private final TerminalCapabilities look;
@@ -24,7 +24,7 @@ public final class CapacityText {
   /**
    * Returns the whole text.
    *
-   * @param ended why it ended before its time
+   * @param ended why the search ended early
    * @param next the command to type next
    */
   public static String whole(

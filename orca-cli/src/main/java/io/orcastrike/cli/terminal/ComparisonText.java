@@ -12,9 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Whether a run is worse than another, as text for people; no name in it is a command to GitHub.
- */
+/** Formats a comparison of two runs. GitHub Actions commands in names are neutralized. */
 public record ComparisonText(
     RunReport before, RunReport after, Comparison comparison, TerminalCapabilities look) {
   private static final int MAX_ROWS = 60;

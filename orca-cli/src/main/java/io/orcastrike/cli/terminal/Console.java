@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * What surrounds the command line, so that tests can stand in for it.
+ * The process's streams and environment, which tests can replace.
  *
  * @param out for the result, and nothing else
  * @param screen for progress, logs, hints and all that a test prints
  * @param environment variables
- * @param directory in which relative paths begin
+ * @param directory the base of relative paths
  * @param outLook how text may look on {@code out}
  * @param screenLook how text may look on the screen
  */
@@ -38,14 +38,14 @@ public record Console(
         TerminalCapabilities.of(environment, Terminals.isTerminal(2), errCharset));
   }
 
-  /** Returns the same, and where it is so the results are whole on a terminal too. */
+  /** Returns a console that does not truncate results, if {@code isSo}. */
   public Console whole(boolean isSo) {
     return isSo
         ? new Console(out, screen, environment, directory, outLook.whole(), screenLook)
         : this;
   }
 
-  /** Prints a result; whether it could be is asked in the end. */
+  /** Prints a result. Write errors are checked at the end. */
   public void print(String text) {
     out.print(text);
     out.flush();

@@ -5,7 +5,7 @@ import io.orcastrike.report.ErrorKey;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Words errors that are counted together; on a terminal, each line has so many columns at most. */
+/** Formats an error group. On a terminal, lines are truncated to {@code columns}. */
 public record ErrorText(ErrorGroup group, TerminalCapabilities look, int columns) {
 
   /** Returns where in a test errors came from. */
@@ -19,7 +19,7 @@ public record ErrorText(ErrorGroup group, TerminalCapabilities look, int columns
     return look.brief(group.message(), columns);
   }
 
-  /** Returns the other messages and the response: on a terminal a line each, else as it came. */
+  /** Returns the other messages and the response: one line each on a terminal, else in full. */
   public List<String> more() {
     List<String> lines = new ArrayList<>();
     group.samples().stream().skip(1).forEach(each -> lines.add(look.brief("or: " + each, columns)));

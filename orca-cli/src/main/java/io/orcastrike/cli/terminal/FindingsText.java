@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** What a doctor found, as lines for people. */
+/** Formats the findings of {@code orca doctor}. */
 public final class FindingsText {
   private static final int WIDTH = 80;
   private static final int LEVEL = 9;

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What the runner of GitHub Actions reads in a job's output, on either stream: a line that begins
- * with two colons is a command to it, and so is two hashes and a bracket anywhere in a line.
+ * Writes and neutralizes GitHub Actions commands. On either stream, the runner treats as a command
+ * any line that starts with two colons or contains two hashes and a bracket.
  */
 public final class GitHubAnnotations {
   private static final int MAX_ANNOTATIONS = 10;
@@ -29,10 +29,7 @@ public final class GitHubAnnotations {
     return "true".equals(environment.get("GITHUB_ACTIONS"));
   }
 
-  /**
-   * Returns commands that show beside the job what a person must know of a run: at most ten, as
-   * GitHub shows no more of a step.
-   */
+  /** Returns annotations for a run's errors and warnings: at most ten, GitHub's limit per step. */
   public static List<String> annotations(RunReport report) {
     List<String> all = new ArrayList<>();
     String plan = report.info().plan();
@@ -64,7 +61,7 @@ public final class GitHubAnnotations {
     return max;
   }
 
-  /** Returns the command that shows a change for the worse, or that there is no telling. */
+  /** Returns an annotation if the run is worse or not comparable. */
   public static Optional<String> annotation(RunReport report, Comparison comparison) {
     String what = "Orca: %s: ".formatted(report.info().plan());
     String why = String.join("\n", comparison.reasons());
@@ -76,7 +73,7 @@ public final class GitHubAnnotations {
     };
   }
 
-  /** Returns a text that holds no command to the runner, whoever wrote it. */
+  /** Neutralizes any runner commands in a text. */
   public static String inert(String text) {
     return BEGIN.matcher(text).replaceAll("$1: ").replace("##[", "## [");
   }

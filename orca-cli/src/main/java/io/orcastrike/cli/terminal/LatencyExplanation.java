@@ -7,14 +7,14 @@ import io.orcastrike.report.RunReport;
 import io.orcastrike.report.SeriesStats;
 import java.util.Locale;
 
-/** Says in plain words what there is to learn when response and service time part. */
+/** Explains why response time and service time differ. */
 public final class LatencyExplanation {
   private static final double CLEARLY = 1.5;
   private static final long NOTICEABLE_MICROS = 50_000;
 
   private LatencyExplanation() {}
 
-  /** Returns a lesson, or nothing when both times tell the same. */
+  /** Returns the explanation; empty if the times are close. */
   public static String text(RunReport report) {
     Distribution response = sum(report, true);
     Distribution service = sum(report, false);

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 
 /**
- * The lines of the summary's table that tell of a scenario or a step.
+ * The summary table's lines for one scenario or step.
  *
  * @param seconds that the load lasted
  */
@@ -20,7 +20,7 @@ record LatencyRow(StepSummary summary, double seconds) {
   private static final double SAME_SHARE = 0.1;
   private static final long SAME_MICROS = 1_000;
 
-  /** Returns the rows in the order of scenarios, each followed by its steps; no parts of steps. */
+  /** Returns a row per scenario, each followed by its steps. Omits sub-steps. */
   static List<LatencyRow> of(RunReport report) {
     double seconds = Math.max(1e-3, report.elapsed().toNanos() / 1e9);
     return StepSummary.of(report.series()).stream()
@@ -29,7 +29,7 @@ record LatencyRow(StepSummary summary, double seconds) {
         .toList();
   }
 
-  /** Returns so many rows, in their order, of which no other is slower. */
+  /** Returns the {@code max} slowest rows, in their original order. */
   static List<LatencyRow> slowest(List<LatencyRow> rows, int max) {
     if (rows.size() <= max) {
       return rows;
@@ -46,7 +46,7 @@ record LatencyRow(StepSummary summary, double seconds) {
     return summary.isIteration() ? summary.response() : summary.service();
   }
 
-  /** Tells whether service time tells the same as response time, so that it needs no line. */
+  /** Tells whether service time is close enough to response time to omit its line. */
   boolean isOnTime() {
     return summary.isIteration()
         && !summary.response().isEmpty()

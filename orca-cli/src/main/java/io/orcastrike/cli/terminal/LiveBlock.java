@@ -16,7 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** The block of lines that shows how a run stands; at most 14, none wider than the terminal. */
+/** The block that shows a run's progress: at most 14 lines, none wider than the terminal. */
 public final class LiveBlock {
   private static final int MAX_THRESHOLD_LINES = 4;
   private static final int MAX_REASON_LINES = 2;
@@ -98,7 +98,7 @@ public final class LiveBlock {
         .toString();
   }
 
-  /** Says how the load is steered, where it is. */
+  /** Describes the current load change, if any. */
   private String steered() {
     Progress.Steering load = progress.steering();
     String rate =

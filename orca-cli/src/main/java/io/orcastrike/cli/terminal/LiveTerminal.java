@@ -43,14 +43,14 @@ public final class LiveTerminal implements ResultSink {
     this.look = look;
   }
 
-  /** Opens the terminal at once, on another thread, so that the load need not share with that. */
+  /** Opens the terminal now, on another thread, so that opening does not compete with the load. */
   public static LiveTerminal open(Screen screen, TerminalCapabilities look) {
     LiveTerminal terminal = new LiveTerminal(screen, look);
     terminal.drawing = Thread.ofPlatform().daemon().name("orca-terminal").start(terminal::draw);
     return terminal;
   }
 
-  /** Has a run steered by keys from now on, where somebody can press any. */
+  /** Enables steering by keyboard, if one is available. */
   public void steers(Run run) {
     if (Terminals.hasKeys()) {
       lock.lock();
@@ -165,7 +165,7 @@ public final class LiveTerminal implements ResultSink {
     return lines;
   }
 
-  /** Obeys keys until the block is taken away. */
+  /** Handles keys until the block is removed. */
   private void listen(TerminalDisplay canvas, SteeringKeys pressed) {
     screen.undoOnLeaving(canvas::restoreKeys);
     canvas.takeKeys();

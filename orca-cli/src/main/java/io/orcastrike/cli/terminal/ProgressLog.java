@@ -8,7 +8,7 @@ import io.orcastrike.spi.ResultSink;
 import java.util.Locale;
 
 /**
- * Prints how a run stands as one line of {@code key=value} every ten seconds, for logs.
+ * Logs a run's progress as one line of {@code key=value} every ten seconds.
  *
  * <p>Used by one thread at a time.
  */
@@ -72,7 +72,7 @@ public final class ProgressLog implements ResultSink {
             steered(progress.steering()));
   }
 
-  /** While no drone is heard, as without the Redis, nobody knows how they do. */
+  /** Validity is unknown while no drone reports, e.g. if Redis is down. */
   private static String valid(Progress progress) {
     if (progress.drones().stream().noneMatch(Progress.DroneStatus::working)) {
       return "unknown";
@@ -80,7 +80,7 @@ public final class ProgressLog implements ResultSink {
     return progress.invalid().isEmpty() ? "yes" : "no";
   }
 
-  /** Nothing is said of a load that is as planned. */
+  /** Describes the load change; empty if none. */
   private static String steered(Progress.Steering load) {
     String rate = load.factor() == 1 ? "" : " rate=" + TerminalText.factor(load.factor());
     return load.paused() ? rate + " load=paused" : rate;

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
-/** What is shown of a run's progress, read from it once. */
+/** The figures to display for a run's progress. */
 record ProgressSummary(Progress progress) {
 
-  /** Returns the target of the last second that all have covered, per second. */
+  /** Returns the target rate per second of the last interval that all drones reported. */
   double target() {
     return last(interval -> (double) interval.target() / interval.seconds());
   }

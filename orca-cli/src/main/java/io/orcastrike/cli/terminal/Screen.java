@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The error stream as lines. While a block is shown at its end, whoever shows it takes the lines
- * and puts them above.
+ * Line-based output to standard error. While a live block is shown, lines are redirected to appear
+ * above it.
  *
  * <p>Safe for use by many threads.
  */
@@ -37,7 +37,7 @@ public final class Screen {
     }
   }
 
-  /** Hands each line to another from now on. */
+  /** Redirects lines to a consumer. */
   void divert(Consumer<String> lines) {
     lock.lock();
     try {
@@ -47,7 +47,7 @@ public final class Screen {
     }
   }
 
-  /** Prints lines itself again. */
+  /** Ends the redirection. */
   void restore() {
     lock.lock();
     try {
@@ -57,12 +57,12 @@ public final class Screen {
     }
   }
 
-  /** Says what is to be undone when the process leaves at once, without its shutdown hooks. */
+  /** Sets the cleanup to run if the process halts without shutdown hooks. */
   void undoOnLeaving(Runnable undo) {
     undoing = undo;
   }
 
-  /** The process leaves at once. */
+  /** Runs the cleanup before a halt. */
   public void leaving() {
     undoing.run();
   }

@@ -12,7 +12,7 @@ import java.util.Locale;
  * <p>Used by one thread at a time.
  */
 final class SteeringKeys {
-  /** What a person sees of them. */
+  /** The key legend shown to the user. */
   static final String HINT = "p pause   r resume   + - rate   s stop   a abort";
 
   private static final String BY = "terminal";
@@ -29,7 +29,7 @@ final class SteeringKeys {
     this.screen = screen;
   }
 
-  /** Obeys a key; another key takes back that somebody is about to abort. */
+  /** Handles a key. Any key but "a" cancels a pending abort. */
   void press(char key, Progress.Steering now) throws InterruptedException {
     boolean again = sure;
     sure = false;
@@ -45,7 +45,7 @@ final class SteeringKeys {
     }
   }
 
-  /** Somebody else may have changed the rate; what was asked here may not be in effect yet. */
+  /** Adopts the reported rate only when it changes, since our own request may still be pending. */
   private void follow(Progress.Steering now) {
     if (now.factor() != shown) {
       shown = now.factor();

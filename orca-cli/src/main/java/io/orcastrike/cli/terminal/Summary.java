@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a run came to, as text for people. */
+/** Formats a run's result as text. */
 public final class Summary {
   private static final int MAX_ROWS = 20;
 

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The lines above all sections: was it good, is it to be trusted, where did the time go. */
+/** The top of the summary: verdict, validity and where the time went. */
 record SummaryHead(RunReport report, TerminalCapabilities look) {
   private static final int MAX_TEXTS = 10;
   private static final int MAX_SHARES = 5;
@@ -34,7 +34,7 @@ record SummaryHead(RunReport report, TerminalCapabilities look) {
     return lines;
   }
 
-  /** Returns sentences as lines; of many the first. */
+  /** Returns one line per text, up to a limit. */
   static List<String> texts(List<String> texts, TextStyle paint, TerminalCapabilities look) {
     List<String> lines = new ArrayList<>();
     texts.stream()

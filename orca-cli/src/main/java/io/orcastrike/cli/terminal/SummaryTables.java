@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Sections of the summary that are tables; empty where there is nothing to tell. */
+/** The summary's tables. Each is empty if there is nothing to show. */
 record SummaryTables(RunReport report, TerminalCapabilities look) {
   private static final int MAX_ERRORS = 10;
   private static final int MAX_DRONES = 10;
@@ -122,7 +122,7 @@ record SummaryTables(RunReport report, TerminalCapabilities look) {
     return lines;
   }
 
-  /** All drones where they are few; else those whose data is not complete, and the latest. */
+  /** Returns the drones to list. If too many, prefers incomplete ones, then the most lagging. */
   private List<DroneResult> conspicuous() {
     return report.drones().size() <= MAX_DRONES
         ? report.drones()
@@ -134,7 +134,7 @@ record SummaryTables(RunReport report, TerminalCapabilities look) {
             .toList();
   }
 
-  /** Says how far apart the drones began, and how sure that is. */
+  /** Describes the drones' start skew and its uncertainty. */
   private Optional<String> start() {
     LongSummaryStatistics skews =
         report.drones().stream().mapToLong(DroneResult::startSkewMicros).summaryStatistics();

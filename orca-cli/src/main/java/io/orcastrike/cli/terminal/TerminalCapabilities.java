@@ -4,9 +4,9 @@ import java.nio.charset.Charset;
 import java.util.Map;
 
 /**
- * How text may look on a stream.
+ * What an output stream can display.
  *
- * @param terminal whether a person sees it as it comes, so that a block may be redrawn
+ * @param terminal whether it is interactive, so that a block may be redrawn
  * @param color whether colours are shown
  * @param unicode whether the charset has every character
  */
@@ -26,17 +26,17 @@ public record TerminalCapabilities(boolean terminal, boolean color, boolean unic
     return new TerminalCapabilities(terminal, terminal || force, unicode);
   }
 
-  /** Returns the same for somebody who wants to read everything: nothing is cut. */
+  /** Returns a copy that never truncates text. */
   public TerminalCapabilities whole() {
     return new TerminalCapabilities(false, color, unicode);
   }
 
-  /** Returns a harmless text, which on a terminal has so many columns at most. */
+  /** Sanitizes a text and, on a terminal, truncates it to {@code max} columns. */
   String brief(String text, int max) {
     return terminal ? TerminalText.brief(text, max) : TerminalText.harmless(text);
   }
 
-  /** Returns the text, or what stands for it where the charset may lack it. */
+  /** Returns the Unicode text if supported, else the ASCII text. */
   public String text(String unicodeText, String asciiText) {
     return unicode ? unicodeText : asciiText;
   }

@@ -17,13 +17,13 @@ import org.jline.utils.NonBlockingReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of a terminal's text, where lines can be replaced. The only class that knows JLine's
- * terminal, which takes a while to load: by the thread that draws, while the run already begins.
+ * The redrawable block at the bottom of a terminal. Only this class uses JLine's terminal. That is
+ * slow to load, so the drawing thread loads it while the run starts.
  *
  * <p>Used by one thread at a time; keys may be read by another.
  */
 final class TerminalDisplay implements AutoCloseable {
-  /** Of a block. */
+  /** The block's maximum height. */
   static final int MAX_LINES = 14;
 
   private final Terminal terminal;
@@ -51,7 +51,7 @@ final class TerminalDisplay implements AutoCloseable {
     }
   }
 
-  /** Has keys come one by one, unseen; Ctrl-C goes on to be a signal. Undone on closing. */
+  /** Turns off line buffering and echo until closed. Ctrl-C remains a signal. */
   void takeKeys() {
     Attributes attributes = terminal.getAttributes();
     before = new Attributes(attributes);
@@ -62,7 +62,7 @@ final class TerminalDisplay implements AutoCloseable {
     terminal.setAttributes(attributes); // JLine's raw mode has no signals any more
   }
 
-  /** Returns the next key; below 0: none within a time. */
+  /** Returns the next key; negative on timeout. */
   int key(long millis) {
     try {
       return terminal.reader().read(millis);
@@ -71,7 +71,7 @@ final class TerminalDisplay implements AutoCloseable {
     }
   }
 
-  /** Has keys come as before. */
+  /** Restores the input mode. */
   void restoreKeys() {
     Attributes attributes = before;
     if (attributes != null) {
@@ -128,7 +128,7 @@ final class TerminalDisplay implements AutoCloseable {
     return line.columnSubSequence(0, Math.max(1, size.getColumns() - 1));
   }
 
-  /** Takes the block away as the terminal has wrapped it anew, and forgets it. */
+  /** After a resize, erases the rewrapped block and resets the display. */
   private void followSize() {
     Size now = terminal.getSize();
     if (now.equals(size)) {

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jline.utils.WCWidth;
 
-/** Numbers as the report writes them, and names, as a terminal can show them. */
+/** Formats numbers, as in the report, and names for a terminal. */
 public final class TerminalText {
   private TerminalText() {}
 
@@ -15,7 +15,7 @@ public final class TerminalText {
     return plain(NumberFormatter.millis((double) micros));
   }
 
-  /** Writes a factor as short as it can be. */
+  /** Formats a factor without trailing zeros. */
   static String factor(double value) {
     return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
   }
@@ -39,12 +39,12 @@ public final class TerminalText {
     return plain(NumberFormatter.percent(share));
   }
 
-  /** Thin blanks and dashes are not in every terminal's letters. */
+  /** Replaces thin spaces and dashes, which some terminals lack. */
   private static String plain(String number) {
     return number.replace(NumberFormatter.THIN, ' ').replace('\u2013', '-');
   }
 
-  /** Returns a text without characters that a terminal obeys; breaks become blanks. */
+  /** Replaces control characters with "?" and line breaks with spaces. */
   public static String harmless(String text) {
     StringBuilder safe = new StringBuilder(text.length());
     text.codePoints()
@@ -61,7 +61,9 @@ public final class TerminalText {
     return safe.toString();
   }
 
-  /** Returns a harmless text of at most a number of columns, cut at a word where one ends late. */
+  /**
+   * Sanitizes a text and truncates it to {@code max} columns, at a word boundary if one is near.
+   */
   static String brief(String text, int max) {
     String safe = harmless(text);
     if (columns(safe) <= max) {
@@ -72,7 +74,7 @@ public final class TerminalText {
     return (word > begin.length() / 2 ? begin.substring(0, word) : begin) + "...";
   }
 
-  /** Returns a harmless text broken between words into lines; what does not fit is left out. */
+  /** Sanitizes and word-wraps a text, dropping what does not fit. */
   static List<String> wrapped(String text, int width, int maxLines) {
     List<String> lines = new ArrayList<>();
     String rest = harmless(text).strip();
@@ -87,7 +89,7 @@ public final class TerminalText {
     return lines;
   }
 
-  /** Returns the longest beginning of a text that has so many columns at most. */
+  /** Returns the longest prefix that fits in {@code max} columns. */
   private static String fitting(String text, int max) {
     StringBuilder begin = new StringBuilder();
     int left = max;

@@ -27,7 +27,7 @@ final class Terminals {
     return Streams.HAVE_CONSOLE;
   }
 
-  /** Tells whether keys that a person types come here: not to a job in the background. */
+  /** Tells whether this process gets keyboard input. A background job does not. */
   static boolean hasKeys() {
     return isTerminal(0) && isForeground();
   }
@@ -43,7 +43,7 @@ final class Terminals {
     }
   }
 
-  /** Where there is no /proc, the JDK knows of both streams together; asking it takes a while. */
+  /** The fallback without /proc. The JDK's check is slow and covers both streams together. */
   private static final class Streams {
     static final boolean HAVE_CONSOLE = haveConsole();
 

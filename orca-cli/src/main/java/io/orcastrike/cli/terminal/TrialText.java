@@ -15,7 +15,7 @@ public final class TrialText {
 
   private TrialText() {}
 
-  /** Returns a line that says what a trial came to. */
+  /** Returns a trial's result as one line. */
   public static String line(int number, Trial trial) {
     String line =
         "trial=%s rate=%s %s achieved=%s/s err=%s p50=%sms p95=%sms p99=%sms"

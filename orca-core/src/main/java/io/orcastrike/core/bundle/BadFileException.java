@@ -4,7 +4,7 @@ import io.orcastrike.spi.TestNotFoundException;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Says why a file of a test is not to be opened. */
+/** Thrown if a file of a test is unusable. */
 final class BadFileException extends IOException {
   private static final long serialVersionUID = 1L;
 
@@ -19,7 +19,7 @@ final class BadFileException extends IOException {
     this.remedy = remedy;
   }
 
-  /** Returns the exception for a file that is no jar, or not a whole one. */
+  /** Returns the exception for a file that is truncated or not a jar. */
   static BadFileException noJar(Path file, IOException thrown) {
     BadFileException bad =
         new BadFileException(
@@ -31,7 +31,7 @@ final class BadFileException extends IOException {
     return bad;
   }
 
-  /** Returns the exception for a jar whose signatures do not fit what is in it. */
+  /** Returns the exception for a jar whose signatures do not match its content. */
   static BadFileException signature(Path file, SecurityException thrown) {
     BadFileException bad =
         new BadFileException(

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Compares the files of a test with those that it must have. */
+/** Verifies a test's files against a lock. */
 public final class BundleLock {
   private static final int NAMED = 5;
 
@@ -35,7 +35,7 @@ public final class BundleLock {
     }
   }
 
-  /** As text, since the JVM puts together how records compare when they do so first. */
+  /** Converts to strings, which avoids the JVM's bootstrap cost on the first record comparison. */
   private static List<String> lines(List<LockedFile> files) {
     return files.stream().map(file -> file.name() + " " + file.sha256()).toList();
   }
@@ -75,7 +75,7 @@ public final class BundleLock {
     return sha256.length() > 12 ? sha256.substring(0, 12) + "…" : sha256;
   }
 
-  /** Tells files and folders by the SHA-256 of their content. */
+  /** Computes SHA-256 digests of files and folders. */
   static final class Digests {
     private Digests() {}
 

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a class file says of its class, read without loading it.
+ * A class's name, supertypes and modifiers, read without loading it.
  *
  * @param name with dots
- * @param ancestors the superclass and the interfaces, as far as the class names them itself
+ * @param ancestors the direct superclass and interfaces
  * @param modifiers as {@link Class#getModifiers} returns them
  * @see <a href="https://docs.oracle.com/javase/specs/jvms/se21/html/jvms-4.html">The format</a>
  */
@@ -19,7 +19,7 @@ record ClassFileHeader(String name, List<String> ancestors, int modifiers) {
   /**
    * Reads a class file.
    *
-   * @throws IOException if it is none
+   * @throws IOException if it is not a valid class file
    */
   static ClassFileHeader of(byte[] content) throws IOException {
     ConstantPool pool = new ConstantPool(content);
@@ -41,7 +41,7 @@ record ClassFileHeader(String name, List<String> ancestors, int modifiers) {
     return new ClassFileHeader(name, List.copyOf(ancestors), declared(in, pool, name, modifiers));
   }
 
-  /** Tells whether an object of the class can be made from outside. */
+  /** Tells whether the class is public and concrete. */
   boolean canBeMade() {
     return Modifier.isPublic(modifiers)
         && !Modifier.isAbstract(modifiers)

@@ -10,7 +10,7 @@ import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A jar or a folder of a test, while it is open.
+ * An open jar or folder on a test's class path.
  *
  * <p>Safe for use by many threads.
  */
@@ -25,15 +25,15 @@ sealed interface ClassPathEntry extends Closeable permits JarClassPathEntry, Fol
 
   Path path();
 
-  /** Returns where its classes say they come from. */
+  /** Returns the code source location of its classes. */
   URL location();
 
-  /** Names all files, with slashes. */
+  /** Passes each file's slash-separated name to the action. */
   void forEachName(Consumer<String> action);
 
-  /** Returns a file or folder; null: there is none. */
+  /** Returns a file or folder, or null if it does not exist. */
   @Nullable ClassPathResource find(String name) throws IOException;
 
-  /** Returns the manifest; null: there is none. */
+  /** Returns the manifest, or null if there is none. */
   @Nullable Manifest manifest() throws IOException;
 }

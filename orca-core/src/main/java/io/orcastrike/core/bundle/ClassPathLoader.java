@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads a test that stands on this program's own class path: each load is a new object, no class is
- * loaded again.
+ * Loads a test from this program's class path. Each load gives a new instance without reloading
+ * classes.
  *
  * <p>Safe for use by many threads, if the supplier is.
  */
@@ -22,7 +22,7 @@ public final class ClassPathLoader implements TestLoader {
   private final AtomicReference<@Nullable LoadTest> first;
 
   /**
-   * Makes a loader. The supplier is asked once here, for the first load, and once by each other.
+   * Creates a loader. The supplier is called now for the first load, and again for each later load.
    */
   public ClassPathLoader(Supplier<? extends LoadTest> supplier) {
     LoadTest test = supplier.get();

@@ -6,21 +6,21 @@ import java.net.URL;
 import java.security.CodeSigner;
 import org.jspecify.annotations.Nullable;
 
-/** A file in a container. */
+/** A file in a class path entry. */
 interface ClassPathResource {
-  /** Returns what it is in. */
+  /** Returns the jar or folder that contains it. */
   ClassPathEntry container();
 
   /** Returns its name, with slashes. */
   String name();
 
-  /** Returns where it can be read while its container is not removed. */
+  /** Returns its URL, valid as long as the jar or folder exists. */
   URL url();
 
-  /** Opens it; it ends with its container. */
+  /** Opens a stream, valid while the class path entry is open. */
   InputStream open() throws IOException;
 
-  /** Returns who signed it, known once it was read to its end; null: nobody. */
+  /** Returns its signers, or null if unsigned. They are known only after it has been fully read. */
   default CodeSigner @Nullable [] signers() {
     return null;
   }
@@ -28,7 +28,7 @@ interface ClassPathResource {
   /**
    * Reads a class file.
    *
-   * @throws BadFileException if it is not what was signed
+   * @throws BadFileException if it does not match its signature
    */
   default byte[] classBytes() throws IOException {
     try (InputStream in = open()) {

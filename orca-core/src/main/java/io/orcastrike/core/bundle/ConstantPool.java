@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * The constants of a class file, to which all else in it refers by their index.
+ * The constant pool of a class file.
  *
  * <p>Immutable, as long as nobody changes the file.
  *
@@ -22,14 +22,14 @@ final class ConstantPool {
   static final int METHOD = 10;
   static final int NAME_AND_TYPE = 12;
 
-  /** Where the number of constants stands; the first follows it. */
+  /** The offset of the constant count. The first constant follows it. */
   static final int COUNT_AT = 8;
 
   private static final int MAGIC = 0xCAFEBABE;
 
   private final ByteBuffer file;
 
-  /** Where each constant begins, with its kind. */
+  /** The offset of each constant's tag byte. */
   private final int[] places;
 
   private final int end;
@@ -37,7 +37,7 @@ final class ConstantPool {
   /**
    * Reads the constants.
    *
-   * @throws IOException if it is no class file
+   * @throws IOException if it is not a valid class file
    */
   ConstantPool(byte[] classFile) throws IOException {
     file = ByteBuffer.wrap(classFile);
@@ -72,12 +72,12 @@ final class ConstantPool {
     };
   }
 
-  /** Returns how many there are, and one more. */
+  /** Returns the number of pool slots plus one. */
   int count() {
     return places.length;
   }
 
-  /** Returns where in the file they end. */
+  /** Returns the offset at which the pool ends. */
   int end() {
     return end;
   }
@@ -89,7 +89,7 @@ final class ConstantPool {
         && file.get(places[index]) == kind;
   }
 
-  /** Returns where the first or second index stands to which a constant refers. */
+  /** Returns the offset of a constant's first or second reference. */
   int at(int index, int which) {
     return places[index] + 1 + 2 * which;
   }
@@ -99,7 +99,7 @@ final class ConstantPool {
     return Short.toUnsignedInt(file.getShort(at(index, which)));
   }
 
-  /** Tells whether a constant is an ASCII text, without making one of it. */
+  /** Tells whether a constant equals an ASCII string, without decoding it. */
   boolean isText(int index, String text) {
     int from = is(TEXT, index) ? places[index] + 3 : 0;
     return from > 0
@@ -108,7 +108,7 @@ final class ConstantPool {
             file.array(), from, from + text.length(), text.getBytes(US_ASCII), 0, text.length());
   }
 
-  /** Returns a text. */
+  /** Returns a UTF-8 constant. */
   String text(int index) throws IOException {
     if (!is(TEXT, index)) {
       throw new IOException("a name must be in the constant pool");

@@ -18,11 +18,13 @@ import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A folder of a test: the files it was locked with, and no others that came since. */
+/**
+ * A folder on a test's class path. It exposes a fixed set of files and ignores those added later.
+ */
 final class FolderClassPathEntry implements ClassPathEntry {
   private static final String MANIFEST = "META-INF/MANIFEST.MF";
 
-  /** More has no test, but a folder that is none. */
+  /** A folder with more files is unlikely to be a test. */
   private static final int MAX_FILES = 250_000;
 
   private final Path path;
@@ -120,7 +122,7 @@ final class FolderClassPathEntry implements ClassPathEntry {
       }
     }
 
-    /** A folder reads as the names in it, as the JDK's file URLs do. */
+    /** Reading a folder lists its file names, as with the JDK's file URLs. */
     @Override
     public InputStream open() throws IOException {
       if (!Files.isDirectory(file)) {

@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Has a class call {@code Runtime.exit} where it calls {@code Runtime.halt}: a process that is
- * halted cannot say how its run ended, and would look like a pass.
+ * Rewrites calls to {@code Runtime.halt} as {@code Runtime.exit}. A halted process cannot report
+ * how its run ended, and would look like a pass.
  */
 final class HaltCalls {
   private static final byte[] EXIT = "exit".getBytes(US_ASCII);
@@ -38,7 +38,7 @@ final class HaltCalls {
         && pool.isText(pool.reference(pool.reference(method, 0), 0), "java/lang/Runtime");
   }
 
-  /** Adds the other name, and has the method refer to it; the text may be in use elsewhere. */
+  /** Points the method at a new name constant, because the old one may be used elsewhere. */
   private static byte[] replaced(byte[] file, ConstantPool pool, int method) {
     int name = pool.count();
     int type = pool.reference(pool.reference(method, 1), 1);

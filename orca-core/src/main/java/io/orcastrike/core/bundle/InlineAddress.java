@@ -5,11 +5,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a test is called that its leader sends: {@code inline:ShopTest:48213:9f36…}.
+ * The address of a test that the leader sends, such as {@code inline:ShopTest:48213:9f36…}.
  *
  * <p>Immutable.
  *
- * @param name of the test, for people: 1 to 200 of ASCII letters, digits and _.$-
+ * @param name the display name: 1 to 200 ASCII letters, digits or _.$-
  * @param size of its jar, in bytes
  * @param digest the SHA-256 of its jar, in hexadecimal
  */
@@ -17,7 +17,7 @@ public record InlineAddress(String name, long size, String digest) {
   private static final Pattern FORM =
       Pattern.compile("inline:([\\w.$-]{1,200}):([1-9]\\d{0,9}):([0-9a-f]{64})");
 
-  /** Refuses what could not be parsed again. */
+  /** Rejects values that would not form a parsable address. */
   public InlineAddress {
     String text = text(name, size, digest);
     if (!FORM.matcher(text).matches()) {
@@ -26,7 +26,7 @@ public record InlineAddress(String name, long size, String digest) {
     }
   }
 
-  /** Reads an address; empty: it is another. */
+  /** Parses an address. Returns empty if it is not an inline address. */
   public static Optional<InlineAddress> parse(String test) {
     Matcher matcher = FORM.matcher(test);
     return matcher.matches()
@@ -35,7 +35,7 @@ public record InlineAddress(String name, long size, String digest) {
         : Optional.empty();
   }
 
-  /** Tells whether those are its bytes. */
+  /** Tells whether the content matches this size and digest. */
   public boolean isOf(byte[] content) {
     return content.length == size && Sha256.hex(content).equals(digest);
   }

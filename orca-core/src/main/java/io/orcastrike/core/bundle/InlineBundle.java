@@ -17,8 +17,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * A test that its leader sends to the drones, in one message: a jar with the test's classes and
- * data, and its libraries as jars within. On one Java, the same content has the same bytes.
+ * A test that the leader sends to the drones in one message. It is a jar with the test's classes,
+ * data and nested library jars. On a given JDK, the same content produces the same bytes.
  *
  * <p>Immutable.
  */
@@ -28,12 +28,12 @@ public final class InlineBundle {
 
   static final String LIBRARIES = "META-INF/orca/libraries/";
 
-  /** Says which of several tests is meant. */
+  /** The service file that selects one of several tests. */
   private static final String DECLARED = "META-INF/services/" + LoadTest.class.getName();
 
   /**
-   * The same for all, so that equal bundles have equal bytes. The first day that a zip can say
-   * would be written with the time zone.
+   * A fixed timestamp, for reproducible bundles. The earliest zip date is avoided because its
+   * encoding depends on the time zone.
    */
   private static final LocalDateTime TIME = LocalDateTime.of(1980, 2, 1, 0, 0);
 
@@ -55,7 +55,7 @@ public final class InlineBundle {
   /**
    * Packs a test.
    *
-   * @param name for people; what an address cannot say in it becomes an underscore
+   * @param name the display name; characters invalid in an address become underscores
    * @param className empty: the only test there is
    * @param classes by name
    * @param files that the test reads from its class path, by their names there
@@ -97,9 +97,9 @@ public final class InlineBundle {
   }
 
   /**
-   * Takes a bundle that was packed.
+   * Wraps an already packed bundle.
    *
-   * @param name for people; what an address cannot say in it becomes an underscore
+   * @param name the display name; characters invalid in an address become underscores
    * @throws IllegalArgumentException if it is too large, or empty
    */
   public static InlineBundle of(String name, byte[] content) {
@@ -121,7 +121,7 @@ public final class InlineBundle {
     }
   }
 
-  /** Returns what drones know it by. */
+  /** Returns the address that identifies it to drones. */
   public InlineAddress address() {
     return new InlineAddress(name, content.length, Sha256.hex(content));
   }

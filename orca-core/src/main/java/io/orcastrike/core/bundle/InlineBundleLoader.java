@@ -15,8 +15,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * Loads a test that its leader sends: unpacks it among the temporary files, where it stays until
- * what was found, and each test opened of it, is closed.
+ * Loads a test that the leader sends. It is unpacked into a temporary folder, which is deleted once
+ * the bundle and all tests opened from it are closed.
  *
  * <p>Safe for use by many threads.
  */
@@ -26,7 +26,7 @@ public final class InlineBundleLoader implements TestLoader {
   /** Gets the bytes of a bundle. */
   public interface Source {
     /**
-     * Waits for them, for a bounded time; empty: they did not come.
+     * Waits a bounded time for the bytes. Returns empty on timeout.
      *
      * @throws IOException if they cannot be received
      * @throws InterruptedException if the thread is interrupted meanwhile
@@ -34,12 +34,12 @@ public final class InlineBundleLoader implements TestLoader {
     Optional<byte[]> get(InlineAddress address) throws IOException, InterruptedException;
   }
 
-  /** Makes a loader. */
+  /** Creates a loader. */
   public InlineBundleLoader(Source source) {
     this.source = source;
   }
 
-  /** Makes the leader's own loader of a bundle, which finds the very files that drones find. */
+  /** Creates the leader's loader for a bundle. It finds the same files as the drones. */
   public static InlineBundleLoader of(InlineBundle bundle) {
     return new InlineBundleLoader(address -> Optional.of(bundle.content()));
   }

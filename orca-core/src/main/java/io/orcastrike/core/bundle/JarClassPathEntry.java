@@ -20,7 +20,7 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
-/** A jar of a test: of many releases in one, it shows the entries for this Java. */
+/** A jar on a test's class path. A multi-release jar resolves to the running Java version. */
 final class JarClassPathEntry implements ClassPathEntry {
   private static final JarUrls URLS = new JarUrls();
 
@@ -37,7 +37,7 @@ final class JarClassPathEntry implements ClassPathEntry {
   /**
    * Opens a jar.
    *
-   * @throws BadFileException if it is none
+   * @throws BadFileException if the file is not a jar
    */
   static JarClassPathEntry open(Path path) throws IOException {
     if (!Files.exists(path)) {

@@ -30,7 +30,7 @@ public final class JarLoader implements TestLoader {
   /**
    * Returns the files of a test in a jar.
    *
-   * @throws TestNotFoundException if it is no jar
+   * @throws TestNotFoundException if the file is not a readable jar
    */
   public static TestFiles files(TestAddress address) throws TestNotFoundException {
     return TestFiles.of(classPath(address.file()), address.className());
@@ -52,7 +52,7 @@ public final class JarLoader implements TestLoader {
     }
   }
 
-  /** The files under Class-Path of the manifest that exist, as {@code java -jar} takes them. */
+  /** Returns the existing files in the manifest's Class-Path, as {@code java -jar} uses them. */
   private static List<Path> named(@Nullable Manifest manifest, Path jar) {
     String names =
         manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
@@ -65,7 +65,7 @@ public final class JarLoader implements TestLoader {
     return files;
   }
 
-  /** A manifest may name what is no path here, such as a URL. */
+  /** A manifest entry may not be a valid local path, for example a URL. */
   private static Optional<Path> beside(Path jar, String name) {
     try {
       return Optional.of(jar.resolveSibling(name));

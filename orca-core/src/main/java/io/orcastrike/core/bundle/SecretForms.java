@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The forms that a secret takes in what is sent and received. */
+/** The encodings in which a secret may appear in requests and responses. */
 final class SecretForms {
   private static final Pattern HEX = Pattern.compile("%[0-9A-F]{2}");
 
-  /** A shorter piece of Base64 is found in many texts that have nothing to do with it. */
+  /** Shorter Base64 fragments would match too much unrelated text. */
   private static final int MIN_LENGTH = 6;
 
   private SecretForms() {}
@@ -44,7 +44,7 @@ final class SecretForms {
                     HEX.matcher(form).replaceAll(hex -> hex.group().toLowerCase(Locale.ROOT))));
   }
 
-  /** Some write what is not ASCII as numbers, and a slash with a backslash. */
+  /** Some JSON writers also escape non-ASCII characters and slashes. */
   private static Stream<String> inJson(String secret) {
     String plain =
         secret
@@ -71,8 +71,8 @@ final class SecretForms {
   }
 
   /**
-   * Alone, or within something longer, as name and password are: then the letters at both ends
-   * depend on what stands around it, and those between on how much stands before it.
+   * Encodes the secret alone and as part of a longer value, such as name and password. In a longer
+   * value, the outer characters depend on the neighboring bytes, and the inner ones on the offset.
    */
   private static Stream<String> inBase64(String secret) {
     byte[] bytes = secret.getBytes(UTF_8);

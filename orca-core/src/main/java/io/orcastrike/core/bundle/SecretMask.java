@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Takes the secrets that a test has asked for out of texts, in whatever form they stand there. */
+/** Masks the secrets that a test has requested in text, including their encoded forms. */
 public final class SecretMask implements UnaryOperator<String> {
   private static final String MASK = "***";
 
   private final Parameters parameters;
   private volatile Forms known = new Forms(Set.of(), List.of());
 
-  /** Secrets, and the texts that each of them may be. */
+  /** Secrets and their encoded forms. */
   private record Forms(Set<Secret> secrets, List<String> texts) {}
 
   public SecretMask(Parameters parameters) {
@@ -40,7 +40,7 @@ public final class SecretMask implements UnaryOperator<String> {
     return forms.texts();
   }
 
-  /** The longest first: one may be part of another, of which nothing must be left. */
+  /** Sorts longest first, so that a secret that contains another is fully masked. */
   private static List<String> texts(Set<Secret> secrets) {
     return secrets.stream()
         .map(Secret::reveal)

@@ -8,14 +8,14 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Tells bytes and files by their SHA-256. */
+/** Computes SHA-256 digests of bytes and files. */
 public final class Sha256 {
   /** The length of a digest. */
   public static final int BYTES = 32;
 
   private Sha256() {}
 
-  /** Begins a digest. */
+  /** Creates a digest. */
   static MessageDigest digest() {
     try {
       return MessageDigest.getInstance("SHA-256");

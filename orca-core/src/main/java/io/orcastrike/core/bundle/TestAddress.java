@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where a test lies: a file or folder and, where that holds several tests, the class. Written
+ * The location of a test: a file or folder, plus the class if it holds several tests. Written as
  * {@code path}, {@code path#class} or {@code path:class}.
  *
  * <p>Immutable.
@@ -22,7 +22,7 @@ public record TestAddress(Path file, Optional<String> className) {
   /**
    * Reads an address.
    *
-   * @throws java.nio.file.InvalidPathException if this machine has no such paths
+   * @throws java.nio.file.InvalidPathException if the path is invalid on this platform
    */
   public static TestAddress parse(String text) {
     Matcher matcher = WITH_CLASS.matcher(text);

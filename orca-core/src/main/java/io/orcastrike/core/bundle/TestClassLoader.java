@@ -15,10 +15,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The class loader of a test: its own files and the JDK, so that no library of Orca meets one of
- * the test. Only what both sides speak comes from the host: Orca's API, the logging facade, and
- * Orca's HTTP where the host has it. It opens the files it was given and nothing that a manifest
- * names.
+ * An isolating class loader that sees a test's files and the JDK, so that its libraries cannot
+ * conflict with Orca's. Only shared types come from the host: Orca's API, the logging facade and,
+ * if present, Orca's HTTP module. It opens only the given files, not those listed in manifests.
  *
  * <p>Safe for use by many threads.
  */
@@ -32,7 +31,7 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
   private static final Set<String> LOGGING =
       Set.of("org.slf4j", "org.slf4j.event", "org.slf4j.helpers", "org.slf4j.spi");
 
-  /** The version of class files for Java n is so much more than n. */
+  /** The difference between a class file's major version and its Java version. */
   private static final int VERSIONS_BEFORE_JAVA = 44;
 
   static {
@@ -46,9 +45,9 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
   private final TestPackages packages = new TestPackages(this);
 
   /**
-   * Takes over the containers, to close them.
+   * Takes ownership of the class path and closes it later.
    *
-   * @param compiled classes that lie in no file, by name
+   * @param compiled classes compiled in memory, by name
    * @param compiledFrom where those come from
    */
   TestClassLoader(
@@ -118,7 +117,7 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
     return defineClass(name, bytes, 0, bytes.length, source);
   }
 
-  /** Returns the Java that a class file was compiled for; 0: it is no class file. */
+  /** Returns the Java version that a class file targets, or 0 if the file is too short. */
   private static int feature(byte[] content) {
     return content.length < 8
         ? 0

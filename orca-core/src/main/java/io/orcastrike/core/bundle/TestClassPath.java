@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All jars and folders of a test in the order of its class path, with an index of who has something
- * in which folder, so that nobody else is asked.
+ * A test's jars and folders in class path order. They are indexed by folder, so lookups skip
+ * entries that cannot match.
  *
  * <p>Safe for use by many threads.
  */
@@ -21,7 +21,7 @@ final class TestClassPath implements Closeable {
   private final Map<String, List<ClassPathEntry>> byFolder = new HashMap<>();
   private volatile boolean closed;
 
-  /** Takes them over, to close them. */
+  /** Takes ownership of the entries and closes them later. */
   TestClassPath(List<ClassPathEntry> all) {
     this.all = List.copyOf(all);
     for (ClassPathEntry container : this.all) {
@@ -36,7 +36,7 @@ final class TestClassPath implements Closeable {
     }
   }
 
-  /** Notes a container for a folder and all above it; who is noted there is noted above, too. */
+  /** Indexes an entry under a folder and its parents. Stops at the first that already lists it. */
   private void put(String folder, ClassPathEntry container) {
     for (String each = folder; ; each = folder(each)) {
       List<ClassPathEntry> known = byFolder.computeIfAbsent(each, key -> new ArrayList<>(1));
@@ -58,7 +58,9 @@ final class TestClassPath implements Closeable {
     return all;
   }
 
-  /** Returns the first file or folder of a name; null: there is none, or all is closed. */
+  /**
+   * Returns the first file or folder with this name, or null if there is none or this is closed.
+   */
   @Nullable ClassPathResource find(String name) throws IOException {
     for (ClassPathEntry container : havingFolderOf(name)) {
       ClassPathResource content = container.find(name);

@@ -31,7 +31,7 @@ final class TestClassScanner {
   private enum Kin {
     TEST,
     OTHER,
-    /** An ancestor is nowhere, so that the class cannot be loaded. */
+    /** A supertype is missing, so the class cannot be loaded. */
     ORPHAN
   }
 
@@ -76,7 +76,7 @@ final class TestClassScanner {
     return names;
   }
 
-  /** Names the load tests in the main file that can be made, sorted. */
+  /** Returns the sorted names of the public, concrete load tests in the main file. */
   List<String> tests() throws IOException {
     List<String> tests = new ArrayList<>();
     for (String name : classes()) {
@@ -138,7 +138,7 @@ final class TestClassScanner {
     }
   }
 
-  /** Returns the header of a class; null: there is none, or it is no class file. */
+  /** Returns a class's header, or null if its class file is missing or invalid. */
   private @Nullable ClassFileHeader header(String name) throws IOException {
     byte[] bytes = compiled.get(name);
     if (bytes == null) {

@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** Calls an author's code on a thread of its own, with the test's class loader, within a time. */
+/** Runs test code on its own thread, with the test's class loader and a timeout. */
 public final class TestCodeRunner {
   /** Longer messages of exceptions are clipped: they travel to the leader. */
   private static final int MAX_LENGTH = 1_000;
@@ -34,7 +34,7 @@ public final class TestCodeRunner {
     return task;
   }
 
-  /** Calls on the calling thread, which has the test's class loader in its context meanwhile. */
+  /** Runs code on the current thread, with the test's class loader as context class loader. */
   public static <T> T here(ClassLoader tests, Supplier<T> call) {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
@@ -47,9 +47,9 @@ public final class TestCodeRunner {
   }
 
   /**
-   * Calls, and waits.
+   * Runs code on a new thread and waits for it.
    *
-   * @param stopped asked while waiting: whether to interrupt the call and wait no longer
+   * @param stopped polled while waiting; true interrupts the call and ends the wait
    * @return what was thrown, or nothing
    * @throws InterruptedException if the calling thread is interrupted; the call is, too
    */
@@ -90,9 +90,9 @@ public final class TestCodeRunner {
   }
 
   /**
-   * Says what an author's code threw, in few words with its place.
+   * Briefly describes an exception from test code, with its source location.
    *
-   * @param mask takes secrets out, before a part of one could be cut off
+   * @param mask removes secrets, before truncation could split one
    */
   public static String text(Throwable thrown, UnaryOperator<String> mask) {
     String place = "";
@@ -110,7 +110,7 @@ public final class TestCodeRunner {
     return (text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "…") + place;
   }
 
-  /** An author's exception may itself throw when asked. */
+  /** A test's exception may throw from {@code getMessage}. */
   private static String message(Throwable thrown) {
     try {
       return thrown.getMessage() == null ? "" : ": " + thrown.getMessage();
@@ -119,7 +119,7 @@ public final class TestCodeRunner {
     }
   }
 
-  /** Code of an author. */
+  /** A piece of test code. */
   @FunctionalInterface
   public interface Action {
     void run() throws Exception;

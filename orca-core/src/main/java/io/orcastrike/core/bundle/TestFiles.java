@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The files that make up a test; each opening has a class loader of its own.
+ * The files that make up a test. Each opened test gets its own class loader.
  *
  * <p>Immutable.
  *
@@ -63,7 +63,7 @@ public record TestFiles(
   /**
    * Locks the files as they are now.
    *
-   * @param address that others find the same files by
+   * @param address lets other loaders find the same files
    * @throws TestNotFoundException if a file cannot be read
    */
   public TestBundle find(String address) throws TestNotFoundException {
@@ -75,9 +75,9 @@ public record TestFiles(
   }
 
   /**
-   * Returns the test with a lock that was made by whoever fetched the files.
+   * Returns a bundle with a lock that the caller has already computed.
    *
-   * @param address that others find the same files by
+   * @param address lets other loaders find the same files
    */
   public TestBundle found(String address, List<LockedFile> lock) {
     return new Found(this, address, lock);
@@ -130,7 +130,7 @@ public record TestFiles(
             e);
   }
 
-  /** Tells whether a folder is that of the source: only its data is the test's. */
+  /** Tells whether this is the source file's folder, where only data files belong to the test. */
   private boolean isSources(Path file) {
     return !compiled.isEmpty() && file.equals(main.toAbsolutePath().normalize().getParent());
   }
@@ -165,8 +165,8 @@ public record TestFiles(
   }
 
   /**
-   * What feeders read: data beside the source, and what it names in folders below. All else there
-   * may be large, and none of the test's.
+   * Returns the feeder files: those next to the source, and those it names in subfolders. Other
+   * files may be large and unrelated to the test.
    */
   private List<Path> data(Path folder) throws IOException {
     Set<Path> data = new TreeSet<>();

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the class of a test in its files, and makes the test. */
+/** Finds a test's class in its files and instantiates it. */
 final class TestInstantiator {
   private static final int MAX_NAMES = 10;
 
@@ -106,7 +106,7 @@ final class TestInstantiator {
         null);
   }
 
-  /** The plugins of Spring Boot replace a module's jar by one that only their own loader reads. */
+  /** Rejects repackaged Spring Boot jars, which only Spring Boot's own loader can read. */
   private void checkUnpacked() throws TestNotFoundException {
     if (candidates.classes().stream().anyMatch(name -> name.startsWith("BOOT-INF."))) {
       throw trouble(

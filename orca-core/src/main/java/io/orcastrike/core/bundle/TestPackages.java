@@ -9,8 +9,8 @@ import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the packages of a test's classes with what the manifests say of them: titles, versions, and
- * whether a package is sealed, so that all its classes must come from one jar.
+ * Defines a test's packages with the titles, versions and sealing from the manifests. All classes
+ * of a sealed package must come from one jar.
  *
  * <p>Safe for use by many threads.
  */
@@ -18,7 +18,7 @@ final class TestPackages {
   private final TestClassLoader loader;
   private final Map<ClassPathEntry, Optional<Manifest>> manifests = new ConcurrentHashMap<>();
 
-  /** What a manifest says of a package. */
+  /** A package's manifest attributes. */
   record Titles(
       @Nullable String specification,
       @Nullable String specificationVersion,
@@ -33,7 +33,7 @@ final class TestPackages {
   }
 
   /**
-   * Makes the package of a class, or checks that the class may join it.
+   * Defines a class's package, or checks that the class may join it.
    *
    * @throws SecurityException if it is sealed by another jar
    */

@@ -15,7 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A test in a temporary folder, which is deleted when it, and each test opened of it, is closed.
+ * A bundle in a temporary folder. The folder is deleted once the bundle and all tests opened from
+ * it are closed.
  *
  * <p>Safe for use by many threads.
  */

@@ -1,7 +1,4 @@
-/**
- * Finds a test in files, tells the files by their digests, and runs the author's code in a class
- * loader of its own.
- */
+/** Finds a test's files, identifies them by digest, and runs the test in its own class loader. */
 @NullMarked
 package io.orcastrike.core.bundle;
 

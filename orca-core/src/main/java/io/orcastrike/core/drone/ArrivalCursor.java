@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Goes through the numbers of a drone's assignments in the order in which they are due.
+ * Iterates over the iteration numbers assigned to a drone, in order of due time.
  *
  * <p>Used by one thread at a time.
  */
@@ -19,7 +19,7 @@ public final class ArrivalCursor {
   private long passed;
   private long early;
 
-  /** From this number on due times were changed last, of which the drone learned then. */
+  /** The first number affected by the latest load change. */
   private long steeredFrom = Long.MAX_VALUE;
 
   private long steeredKnown = Long.MIN_VALUE;
@@ -37,12 +37,12 @@ public final class ArrivalCursor {
       this.known = known;
     }
 
-    /** Returns how many of its numbers are from one to below another. */
+    /** Counts this track's numbers in the range [from, to). */
     long between(long from, long to) {
       return to > from ? (to - from - 1) / stride + 1 : 0;
     }
 
-    /** Returns its first number that is not below another. */
+    /** Returns this track's first number that is at least {@code min}. */
     long notBelow(long min) {
       return min <= begin ? begin : begin + ((min - begin - 1) / stride + 1) * stride;
     }
@@ -57,7 +57,7 @@ public final class ArrivalCursor {
   }
 
   /**
-   * Takes up a further assignment.
+   * Adds another assignment.
    *
    * @param known when the drone learned of it
    */
@@ -67,10 +67,10 @@ public final class ArrivalCursor {
   }
 
   /**
-   * Goes on by other due times, from the same numbers: none is gone back to. Numbers that were gone
-   * past, and are due later now than before, are early: with each change learned of too late anew.
+   * Switches to new due times without revisiting any number. Consumed numbers that are now due
+   * later count as early, once for each change that arrived too late.
    *
-   * @param steered the due times with a change more
+   * @param steered the due times including the new change
    * @param instant of the change, in nanoseconds from T0
    * @param known when the drone learned of it
    */
@@ -85,7 +85,7 @@ public final class ArrivalCursor {
     total = steeredTotal;
   }
 
-  /** Returns how many of the numbers that were gone past are due no later: the first of them. */
+  /** Counts the consumed numbers that the change does not postpone. They always come first. */
   private long onTime(Arrivals steered, Track track, long from) {
     return Arrivals.before(
         1,
@@ -96,14 +96,14 @@ public final class ArrivalCursor {
         });
   }
 
-  /** Returns how many numbers were gone past before they were due, since it was asked last. */
+  /** Returns and resets the count of numbers consumed before they were due. */
   public long takeEarly() {
     long taken = early;
     early = 0;
     return taken;
   }
 
-  /** Returns how many numbers were gone past. */
+  /** Returns how many numbers were consumed. */
   public long passed() {
     return passed;
   }
@@ -113,7 +113,7 @@ public final class ArrivalCursor {
     return tracks.stream().mapToLong(track -> track.between(track.number, total)).sum();
   }
 
-  /** Returns the next number; not below the total: there is none. */
+  /** Returns the next number, which is at least the total if none is left. */
   public long number() {
     return next.number;
   }
@@ -127,7 +127,7 @@ public final class ArrivalCursor {
     return next.number >= total;
   }
 
-  /** Returns when the drone learned that the next number is its own, and when it is due. */
+  /** Returns when the drone learned both the next number's assignment and its due time. */
   public long known() {
     return next.number >= steeredFrom ? Math.max(next.known, steeredKnown) : next.known;
   }
@@ -141,7 +141,7 @@ public final class ArrivalCursor {
     }
   }
 
-  /** Due times rise with the number. */
+  /** Picks the track with the lowest number, which is due first. */
   private void choose() {
     for (Track track : tracks) {
       if (track.number < next.number) {

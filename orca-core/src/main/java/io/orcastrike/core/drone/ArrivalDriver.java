@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
  * due times: it is woken more exactly than a virtual one, and is not held up by authors' code.
  */
 public final class ArrivalDriver implements WorkloadDriver, Runnable {
-  /** Lateness up to this is made good; arrivals beyond are dropped. */
+  /** The maximum delay that is caught up. Later arrivals are dropped. */
   public static final long MAX_DELAY_NANOS = 1_000_000_000L;
 
   private static final int DEFAULT_IN_FLIGHT = 10_000;
 
-  /** How long a wait may take before what was added is looked at. */
+  /** The maximum time between checks for updates. */
   private static final long LOOK = 1_000_000_000L;
 
   private final WorkloadRun run;
@@ -35,7 +35,7 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
   private final Thread thread;
   private final ArrivalCursor cursor;
 
-  /** What is new to the cursor, whose thread takes it up. */
+  /** Pending updates to the cursor, applied by the driver's thread. */
   private final Queue<Runnable> news = new ConcurrentLinkedQueue<>();
 
   private final CountDownLatch done = new CountDownLatch(1);
@@ -44,7 +44,7 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
   private volatile long begun;
   private final AtomicLong reached = new AtomicLong();
 
-  /** When a slot became free after none was; only queueing arrivals look at it. */
+  /** When a slot last became free after all were busy. Used only if arrivals queue. */
   private volatile long slotFreed;
 
   ArrivalDriver(WorkloadRun run, ArrivalRate profile) {
@@ -79,9 +79,7 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
     thread.interrupt();
   }
 
-  /**
-   * Arrivals that are still to come were due before the end: their numbers run out by themselves.
-   */
+  /** Does nothing: the remaining arrivals were due before the end and run out by themselves. */
   @Override
   public void end() {}
 
@@ -100,7 +98,7 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
     news.add(() -> cursor.add(assignment, run.clock().nanos()));
   }
 
-  /** The thread is woken: what it waits for may be due sooner, or later. */
+  /** Queues the change and wakes the thread, since the next due time may have moved. */
   @Override
   public void steer(Schedule steered, long instant) {
     long known = run.clock().nanos();
@@ -108,7 +106,7 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
     thread.interrupt();
   }
 
-  /** What was gone past and neither begun nor dropped was refused by the lease, or at the end. */
+  /** Also counts arrivals that were rejected because the lease or the load had ended. */
   @Override
   public OptionalLong notReached() {
     adopt();
@@ -145,7 +143,7 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
     }
   }
 
-  /** Takes up what is new. */
+  /** Applies pending updates. */
   private void adopt() {
     for (Runnable each = news.poll(); each != null; each = news.poll()) {
       each.run();
@@ -153,13 +151,13 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
     run.excess(cursor.takeEarly());
   }
 
-  /** Tells whether rows have run out; otherwise the load lasts, although nothing may arrive. */
+  /** Tells whether rows have run out, which ends the load early. */
   private boolean hasRunOut() {
     return run.schedule().hasRunOut(cursor.number());
   }
 
   /**
-   * Waits, but not longer than a drone may go without noticing what was added.
+   * Waits until the due time or the next check for updates.
    *
    * @return false if it is not due yet, or the load was stopped or steered meanwhile
    */
@@ -206,7 +204,7 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
     }
   }
 
-  /** Returns from when on the arrival could be started, were the drone never late. */
+  /** Returns the earliest time the arrival could start if the drone had no lag. */
   private long slotFree(long due) {
     return queues ? Math.max(due, slotFreed) : due;
   }

@@ -7,21 +7,20 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until the JVM has compiled what was run often, for a bounded time: after a warm-up it has a
- * queue to work off, which would take the processor from the load. The JVM counts a compilation
- * when it is done, and the longest take a second; so it is judged by the processor time of a
- * process that has nothing else to do.
+ * Waits a limited time for the JIT compiler to go idle after a warm-up, so that it does not compete
+ * with the load. It watches the CPU time of the otherwise idle process, because the JVM counts a
+ * compilation only when it is done, which can take a second.
  */
 public final class CompilerIdleWait {
   private static final long LOOK_NANOS = 50_000_000;
   private static final long MAX_NANOS = 2_000_000_000;
 
-  /** A process that uses less of {@link #LOOK_NANOS} compiles nothing that matters. */
+  /** The compiler counts as idle below this CPU time per {@link #LOOK_NANOS}. */
   private static final long AT_REST_NANOS = 10_000_000;
 
   private CompilerIdleWait() {}
 
-  /** Waits; not at all where the system does not say what a process takes. */
+  /** Waits for the compiler, unless the process's CPU time is unavailable. */
   public static void await(Clock clock) throws InterruptedException {
     @Nullable OperatingSystemMXBean system =
         ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
@@ -30,7 +29,7 @@ public final class CompilerIdleWait {
     }
   }
 
-  /** Waits by the nanoseconds that were taken so far. */
+  /** Waits using the given source of CPU time, in nanoseconds. */
   static void await(Clock clock, LongSupplier taken) throws InterruptedException {
     long now = clock.nanos();
     long end = now + MAX_NANOS;

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A drone of a swarm: joins runs one after another and carries out its part of each. One thread
- * does what the state machine says; the load runs on threads of its own.
+ * A drone that joins runs one after another and generates its share of the load. One thread
+ * executes the state machine's effects; the load runs on separate threads.
  */
 public final class Drone implements Runnable, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Drone.class);
@@ -43,7 +43,7 @@ public final class Drone implements Runnable, AutoCloseable {
   private @Nullable DroneRun run;
   private final Set<String> heard = new HashSet<>();
 
-  /** A preparation that was given up and may still work. */
+  /** A cancelled preparation that may still be running. */
   private @Nullable Preparation givenUp;
 
   private int runs;
@@ -54,7 +54,7 @@ public final class Drone implements Runnable, AutoCloseable {
   private long endsBy;
 
   /**
-   * Makes a drone that hears announcements from now on.
+   * Creates a drone and subscribes to announcements.
    *
    * @param secret of its identity
    * @throws IOException if the transport cannot be subscribed to
@@ -91,7 +91,7 @@ public final class Drone implements Runnable, AutoCloseable {
     }
   }
 
-  /** Tells whether the drone is to end, and has handed over what it has, or tried for long. */
+  /** Tells whether the drone should exit and has either delivered its data or timed out. */
   private boolean mayEnd() {
     if (!closed && !unfit && !(draining && isIdle())) {
       return false;
@@ -107,7 +107,7 @@ public final class Drone implements Runnable, AutoCloseable {
     return preparing == null && prepared == null && !machine.isBusy();
   }
 
-  /** Returns the name, for people. */
+  /** Returns the display name. */
   public String name() {
     return settings.name();
   }
@@ -128,12 +128,14 @@ public final class Drone implements Runnable, AutoCloseable {
     return busy;
   }
 
-  /** Tells whether iterations of a test go on here although they were interrupted. */
+  /** Tells whether iterations kept running after being interrupted. */
   public boolean isUnfit() {
     return unfit;
   }
 
-  /** Takes an announcement, which has code run here, from its own channel only. */
+  /**
+   * Handles a message. Announcements run code, so they are accepted only from their own channel.
+   */
   private void receive(byte[] bytes, boolean announced) {
     try {
       Envelope envelope = codec.decode(bytes);
@@ -226,7 +228,7 @@ public final class Drone implements Runnable, AutoCloseable {
     preparing = new Preparation(settings, run, announce);
   }
 
-  /** Receives what is said about those runs, and about no others any more. */
+  /** Subscribes to these runs and unsubscribes from all others. */
   private void hear(Set<String> runs) throws IOException {
     for (String run : Set.copyOf(heard)) {
       if (!runs.contains(run)) {
@@ -265,7 +267,7 @@ public final class Drone implements Runnable, AutoCloseable {
     }
   }
 
-  /** Gives back what the run held; cleans up where its load never ended by itself. */
+  /** Releases the run's resources, and cleans up if that has not happened yet. */
   private void release() {
     draining |= runs > 0 && runs == settings.maxRuns();
     onRun(current -> current.abort(""));
@@ -293,7 +295,7 @@ public final class Drone implements Runnable, AutoCloseable {
     }
   }
 
-  /** Waits for the end of a preparation that was given up, for a bounded time. */
+  /** Waits a limited time for a cancelled preparation to end. */
   private void awaitGivenUp() {
     Preparation preparation = givenUp;
     if (preparation != null) {

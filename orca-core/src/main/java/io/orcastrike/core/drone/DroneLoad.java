@@ -16,11 +16,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The part of a run's load that one drone makes. It ends by itself: each workload at its end and
- * grace.
+ * One drone's share of a run's load. Each workload ends by itself after its duration and grace
+ * period.
  *
  * <p>Used by one thread at a time; the load itself runs on threads of its own, which inherit the
- * context class loader of the thread that makes and starts it.
+ * context class loader of the thread that creates and starts it.
  */
 public final class DroneLoad {
   /** How long an interrupted iteration may take to notice. */
@@ -33,7 +33,7 @@ public final class DroneLoad {
   private SteeredTime time = SteeredTime.UNSTEERED;
   private boolean aborted;
 
-  /** A workload and what becomes of it. */
+  /** A workload and its execution state. */
   private static final class Part {
     private final Schedule plan;
     private final WorkloadRun run;
@@ -50,9 +50,9 @@ public final class DroneLoad {
   }
 
   /**
-   * Makes the load.
+   * Creates the load.
    *
-   * @param lease asked before every start
+   * @param lease checked before each iteration starts
    * @param t0 the start of the run, in nanoseconds of the clock
    */
   public DroneLoad(
@@ -75,17 +75,17 @@ public final class DroneLoad {
     this.probe = new TimerProbe(clock, recorder, warmUpEnd);
   }
 
-  /** Begins: nothing is started before the start of the run. */
+  /** Starts the drivers. No iteration starts before the run does. */
   public void start() {
     probe.start();
     parts.forEach(part -> part.driver.start());
   }
 
   /**
-   * Takes over what a lost drone of the team made.
+   * Takes over a share of a lost drone's load.
    *
-   * @param known how many changes of the load the lost one knew of for sure, each in time
-   * @param survivors who does, by place in the team
+   * @param known how many load changes the drone is known to have received in time
+   * @param survivors the indexes of the drones that take over
    */
   public void lose(int drone, long instant, int known, List<Integer> survivors) {
     int before = assignments.of(partition.number()).size();
@@ -101,7 +101,7 @@ public final class DroneLoad {
    *
    * @param instant nanoseconds from T0
    * @param factor of every arrival rate
-   * @param paused whether the time of the profiles stands still
+   * @param paused whether profile time is paused
    */
   public void steer(long instant, double factor, boolean paused) {
     time = time.changed(instant, factor, paused);
@@ -112,12 +112,12 @@ public final class DroneLoad {
     }
   }
 
-  /** Starts nothing more; what runs may finish within its grace. */
+  /** Stops starting iterations. Running ones may finish within the grace period. */
   public void stop() {
     parts.forEach(part -> part.driver.stop());
   }
 
-  /** Starts nothing more, and interrupts what runs. */
+  /** Stops starting iterations and interrupts running ones. */
   public void abort() {
     stop();
     probe.stop();
@@ -125,7 +125,7 @@ public final class DroneLoad {
   }
 
   /**
-   * Looks after ends and graces. Called often.
+   * Enforces end times and grace periods. Called often.
    *
    * @param now in nanoseconds of the clock
    */
@@ -169,12 +169,12 @@ public final class DroneLoad {
     return part.run.schedule().profile().bounds().grace().toNanos();
   }
 
-  /** Tells whether no more is started; what runs may go on. */
+  /** Tells whether no more iterations will start. Some may still be running. */
   public boolean isStopped() {
     return parts.stream().allMatch(part -> part.driver.isStopped());
   }
 
-  /** Tells whether all has ended and is recorded. */
+  /** Tells whether all workloads have ended and are recorded. */
   public boolean isDone() {
     return parts.stream().allMatch(part -> part.done);
   }
@@ -192,7 +192,7 @@ public final class DroneLoad {
         .orElse(0);
   }
 
-  /** Returns what made a workload end before its time by itself: the first there was. */
+  /** Returns the first failure that ended a workload early. */
   public Optional<Throwable> failure() {
     return parts.stream().flatMap(part -> part.driver.failure().stream()).findFirst();
   }

@@ -20,14 +20,14 @@ import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run while a drone carries it out: makes the load, cuts snapshots, and at the end cleans up.
+ * One run on a drone. Generates the load, takes snapshots and cleans up at the end.
  *
  * <p>Used by one thread at a time: the drone's.
  */
 final class DroneRun {
   private static final long SECOND = 1_000_000_000L;
 
-  /** A snapshot is cut that long after its end, for values recorded at its very end. */
+  /** The delay before taking a snapshot, to catch values recorded at the very end of its second. */
   private static final long AFTER_END = 20_000_000L;
 
   private final DroneTestContext test;
@@ -70,9 +70,9 @@ final class DroneRun {
   }
 
   /**
-   * Starts nothing more, and interrupts what runs.
+   * Stops starting iterations and interrupts running ones.
    *
-   * @param why the drone does so by itself; empty: on the leader's order
+   * @param why the drone's own reason; empty if the leader ordered the abort
    */
   void abort(String why) {
     load.abort();
@@ -98,7 +98,7 @@ final class DroneRun {
     load.steer(change.instant(), change.factor(), change.paused());
   }
 
-  /** Looks after the load; at its end begins to clean up. */
+  /** Advances the load, and starts the cleanup when it is done. */
   void tick() {
     long now = clock.nanos();
     load.tick(now);
@@ -108,7 +108,7 @@ final class DroneRun {
     }
   }
 
-  /** Returns the whole seconds that have passed since the last cut. */
+  /** Takes a snapshot of the whole seconds since the previous one, if any. */
   Optional<MetricsSnapshot> cut() {
     long now = clock.nanos();
     int second = (int) Math.max(0, (now - t0 - AFTER_END) / SECOND);
@@ -127,7 +127,7 @@ final class DroneRun {
     return cleanup != null && cleanup.isDone();
   }
 
-  /** Returns the last snapshot; once, when over. */
+  /** Returns the last snapshot. Call once, when the run is over. */
   MetricsSnapshot lastSnapshot() {
     int end = (int) Math.max(cut + 1, (loadEnd - t0 + SECOND - 1) / SECOND);
     MetricsSnapshot snapshot =
@@ -136,7 +136,7 @@ final class DroneRun {
     return snapshot;
   }
 
-  /** Returns what is said at the end; after the last snapshot. */
+  /** Returns the final report. Call after the last snapshot. */
   Message.FinalReport last() {
     List<String> warnings = new ArrayList<>();
     if (cleanup != null) {

@@ -10,16 +10,16 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What a drone needs.
+ * The settings of a drone.
  *
- * @param name for people
+ * @param name the display name
  * @param namespace of the channels
  * @param secrets where the test's secrets come from, by name
  * @param warmUp warms the engine; drones of one process share it
  * @param unsent keeps what no leader acknowledged
  * @param acceptsInline whether it runs tests that leaders send
  * @param limits of the runs it takes part in
- * @param maxRuns after so many it ends; 0: never
+ * @param maxRuns the number of runs after which it exits; 0 for no limit
  */
 @RecordBuilder
 public record DroneSettings(

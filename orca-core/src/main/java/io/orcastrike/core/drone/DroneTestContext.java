@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A test on a drone: loaded, planned, and the context it is prepared with.
+ * A loaded and planned test on a drone, and the context passed to its preparation.
  *
  * <p>Safe for use by many threads.
  */
@@ -63,7 +63,7 @@ public final class DroneTestContext implements DroneContext {
     return loaded;
   }
 
-  /** Returns what the test handed back, without secrets. */
+  /** Returns the test's results, with secrets masked. */
   Map<String, String> results() {
     Map<String, String> masked = new TreeMap<>();
     results.forEach((name, value) -> masked.put(mask().apply(name), mask().apply(value)));
@@ -74,7 +74,7 @@ public final class DroneTestContext implements DroneContext {
     return new SecretMask(parameters);
   }
 
-  /** Returns what reads the errors of its iterations, without secrets. */
+  /** Returns an error reader that masks the test's secrets. */
   public ErrorReader errors() {
     return new ErrorReader(loaded.test().getClass().getName(), mask());
   }

@@ -10,13 +10,13 @@ import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Warms the engine once for all drones of a process that are made for the same run, where a client
- * that warmed itself up has not done so yet.
+ * Warms up the engine once for all drones created for the same run in a process, unless a client's
+ * warm-up already did.
  *
  * <p>Safe for use by many threads.
  */
 public final class DroneWarmUp {
-  /** A heap with no more in use is collected in some hundredths of a second. */
+  /** Up to this heap usage, a collection takes only tens of milliseconds. */
   private static final long SMALL_HEAP = 256L << 20;
 
   private final Clock clock;
@@ -34,7 +34,7 @@ public final class DroneWarmUp {
     this.isNeeded = isNeeded;
   }
 
-  /** Makes one that warms nothing, for iterations whose times nobody judges. */
+  /** Returns a no-op warm-up, for iterations whose timings are not evaluated. */
   public static DroneWarmUp none(Clock clock) {
     return new DroneWarmUp(clock, false);
   }
@@ -48,7 +48,9 @@ public final class DroneWarmUp {
     return isNeeded ? EngineWarmUp.length(plan) : Duration.ZERO;
   }
 
-  /** Warms it as long as a plan's rate needs; who comes meanwhile waits for the same. */
+  /**
+   * Warms up the engine for as long as the plan's rate requires. Concurrent callers wait for it.
+   */
   void warm(RunPlan plan) throws InterruptedException {
     lock.lockInterruptibly();
     try {
@@ -62,7 +64,7 @@ public final class DroneWarmUp {
     }
   }
 
-  /** Runs iterations of a client that warms itself up, and the engine beside them. */
+  /** Warms up a client and the engine together. */
   void warm(Scenario.Body body, Duration length) throws InterruptedException {
     lock.lockInterruptibly();
     try {
@@ -74,8 +76,8 @@ public final class DroneWarmUp {
   }
 
   /**
-   * Has the JVM finish what the warm-up left to do, where a plan needed one: else it would compile
-   * and collect in the first seconds of the load.
+   * Lets the JVM finish compiling and collecting garbage after a warm-up, so that this does not
+   * happen in the first seconds of the load.
    */
   void rest(RunPlan plan) throws InterruptedException {
     if (!length(plan).isZero()) {
@@ -84,7 +86,7 @@ public final class DroneWarmUp {
     }
   }
 
-  /** The first collection takes longest, as all that will stay is copied. */
+  /** Triggers the first collection, which is slowest because it copies all long-lived objects. */
   private void collectOnce() throws InterruptedException {
     lock.lockInterruptibly();
     try {

@@ -23,9 +23,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the engine before a drone joins, so that the first seconds of the load are not slowed by
- * code that has never run: with empty scenarios, and beside them what a client brings to warm
- * itself up. It touches neither the target nor the author's code.
+ * Warms up the engine before a drone joins, so that cold code does not slow the first seconds of
+ * the load. It runs empty scenarios and any warm-up iterations that a client supplies. It touches
+ * neither the target nor the author's code.
  */
 public final class EngineWarmUp {
   private static final double RATE = 10_000;
@@ -38,16 +38,14 @@ public final class EngineWarmUp {
 
   private EngineWarmUp() {}
 
-  /**
-   * Returns how long the engine needs for a plan's rate: nothing for a few per second, 3 s at most.
-   */
+  /** Returns the warm-up time for a plan's rate: zero for low rates, 3 s at most. */
   public static Duration length(RunPlan plan) {
     return plan.needsWarmUp()
         ? Duration.ofMillis((long) Math.min(MAX_MILLIS, 300 + plan.firstRate()))
         : Duration.ZERO;
   }
 
-  /** Returns how long engine and client together need, of whose code there is as much again. */
+  /** Returns the warm-up time for engine and client together, which have twice the code. */
   public static Duration clientLength(RunPlan plan) {
     return length(plan).multipliedBy(2);
   }
@@ -55,7 +53,7 @@ public final class EngineWarmUp {
   /**
    * Warms the engine.
    *
-   * @param codec is given what is recorded, to encode it
+   * @param codec receives each snapshot, to encode it
    */
   public static void run(Duration length, Clock clock, Consumer<MetricsSnapshot> codec)
       throws InterruptedException {
@@ -63,10 +61,10 @@ public final class EngineWarmUp {
   }
 
   /**
-   * Runs iterations of a client that warms itself up, by some users without a pause and by
-   * arrivals, and beside them the engine's own: both are compiled for both.
+   * Runs a client's warm-up iterations, both with unpaced users and as arrivals. The engine's own
+   * run alongside, so the JIT compiler sees both.
    *
-   * @param codec is given what is recorded, to encode it
+   * @param codec receives each snapshot, to encode it
    */
   public static void run(
       Scenario.Body body, Duration length, Clock clock, Consumer<MetricsSnapshot> codec)
@@ -83,9 +81,8 @@ public final class EngineWarmUp {
   }
 
   /**
-   * Returns a plan that takes the ways which plans take, since code that was compiled for fewer is
-   * thrown away at the first time that goes another way: rates that rise and stay, one scenario and
-   * several, warm-up and what is judged.
+   * Returns a plan that covers the usual code paths, because a new path deoptimizes compiled code:
+   * rising and steady rates, one and several scenarios, warm-up and measurement.
    */
   private static Plan.Builder engine(double rate, Duration length) {
     Duration half = length.dividedBy(2);
@@ -123,7 +120,7 @@ public final class EngineWarmUp {
     }
   }
 
-  /** A thread may be woken up before it waits, or when it does not, which happens seldom. */
+  /** Also exercises the rare case of unparking a thread that is not parked. */
   private static void iterate(Iteration iteration, AtomicReference<@Nullable Thread> last)
       throws Exception {
     LockSupport.unpark(last.getAndSet(Thread.currentThread()));

@@ -6,9 +6,9 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 
 /**
- * Measures how well this process is, from one sample to the next, over at least a second: a short
- * run that was busy from its first to its last millisecond is no sign of a starved generator.
- * Processor time is the process's, over the processors its quota allows.
+ * Samples the CPU, GC and heap usage of this process. Shares are computed over at least a second,
+ * so that a short, busy run does not look like an overloaded drone. CPU time is relative to the
+ * processors that the quota allows.
  *
  * <p>Used by one thread at a time.
  */

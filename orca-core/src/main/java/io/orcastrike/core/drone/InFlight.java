@@ -20,7 +20,7 @@ final class InFlight {
     users.add(user);
   }
 
-  /** Forgets a user who runs none any more. */
+  /** Removes a user that has finished. */
   void leave(User user) {
     users.remove(user);
   }
@@ -40,7 +40,7 @@ final class InFlight {
     iteration.owner().ends();
   }
 
-  /** Lets no more in. */
+  /** Rejects further iterations. */
   void close() {
     closed = true;
   }
@@ -58,7 +58,7 @@ final class InFlight {
     return Math.min(now, running().mapToLong(IterationRun::due).min().orElse(now));
   }
 
-  /** Ends the records of all that run, and interrupts them. */
+  /** Records all running iterations as ended and interrupts them. */
   void cut(Outcome outcome, String reason) {
     running().forEach(iteration -> iteration.cut(outcome, reason));
   }

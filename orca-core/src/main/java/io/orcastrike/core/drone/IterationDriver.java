@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Has users share a fixed number of iterations. Numbers are dealt to drones beforehand, so that
- * nobody has to be asked.
+ * Runs a fixed number of iterations, shared among users. Numbers are assigned to drones in advance,
+ * so no coordination is needed.
  */
 final class IterationDriver implements WorkloadDriver {
   private final WorkloadRun run;
@@ -112,7 +112,7 @@ final class IterationDriver implements WorkloadDriver {
     return Optional.empty();
   }
 
-  /** The numbers were dealt out beforehand. */
+  /** Does nothing: the numbers were assigned in advance. */
   @Override
   public void takeOver(Assignment assignment) {}
 

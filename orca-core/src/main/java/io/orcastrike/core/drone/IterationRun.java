@@ -21,8 +21,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One iteration: runs the scenario's body and records what comes of it, exactly once, whether the
- * body ends by itself or is cut.
+ * One iteration. Runs the scenario's body and records the outcome exactly once, whether the body
+ * finishes or is cut off.
  *
  * <p>Used as {@link Iteration} says, and by the thread that cuts it.
  */
@@ -42,7 +42,7 @@ public final class IterationRun implements Iteration {
   private volatile boolean pausing;
   private @Nullable RandomGenerator random;
 
-  /** The rows asked for: of feeders that count on this drone, asking again must not count. */
+  /** Caches the rows requested, so that asking again does not advance a per-drone feeder. */
   private @Nullable Map<Feeder<?>, Object> rows;
 
   public IterationRun(WorkloadRun workload, long number, User user, long due) {
@@ -60,7 +60,7 @@ public final class IterationRun implements Iteration {
    * Runs the body on the calling thread, unless the iteration was cut before.
    *
    * @param now the time
-   * @param slotFree from when on it could have begun, were the drone never late
+   * @param slotFree the earliest time it could have started if the drone had no lag
    */
   void run(long now, long slotFree) {
     thread = Thread.currentThread();
@@ -91,7 +91,7 @@ public final class IterationRun implements Iteration {
     }
   }
 
-  /** What fails for lack of something here is no failure of the target's. */
+  /** A resource shortage on the drone does not count as a failure of the target. */
   private static Outcome outcomeOf(Optional<Shortage> shortage) {
     return shortage.filter(lack -> lack != Shortage.NAME).isPresent()
         ? Outcome.INTERRUPTED
@@ -99,8 +99,8 @@ public final class IterationRun implements Iteration {
   }
 
   /**
-   * Ends the record of an iteration that still runs, and interrupts it. One that pauses has not
-   * failed: its author lets it wait.
+   * Records a running iteration as ended and interrupts it. If it is in a pause, it counts as
+   * interrupted, not failed.
    */
   void cut(Outcome asked, String reason) {
     if (ended.compareAndSet(false, true)) {
@@ -269,7 +269,7 @@ public final class IterationRun implements Iteration {
     }
   }
 
-  /** Returns the id of the step's trace, or nothing. */
+  /** Returns the id of the step's trace, or an empty string. */
   private String recordStep(String name, Outcome outcome, long begin, StepRecorder.Mark mark) {
     if (ended.get()) {
       return "";
@@ -279,7 +279,7 @@ public final class IterationRun implements Iteration {
     return trail.end(mark, outcome, end);
   }
 
-  /** Stands in the errors for an iteration that was cut. */
+  /** The error recorded for an iteration that was cut off. */
   static final class CutException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -3,9 +3,9 @@ package io.orcastrike.core.drone;
 import io.orcastrike.spi.Clock;
 
 /**
- * Until when a drone may start iterations, by both of its clocks: the one that only goes on may
- * stand still while the machine is suspended, the other may be set. Asked by every starter before
- * every start; once it has lapsed it is never renewed.
+ * The deadline until which a drone may start iterations, checked before each start. It uses both
+ * clocks, because the monotonic clock may stop while the machine is suspended and the wall clock
+ * may be adjusted. Expiry is permanent.
  *
  * <p>Safe for use by many threads.
  */
@@ -19,19 +19,19 @@ public final class Lease {
   private volatile long wallUntil;
   private volatile boolean lapsed;
 
-  /** Makes a lease until an instant of the clock. */
+  /** Creates a lease that expires at the given clock time. */
   public Lease(Clock clock, long until) {
     this.clock = clock;
     this.clockGap = clock.wallNanos() - clock.nanos();
     renew(until);
   }
 
-  /** Returns a lease without end, for load that nobody leads. */
+  /** Returns a lease that never expires, for load without a leader. */
   public static Lease endless(Clock clock) {
     return new Lease(clock, Long.MAX_VALUE);
   }
 
-  /** Moves the end. */
+  /** Sets a new expiry time. */
   public void renew(long later) {
     boolean isEndless = later == Long.MAX_VALUE;
     wallUntil = isEndless ? later : clock.wallNanos() + (later - clock.nanos());

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** The rules that a run must keep for a drone with {@link DroneLimits} to take part. */
+/** Checks a run against a drone's {@link DroneLimits}. */
 public final class LimitRules {
   /** So that 110/s is not above 100/s times 1.1. */
   private static final double ROUNDING = 1 + 1e-9;
@@ -18,7 +18,7 @@ public final class LimitRules {
 
   private LimitRules() {}
 
-  /** Returns what a plan, in the shape of its run, would break: all of it at once. */
+  /** Returns all limits that the plan, with its overrides, would violate. */
   static List<String> broken(DroneLimits limits, RunPlan plan) {
     List<String> broken = new ArrayList<>();
     checkTargets(limits, plan.plan(), broken);
@@ -90,7 +90,7 @@ public final class LimitRules {
     }
   }
 
-  /** Returns the most by which the rate of a plan may be multiplied; 0: there is no limit. */
+  /** Returns the maximum factor for the plan's rate, or 0 if there is no limit. */
   static double maxFactor(DroneLimits limits, RunPlan plan) {
     double rate = plan.highestRate();
     return limits.maxRate().isEmpty() || rate == 0

@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * An iteration without a load around it. It keeps the same rules; what it records is thrown away.
+ * A standalone iteration outside any load. It follows the same rules, but its metrics are
+ * discarded.
  *
  * <p>Used by one thread at a time; its iteration as {@link Iteration} says.
  */
@@ -34,7 +35,7 @@ public final class LoneIteration implements AutoCloseable {
     this.iteration = new IterationRun(workload, number, user, now);
   }
 
-  /** Makes one of no scenario, which has no feeders. */
+  /** Creates an iteration without a scenario or feeders. */
   public static LoneIteration of(long number) {
     RunPlan plan =
         RunPlan.of(
@@ -45,9 +46,9 @@ public final class LoneIteration implements AutoCloseable {
   }
 
   /**
-   * Makes the first that a load would run of a scenario.
+   * Creates the first iteration that a workload would run for a scenario.
    *
-   * @param scenario its place in the load's mix
+   * @param scenario its index in the workload's mix
    */
   public static LoneIteration first(Schedule schedule, int scenario) {
     long number = 0;
@@ -62,7 +63,7 @@ public final class LoneIteration implements AutoCloseable {
     return iteration;
   }
 
-  /** Ends its user, who closes what it kept. */
+  /** Ends the user and closes its resources. */
   @Override
   public void close() {
     user.end();

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The loading, planning and preparing of a test on a drone, which may take long: on a thread of its
- * own. When it is given up meanwhile, what was prepared all the same is cleaned up.
+ * Loads, plans and prepares a test on a separate thread, since that can be slow. If it is
+ * cancelled, anything already prepared is cleaned up.
  *
  * <p>Used by one thread at a time: the drone's, and by its own.
  */
@@ -46,14 +46,14 @@ public final class Preparation {
   private boolean givenUp;
   private volatile boolean needsBundle;
 
-  /** How far the preparation is; what cleans up must not be interrupted. */
+  /** The stage of the preparation. Cleanup must not be interrupted. */
   private enum Stage {
     WORKING,
     CLEANING,
     KEPT
   }
 
-  /** Begins. */
+  /** Starts the preparation. */
   public Preparation(DroneSettings settings, String run, Message.Announcement announce) {
     this.settings = settings;
     this.run = run;
@@ -71,7 +71,7 @@ public final class Preparation {
   /**
    * Returns the prepared test, once done.
    *
-   * @throws RefusedException saying why there is none
+   * @throws RefusedException if the test could not be prepared
    */
   public DroneTestContext result() throws RefusedException, InterruptedException {
     try {
@@ -88,7 +88,7 @@ public final class Preparation {
     }
   }
 
-  /** Gives it up: interrupts it, and does not wait. */
+  /** Cancels the preparation. If it is still running, interrupts it without waiting. */
   public void giveUp() throws InterruptedException {
     if (isKeptWhenGivenUp()) {
       try {
@@ -153,7 +153,7 @@ public final class Preparation {
     return needsBundle;
   }
 
-  /** Waits for the message with the test, which the leader sends once it is told. */
+  /** Waits for the bundle, which the leader sends on request. */
   private Optional<byte[]> awaitBundle(InlineAddress address)
       throws IOException, InterruptedException {
     String channel = new Channels(settings.namespace()).bundle(run);

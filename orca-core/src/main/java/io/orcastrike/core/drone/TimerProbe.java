@@ -4,8 +4,8 @@ import io.orcastrike.core.recorder.MetricsRecorder;
 import io.orcastrike.spi.Clock;
 
 /**
- * Measures how late a virtual thread wakes that wants to be woken every 10 ms: the generator's own
- * lateness, also where no arrivals are due.
+ * Measures how late a virtual thread wakes from a 10 ms timer. This shows the drone's own lag even
+ * when no arrivals are due.
  */
 final class TimerProbe implements Runnable {
   private static final long EVERY = 10_000_000L;
@@ -17,7 +17,7 @@ final class TimerProbe implements Runnable {
   private volatile boolean stopped;
 
   /**
-   * Makes a probe.
+   * Creates a probe.
    *
    * @param from when it begins: the end of warm-up
    */

@@ -17,14 +17,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where a drone keeps results that no leader acknowledged: in a file of the form of a journal.
+ * Saves batches that no leader acknowledged to a file in journal format.
  *
  * <p>Used by one thread at a time.
  */
 public final class UnsentBatches {
   private static final Logger LOG = LoggerFactory.getLogger(UnsentBatches.class);
 
-  /** How the name of such a file begins; the run's id and the drone's follow. */
+  /** The file name prefix, followed by the run id and the drone id. */
   private static final String NAME = "unsent-";
 
   private final Optional<Path> folder;
@@ -33,14 +33,14 @@ public final class UnsentBatches {
   /**
    * Keeps files in a folder.
    *
-   * @param folder empty: nothing is kept, only said
+   * @param folder if empty, batches are not saved and only a warning is logged
    */
   public UnsentBatches(Optional<Path> folder) {
     this.folder = folder;
   }
 
   /**
-   * Tells whether the folder of a run has files that drones have made so.
+   * Tells whether a run's folder contains files of unsent batches.
    *
    * @throws IOException if it cannot be read
    */
@@ -49,9 +49,9 @@ public final class UnsentBatches {
   }
 
   /**
-   * Returns what those files hold.
+   * Reads the unsent batches in a run's folder.
    *
-   * @throws IOException if one of them cannot be read
+   * @throws IOException if a file cannot be read
    */
   public static List<Envelope> in(Path run) throws IOException {
     Codec codec = new Codec();
@@ -70,7 +70,7 @@ public final class UnsentBatches {
     return all;
   }
 
-  /** They may lie beside the journal, or where everybody looks first. */
+  /** Finds the files, either next to the journal or at the top of the run's folder. */
   private static List<Path> files(Path run) throws IOException {
     List<Path> found = new ArrayList<>();
     for (Path folder : List.of(run, PrivateFolder.in(run))) {

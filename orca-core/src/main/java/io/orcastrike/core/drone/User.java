@@ -16,7 +16,7 @@ public final class User {
   private final long number;
   private volatile @Nullable IterationRun running;
 
-  /** The latest; a list, since users are many and what each keeps is little. */
+  /** The newest resource. A linked list, since there are many users with few resources each. */
   private @Nullable Kept kept;
 
   private record Kept(Object key, AutoCloseable thing, @Nullable Kept before) {}
@@ -42,7 +42,7 @@ public final class User {
     return running;
   }
 
-  /** Returns what the user keeps under a key, made when there is none yet. */
+  /** Returns the user's resource for a key, creating it if absent. */
   @SuppressWarnings("unchecked") // a key's maker makes things of one type
   synchronized <T extends AutoCloseable> T keep(Object key, Supplier<T> maker) {
     for (Kept each = kept; each != null; each = each.before) {
@@ -55,7 +55,7 @@ public final class User {
     return made;
   }
 
-  /** An identity hash is slow to make, and an arrival is in a set as soon as it begins. */
+  /** Avoids the slow identity hash, since each arrival adds its user to a set. */
   @Override
   public int hashCode() {
     return Long.hashCode(number);
@@ -66,7 +66,7 @@ public final class User {
     return this == other;
   }
 
-  /** Closes what it kept, the latest first: the user has ended. */
+  /** Ends the user and closes its resources, newest first. */
   public synchronized void end() {
     while (kept != null) {
       AutoCloseable thing = kept.thing;

@@ -24,7 +24,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
   /** How often the curve is looked at. */
   private static final long TICK = 10_000_000L;
 
-  /** How often all users are looked at, also when the curve stands still. */
+  /** How often all users are checked, even if the curve is flat. */
   private static final long LOOK_AROUND = 1_000_000_000L;
 
   private final WorkloadRun run;
@@ -33,13 +33,13 @@ final class UserDriver implements WorkloadDriver, Runnable {
   private final long pacing;
   private final Queue<Assignment> added = new ConcurrentLinkedQueue<>();
 
-  /** Of the driver's thread; in the order of their numbers, but for those taken over. */
+  /** Confined to the driver's thread. Ordered by number, except for users taken over. */
   private final List<UserSlot> users = new ArrayList<>();
 
   private volatile int held;
   private final AtomicInteger exhausted = new AtomicInteger();
 
-  /** Users whose next iteration found no row, though the load is not meant to end with them. */
+  /** Counts users that ran out of rows before the load was meant to end. */
   private final AtomicInteger unfed = new AtomicInteger();
 
   private final WakeableSleep naps = new WakeableSleep();
@@ -134,7 +134,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
     }
   }
 
-  /** Takes up the users of assignments that were added. */
+  /** Adds the users of new assignments. */
   private void adopt() {
     for (Assignment assignment = added.poll(); assignment != null; assignment = added.poll()) {
       for (long user = assignment.first(); user < maxUsers; user += assignment.stride()) {
@@ -161,7 +161,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
     }
   }
 
-  /** Due times are kept in the time of the profile, which a pause stops. */
+  /** Runs a user. Due times are in profile time, which stops during a pause. */
   private void live(UserSlot slot) {
     long user = slot.user().number();
     long now = run.clock().nanos();
@@ -200,7 +200,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
   }
 
   /**
-   * Waits, and returns the time; never when the load ended meanwhile, or this user's part of it.
+   * Waits until due and returns the time, or {@code NEVER} if the load or this user ended first.
    */
   private long awaitDue(long user, long due, long from) {
     long now = from;
@@ -216,7 +216,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
     return SteeredTime.NEVER;
   }
 
-  /** A pause between when it was due and its start is not its user's to have waited for. */
+  /** Runs one iteration. A pause of the run does not count as the user's waiting time. */
   private boolean iterate(long number, User user, long due, long free, long now) {
     long shift = now - run.profileAt(now);
     IterationRun iteration = new IterationRun(run, number, user, due + shift);
@@ -228,9 +228,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
     return !Thread.interrupted() || !stopping;
   }
 
-  /**
-   * Counts a start that a paced user missed by too much, since its iteration before took so long.
-   */
+  /** Drops a start that a paced user missed because its previous iteration took too long. */
   private void drop(long profileDue) {
     long due = run.t0() + run.schedule().time().leaves(profileDue);
     boolean warm = run.isWarmUp(due);

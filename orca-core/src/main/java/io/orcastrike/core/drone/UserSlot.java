@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <p>Safe for use by many threads; {@link #turn} belongs to the user's own thread.
  */
 final class UserSlot {
-  /** A user who has changed hands goes on from a turn that no drone before can have reached. */
+  /** The turn offset for each handover of a user. No earlier drone can have reached it. */
   private static final long TURNS_OF_A_DRONE = 1L << 31;
 
   private static final int RESTING = 0;
@@ -21,7 +21,7 @@ final class UserSlot {
   private long turn;
 
   /**
-   * Makes a resting user.
+   * Creates an idle user.
    *
    * @param from nanoseconds from T0 at which this drone may begin
    * @param moves how often the user has changed hands

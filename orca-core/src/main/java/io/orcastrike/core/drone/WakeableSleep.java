@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Lets threads of users wait for their next start, and wakes them all when the load ends or is
- * steered, without ever interrupting the author's code that such a thread may just have entered.
+ * A sleep for user threads that ends early when the load ends or is steered. Waking never
+ * interrupts the author's code, even if a thread has just entered it.
  *
  * <p>Safe for use by many threads.
  */
@@ -24,7 +24,7 @@ final class WakeableSleep {
 
   private record Nap(Thread thread, AtomicInteger state) {}
 
-  /** Returns how often all were woken. */
+  /** Returns the wake-up count. */
   long roused() {
     return roused.get();
   }
@@ -32,8 +32,8 @@ final class WakeableSleep {
   /**
    * Waits until a time.
    *
-   * @param seen how often all had been woken when the time was found out
-   * @return false when all were woken since
+   * @param seen the wake-up count when the time was computed
+   * @return false if there has been a wake-up since
    */
   boolean sleepUntil(Clock clock, long nanos, long seen) {
     Nap nap = new Nap(Thread.currentThread(), new AtomicInteger(ASLEEP));
@@ -59,13 +59,13 @@ final class WakeableSleep {
     return false;
   }
 
-  /** Wakes all, now and from now on. */
+  /** Wakes all sleepers and prevents further sleeps. */
   void end() {
     over = true;
     rouse();
   }
 
-  /** Wakes all who wait now. */
+  /** Wakes all current sleepers. */
   void rouse() {
     roused.incrementAndGet();
     for (Nap nap : naps) {

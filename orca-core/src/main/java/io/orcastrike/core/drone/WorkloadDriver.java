@@ -24,32 +24,33 @@ sealed interface WorkloadDriver permits ArrivalDriver, UserDriver, IterationDriv
   /** Begins, on threads of its own that inherit the caller's context class loader. */
   void start();
 
-  /** Starts nothing more from now on. */
+  /** Stops starting iterations. */
   void stop();
 
-  /** The load's time is over: starts nothing more but what was due before. */
+  /** Signals the end of the load. Only iterations already due may still start. */
   void end();
 
-  /** Tells whether it starts nothing more. */
+  /** Tells whether it has stopped starting iterations. */
   boolean isStopped();
 
-  /** Returns what made it end before its time by itself. */
+  /** Returns the failure that ended it early, if any. */
   Optional<Throwable> failure();
 
-  /** Makes a part of a lost drone's load too, where this kind of load can be moved. */
+  /** Takes over part of a lost drone's load, if this kind of load can be moved. */
   void takeOver(Assignment assignment);
 
   /**
    * Changes the load. The workload's schedule has changed already.
    *
-   * @param steered the schedule with a change more
+   * @param steered the schedule including the new change
    * @param instant of the change, in nanoseconds from T0
    */
   void steer(Schedule steered, long instant);
 
   /**
-   * Returns how many iterations of its own were never due, neither begun nor dropped. Of users, who
-   * plan none beforehand, those for which one had no row left; empty: none. Final once stopped.
+   * Returns how many of its iterations never became due, so were neither started nor dropped. For a
+   * user profile, counts the users that ran out of rows, or is empty if none did. Final once
+   * stopped.
    */
   OptionalLong notReached();
 }

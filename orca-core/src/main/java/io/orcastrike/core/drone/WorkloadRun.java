@@ -10,7 +10,7 @@ import io.orcastrike.spi.Clock;
 import java.util.List;
 
 /**
- * A workload while a drone runs its part of it: what all its iterations share.
+ * The state shared by all iterations of a workload on one drone.
  *
  * <p>Safe for use by many threads.
  */
@@ -68,12 +68,12 @@ public final class WorkloadRun {
     return t0 + schedule.end();
   }
 
-  /** Goes on by a schedule with a change more. */
+  /** Switches to a schedule that includes a new load change. */
   void steer(Schedule steered) {
     schedule = steered;
   }
 
-  /** Returns τ at an instant of the clock. */
+  /** Returns the profile time τ at a clock time. */
   long profileAt(long nanos) {
     return schedule.time().profileAt(nanos - t0);
   }
@@ -102,7 +102,7 @@ public final class WorkloadRun {
    * Counts an iteration as begun; from now on it can be cut.
    *
    * @param now the time
-   * @return false when the load has ended, or the lease: it must not be run
+   * @return false if the load or the lease has ended, so the iteration must not run
    */
   boolean admit(IterationRun iteration, long now) {
     if (!lease.holds(now) || !inFlight.begin(iteration)) {
@@ -112,7 +112,7 @@ public final class WorkloadRun {
     return true;
   }
 
-  /** Records by how much an iteration's body began late for reasons of the drone. */
+  /** Records the start delay caused by the drone. */
   void lag(IterationRun iteration, long start, long slotFree) {
     if (schedule.hasDueTimes() && !iteration.isWarmUp()) {
       recorder.lag(start, start - Math.max(iteration.due(), slotFree));
@@ -123,7 +123,7 @@ public final class WorkloadRun {
     inFlight.end(iteration);
   }
 
-  /** Notes that an iteration failed for lack of something on this drone. */
+  /** Notes that an iteration failed because of a resource shortage on this drone. */
   void lacked(Shortage shortage) {
     recorder.lacked(shortage);
   }

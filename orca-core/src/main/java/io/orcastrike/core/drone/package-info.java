@@ -1,5 +1,5 @@
 /**
- * A drone: prepares a test, starts its iterations when they are due, and reports how it did itself.
+ * The drone: prepares a test, starts its iterations when they are due, and reports its own health.
  */
 @NullMarked
 package io.orcastrike.core.drone;

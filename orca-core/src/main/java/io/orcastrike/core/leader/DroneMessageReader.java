@@ -8,8 +8,9 @@ import io.orcastrike.core.protocol.Header;
 import io.orcastrike.core.protocol.Message;
 
 /**
- * Reads what drones say to a leader. Whoever holds a drone's password may say anything: so each
- * field is held against the plan, the leader's own clock or a fixed limit, here and nowhere else.
+ * Decodes and validates drone messages for the leader. Anyone with a drone's password can send
+ * anything. So this is the one place that checks each field against the plan, the leader's clock or
+ * a fixed limit.
  *
  * <p>Safe for use by many threads.
  */
@@ -20,7 +21,7 @@ public final class DroneMessageReader {
   private final Codec codec;
   private final PlanNames names;
 
-  /** Makes it for a run of a plan. */
+  /** Creates a reader for a run of the plan. */
   public DroneMessageReader(Codec codec, Plan plan) {
     this.codec = codec;
     this.names = new PlanNames(plan);
@@ -30,7 +31,7 @@ public final class DroneMessageReader {
    * Reads a message of a drone.
    *
    * @param elapsedNanos since T0, by the leader's clock; 0 before
-   * @throws CodecException if it is none, or breaks a rule; it names the drone where that is known
+   * @throws CodecException if the message is malformed or breaks a rule; names the drone if known
    */
   public Envelope read(byte[] bytes, long elapsedNanos) throws CodecException {
     Envelope said;

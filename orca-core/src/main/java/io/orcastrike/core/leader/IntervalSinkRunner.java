@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Feeds a sink with the run's record, from the run's folder and at the sink's own pace. */
+/** Passes recorded intervals from the run's folder to a sink, at the sink's own pace. */
 final class IntervalSinkRunner implements SinkRunner.Between {
   private static final Duration LOOK = Duration.ofMillis(200);
   private static final Duration MAX_CHECKING = Duration.ofSeconds(15);
@@ -30,7 +30,7 @@ final class IntervalSinkRunner implements SinkRunner.Between {
     this.calls = new SinkRunner(sink, this);
   }
 
-  /** Returns the feed of the sink's other calls. */
+  /** Returns the runner for the sink's other calls. */
   SinkRunner calls() {
     return calls;
   }
@@ -39,7 +39,7 @@ final class IntervalSinkRunner implements SinkRunner.Between {
     return sink.isRequired();
   }
 
-  /** Returns what was delivered; never all of it where the sink did not take all of it. */
+  /** Returns the delivery status. It is never complete if the sink missed anything. */
   Delivery delivery() {
     Delivery said;
     try {
@@ -83,7 +83,7 @@ final class IntervalSinkRunner implements SinkRunner.Between {
     return LOOK;
   }
 
-  /** Hands over what the run has recorded since; what fails is not tried again here. */
+  /** Passes on the intervals recorded since the last call. Does not retry failures. */
   @Override
   public void run() throws Exception {
     if (record == null) {

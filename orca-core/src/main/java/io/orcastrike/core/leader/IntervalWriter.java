@@ -11,7 +11,7 @@ import io.orcastrike.report.Interval;
 import java.util.List;
 
 /**
- * Writes what each drone, and all together, did interval by interval.
+ * Writes the intervals of each drone and of the whole team.
  *
  * <p>Used by one thread at a time.
  */
@@ -28,12 +28,12 @@ final class IntervalWriter {
     this.drones = new DroneIntervalMerger(team.size(), this::record);
   }
 
-  /** Adds what was merged of a batch. */
+  /** Adds the merged snapshot of a batch. */
   void add(int drone, Message.Batch batch, MetricsSnapshot merged) {
     drones.add(drone, batch.number(), merged, batch.closes());
   }
 
-  /** Notes that a drone has sent its last. */
+  /** Notes that a drone has sent its last batch. */
   void finish(int drone) {
     drones.finish(drone);
   }
@@ -49,7 +49,7 @@ final class IntervalWriter {
     log.record(new JournalEntry.SwarmMetrics(interval, team.size(), lost));
   }
 
-  /** Writes what is open, since no more comes. */
+  /** Writes the open intervals once no more data will arrive. */
   void close() {
     drones.close();
   }

@@ -14,18 +14,18 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * What became of the iterations that were planned for each drone, by workload. All totals of a
- * report are sums of these.
+ * Accounts for each drone's planned iterations, by workload. All totals in a report are sums of
+ * these.
  */
 public final class IterationBalance {
   private final List<Map<String, Totals>> drones = new ArrayList<>();
 
   /**
-   * Draws the balance.
+   * Computes the balance.
    *
-   * @param plan as the run's steering has made it
-   * @param told what has arrived of each drone, by place in the team
-   * @param lasts what each said at its end, where it did
+   * @param plan the plan with steering applied
+   * @param told the counts received from each drone, by index
+   * @param lasts the final reports of the drones that sent one
    */
   public IterationBalance(
       RunPlan plan,
@@ -62,7 +62,7 @@ public final class IterationBalance {
     return sums;
   }
 
-  /** Returns the totals of a drone, by its place in the team. */
+  /** Returns a drone's totals, by its index in the team. */
   public Totals drone(int number) {
     return drones.get(number).values().stream().reduce(Totals.ZERO, Totals::plus);
   }

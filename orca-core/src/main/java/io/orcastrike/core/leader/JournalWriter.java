@@ -12,9 +12,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the files of a run as it goes on: the journal, with all that the leader decided and
- * received, from which {@link RunRecovery} makes the report of a leader that died; and the
- * intervals, which {@link JournalReader} reads for sinks. Without a folder it writes nothing.
+ * Writes a run's journal and interval file. The journal holds everything the leader decided and
+ * received, so {@link RunRecovery} can produce a report if the leader dies. {@link JournalReader}
+ * reads the intervals for sinks. Without a folder, nothing is written.
  *
  * <p>Used by one thread at a time.
  */
@@ -29,10 +29,10 @@ public class JournalWriter implements AutoCloseable {
   }
 
   /**
-   * Begins the files of a run, in place of an earlier one's.
+   * Creates a run's files, replacing those of an earlier run.
    *
    * @param folder empty: nothing is written
-   * @throws IOException if they cannot be made, or a leader still writes there
+   * @throws IOException if they cannot be created, or a leader is still writing there
    */
   public static JournalWriter begin(Optional<Path> folder) throws IOException {
     if (folder.isEmpty()) {
@@ -49,7 +49,7 @@ public class JournalWriter implements AutoCloseable {
     }
   }
 
-  /** Begins only the intervals anew, as they come again from a journal that is read. */
+  /** Recreates only the interval file, which replaying the journal fills again. */
   public static JournalWriter ofRecovery(Path folder) throws IOException {
     return new JournalWriter(null, beginIntervals(folder));
   }
@@ -59,7 +59,7 @@ public class JournalWriter implements AutoCloseable {
     return JournalFile.create(folder.resolve(JournalReader.NAME));
   }
 
-  /** Adds an entry to the journal; it is safe after the next {@link #sync}. */
+  /** Appends an entry to the journal. It is durable after the next {@link #sync}. */
   void append(JournalEntry entry) throws IOException {
     if (journal != null) {
       journal.append(codec.encode(entry));

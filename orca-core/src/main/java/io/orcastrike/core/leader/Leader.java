@@ -39,8 +39,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Leads one run: announces the test, starts the team, merges what it sends, has it judged, and
- * reports. One thread does what the state machine says.
+ * Leads one run: announces the test, starts the team, merges and evaluates its results, and
+ * reports. One thread carries out the state machine's effects.
  */
 public final class Leader {
   private static final Logger LOG = LoggerFactory.getLogger(Leader.class);
@@ -53,7 +53,7 @@ public final class Leader {
   /** How much longer than its plan a run may take before it is aborted. */
   private static final long MAX_OVERDUE = 60 * SECOND;
 
-  /** All stand in the result. */
+  /** Limited because the result lists every command. */
   private static final int MAX_COMMANDS = 1_000;
 
   private final TestLifecycle test;
@@ -80,10 +80,10 @@ public final class Leader {
   private long progressAt;
 
   /**
-   * Makes the leader of a run.
+   * Creates the leader of a run.
    *
-   * @param bundle the test, where the leader sends it to the drones
-   * @param everyone how many drones there are at all; 0: unknown
+   * @param bundle the test, if the leader sends it to the drones
+   * @param everyone the total number of drones; 0 if unknown
    */
   public Leader(
       TestLifecycle test,
@@ -107,22 +107,22 @@ public final class Leader {
     this.log = log;
   }
 
-  /** Ends the run before its time; from any thread. */
+  /** Ends the run early. Thread-safe. */
   public void end(StopReason ending) {
     endings.add(ending);
   }
 
-  /** Asks for another load; from any thread. */
+  /** Requests a load change. Thread-safe. */
   public SteeringResponse steer(SteeringCommand command, String by) throws InterruptedException {
     return requests.ask(command, by);
   }
 
-  /** Returns how the run stood last; from any thread. */
+  /** Returns the latest progress. Thread-safe. */
   public Optional<Progress> progress() {
     return Optional.ofNullable(latest);
   }
 
-  /** Leads the run to its end and returns what it came to; called once. */
+  /** Leads the run to its end and returns the report. Called once. */
   public RunReport lead() throws InterruptedException {
     try {
       Optional<String> refusal = sinks.check();
@@ -147,9 +147,9 @@ public final class Leader {
   }
 
   /**
-   * Returns what a leader that died had received, without leading the run any further.
+   * Builds a report from the journal of a leader that died. The run is not resumed.
    *
-   * @param unsent what drones have kept, since nobody took it
+   * @param unsent unacknowledged batches that drones saved
    */
   public RunReport report(RunRecovery recovery, List<Envelope> unsent)
       throws IOException, InterruptedException {
@@ -172,7 +172,7 @@ public final class Leader {
     return sinks.end(reports.build(Optional.ofNullable(results), leader));
   }
 
-  /** Writes the intervals that are not full. */
+  /** Writes the remaining partial intervals. */
   private void endRecord() {
     if (results != null && intervals != null) {
       intervals.close();
@@ -216,7 +216,7 @@ public final class Leader {
         .build();
   }
 
-  /** Does what was asked of the run; answers once it is journalled and said. */
+  /** Applies queued commands. Returns the responses to give after journaling and sending. */
   private List<Runnable> obey(LeaderStateMachine leader, List<Effect> effects) throws IOException {
     List<Runnable> answers = new ArrayList<>();
     for (SteeringQueue.Request next = requests.next(); next != null; next = requests.next()) {
@@ -296,7 +296,7 @@ public final class Leader {
     return new Header(Header.VERSION, run, process, process, 0, clock.wallNanos());
   }
 
-  /** What is too large to be announced would never be heard of, and nobody would say why. */
+  /** Fails the run if the announcement is too large. It would otherwise be lost silently. */
   private boolean isSendable(String run, Message.Announcement announce) {
     int size = codec.encode(new Envelope(header(run), announce)).length;
     if (size > MAX_ANNOUNCE_BYTES) {
@@ -312,7 +312,7 @@ public final class Leader {
     return size <= MAX_ANNOUNCE_BYTES;
   }
 
-  /** Frees the drones when nothing can be journalled any more: to end load is safe at any time. */
+  /** Releases the drones without journaling, after a failure. Ending the load is always safe. */
   private void letGo() {
     LeaderStateMachine leader = machine;
     if (leader != null) {
@@ -328,7 +328,9 @@ public final class Leader {
     return clock.wallNanos() + timing.quorumWithin().toNanos();
   }
 
-  /** Returns how long the load has lasted at most: this machine may have been suspended. */
+  /**
+   * Returns an upper bound on the elapsed load time, since this machine may have been suspended.
+   */
   private long elapsed() {
     return results == null ? 0 : Math.max(now().wall(), clock.wallNanos()) - t0;
   }
@@ -342,7 +344,7 @@ public final class Leader {
     return leader.order(order, ending.reason(), now());
   }
 
-  /** Records and merges first, makes it safe, and only then sends. */
+  /** Journals and merges, syncs to disk, and only then sends. */
   private void perform(List<Effect> effects) throws IOException {
     take(effects);
     log.sync();
@@ -401,7 +403,7 @@ public final class Leader {
     sinks.started(reports.info());
   }
 
-  /** Nobody waits any more for what a lost drone may still send; what comes is merged. */
+  /** Stops waiting for a lost drone's data. Data that still arrives is merged. */
   private void lost(Effect.Lost lost) {
     reports.lost(lost.loss(), lost.reason());
     if (results != null && intervals != null) {
@@ -430,8 +432,8 @@ public final class Leader {
   }
 
   /**
-   * Ends the run where a threshold or time demands it, and once a second shows how it stands: the
-   * first time before the load begins, which code that runs for the first time would disturb.
+   * Ends the run if a threshold or timeout requires it, and publishes progress once a second. The
+   * first update precedes the load, so that cold code does not disturb it.
    */
   private void watch(LeaderStateMachine leader) {
     RunResults current = results;
@@ -473,7 +475,7 @@ public final class Leader {
     }
   }
 
-  /** By the wall clock as it was at the beginning: one that is set must not move the run. */
+  /** Derives wall time from the monotonic clock, so that clock adjustments do not shift the run. */
   private ClockReading now() {
     long nanos = clock.nanos();
     return new ClockReading(nanos, nanos + clockGap);

@@ -21,20 +21,20 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * What a leader hears: its drones, and on a channel of their own its heartbeats that come back.
+ * Receives drone messages for the leader, and its own echoed heartbeats on a separate channel.
  *
  * <p>Used by one thread at a time.
  */
 final class LeaderInbox implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderInbox.class);
 
-  /** What is read at a time takes so much memory: who says much must not keep a leader busy. */
+  /** The memory limit for one round of reading, so that a flood cannot keep the leader busy. */
   private static final long MAX_BYTES = 32 << 20;
 
-  /** What a message takes at least, whatever it holds. */
+  /** The minimum memory counted per message. */
   private static final long BASE_BYTES = 32 << 10;
 
-  /** Beyond, who sends nonsense does not fill the log. */
+  /** Limits warnings, so that invalid messages cannot flood the log. */
   private static final int MAX_LOGGED = 20;
 
   private final Codec codec;
@@ -45,7 +45,7 @@ final class LeaderInbox implements AutoCloseable {
   private int dropped;
 
   /**
-   * Hears a run from now on.
+   * Subscribes to a run's channels.
    *
    * @throws IOException if the transport cannot be subscribed to
    */
@@ -65,9 +65,9 @@ final class LeaderInbox implements AutoCloseable {
   }
 
   /**
-   * Has the leader's machine take what has come, and returns what it wants done.
+   * Passes received messages to the state machine and returns its effects.
    *
-   * @param timeout for which the first message is waited for
+   * @param timeout how long to wait for the first message
    * @param elapsedNanos since T0
    */
   List<Effect> next(LeaderStateMachine leader, Duration timeout, long elapsedNanos)
@@ -89,7 +89,7 @@ final class LeaderInbox implements AutoCloseable {
     return effects;
   }
 
-  /** Returns how much memory the message takes. */
+  /** Handles a message and returns its memory size. */
   private long hear(
       LeaderStateMachine leader, byte[] bytes, long elapsedNanos, List<Effect> effects) {
     try {

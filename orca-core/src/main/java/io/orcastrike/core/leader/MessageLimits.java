@@ -12,23 +12,26 @@ import io.orcastrike.report.SlowIteration;
 import java.util.Collection;
 
 /**
- * What a drone can claim at an instant of a run: each method throws an {@link
- * IllegalArgumentException} at what cannot be true.
+ * Checks that a drone's message is plausible at a given time in the run. Each method throws {@link
+ * IllegalArgumentException} for impossible values.
  *
  * <p>Used by one thread at a time, for one message.
  */
 final class MessageLimits {
   private static final long SECOND = 1_000_000_000L;
 
-  /** By how much the clocks of leader and drone may be apart, and the share by which they drift. */
+  /** The tolerated clock offset between leader and drone, followed by the tolerated drift. */
   private static final long APART = 5 * SECOND;
 
   private static final long DRIFT = 1_000;
 
-  /** Sums of what one message may count stay numbers, however long the run. */
+  /** Limits the counts in one message, so that sums do not overflow in a long run. */
   private static final long MAX_COUNTED = 10_000_000_000L;
 
-  /** For each second of a run, and how many at once after some time without the bus. */
+  /**
+   * The maximum batches per second of a run, followed by the backlog allowed after a transport
+   * outage.
+   */
   private static final int MAX_BATCHES = 64;
 
   private static final int MAX_SECONDS_HELD = 120;
@@ -42,7 +45,7 @@ final class MessageLimits {
   private long counted;
 
   /**
-   * Makes it for a message.
+   * Creates the limits for one message.
    *
    * @param elapsedNanos since T0, by the leader's clock
    */
@@ -168,7 +171,7 @@ final class MessageLimits {
     sums.loads().forEach(load -> names.requireWorkload(load.workload()));
   }
 
-  /** Checks by how much a rate may be multiplied. */
+  /** Checks a rate factor. */
   void factor(double factor) {
     rule(factor >= 0 && factor < Double.MAX_VALUE, "maxFactor", Double.MAX_VALUE, factor);
   }
@@ -177,7 +180,7 @@ final class MessageLimits {
     rule(share >= 0 && share <= MAX_COUNTED, what, MAX_COUNTED, share);
   }
 
-  /** Before T0 is possible, but not long before. */
+  /** Checks a time. It may be before T0, but not by much. */
   private void micros(String what, long micros) {
     long latest = latestNanos / 1_000;
     rule(micros >= -latest && micros <= latest, what, latest, micros);

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The names of a plan's workloads and scenarios: a drone that tells of others has another plan, or
- * means harm.
+ * The names of a plan's workloads and scenarios. A drone that reports other names has a different
+ * plan or is malicious.
  *
  * <p>Immutable.
  */
@@ -31,19 +31,19 @@ final class PlanNames {
   /**
    * Checks the name of a workload.
    *
-   * @throws IllegalArgumentException if the plan has none of it
+   * @throws IllegalArgumentException if the plan has no such workload
    */
   void requireWorkload(String workload) {
     require(scenarios.containsKey(workload), "a workload", workload);
   }
 
-  /** Checks the name of a workload's scenario, likewise. */
+  /** Checks that the workload has the scenario. */
   void requireScenario(String workload, String scenario) {
     requireWorkload(workload);
     require(scenarios.getOrDefault(workload, Set.of()).contains(scenario), "a scenario", scenario);
   }
 
-  /** Checks the name of a scenario of any workload, likewise. */
+  /** Checks that some workload has the scenario. */
   void requireScenario(String scenario) {
     boolean isKnown =
         scenario.equals(SeriesKey.OTHER)

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Puts what was measured in the order in which the plan names its scenarios. */
+/** Sorts results by the order of the scenarios in the plan. */
 record PlanOrder(List<Place> places) {
   record Place(String workload, String scenario) {}
 
@@ -25,12 +25,12 @@ record PlanOrder(List<Place> places) {
     return new PlanOrder(places);
   }
 
-  /** Returns the series, those of a scenario as they were. */
+  /** Sorts series, keeping their order within a scenario. */
   List<SeriesStats> series(List<SeriesStats> series) {
     return series.stream().sorted(Comparator.comparingInt(each -> placeOf(each.key()))).toList();
   }
 
-  /** Returns the time series, those of a scenario as they were. */
+  /** Sorts time series, keeping their order within a scenario. */
   List<TimeSeries> timeSeries(List<TimeSeries> timeSeries) {
     return timeSeries.stream()
         .sorted(Comparator.comparingInt(each -> placeOf(each.key())))
@@ -41,7 +41,7 @@ record PlanOrder(List<Place> places) {
     return places.indexOf(new Place(key.workload(), key.scenario()));
   }
 
-  /** Returns the checks, those of a scenario as they were. */
+  /** Sorts checks, keeping their order within a scenario. */
   List<CheckResult> checks(List<CheckResult> checks) {
     List<String> scenarios = places.stream().map(Place::scenario).toList();
     return checks.stream()

@@ -38,7 +38,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts together what a run came to.
+ * Assembles the report of a run.
  *
  * <p>Used by one thread at a time: the leader's.
  */
@@ -75,7 +75,7 @@ public final class ReportAssembler {
     return options.maxLag();
   }
 
-  /** Returns how the journal begins. */
+  /** Returns the journal's first entry. */
   JournalEntry.RunStarted opening(Message.Announcement announce) {
     return new JournalEntry.RunStarted(
         runId,
@@ -103,12 +103,12 @@ public final class ReportAssembler {
     return List.copyOf(lost);
   }
 
-  /** Notes what keeps the run from being led at all. */
+  /** Records a failure that prevents the run from proceeding. */
   void fail(Verdict verdict, String reason) {
     failure = new StopReason(verdict, reason, true);
   }
 
-  /** Notes what the leader could not go on after; a disk that is full is not its own fault. */
+  /** Records an exception that stopped the leader. A full disk is not an internal error. */
   void fail(Exception thrown) {
     Throwable cause = thrown instanceof UncheckedIOException ? thrown.getCause() : thrown;
     if (cause instanceof FileSystemException unwritable) {
@@ -122,7 +122,7 @@ public final class ReportAssembler {
     }
   }
 
-  /** Notes what ends the run before its time; the first counts. */
+  /** Records why the run ends early. The first reason wins. */
   void ending(StopReason given) {
     if (ending == null) {
       ending = given;
@@ -137,7 +137,7 @@ public final class ReportAssembler {
     warnings.add(warning);
   }
 
-  /** Notes a command by which somebody steered the run, or tried to. */
+  /** Records a steering command, accepted or not. */
   void steered(SteeringEvent command) {
     steering.add(command);
   }
@@ -175,7 +175,7 @@ public final class ReportAssembler {
         .build();
   }
 
-  /** Returns what the run came to. */
+  /** Builds the report. */
   RunReport build(Optional<RunResults> measured, @Nullable LeaderStateMachine machine) {
     addAskedWarnings();
     addSteeringWarning();
@@ -263,7 +263,7 @@ public final class ReportAssembler {
         .build();
   }
 
-  /** Returns how many iterations may have ended without a word of it. */
+  /** Returns how many iterations may have ended unreported. */
   private long unknown(Totals totals) {
     return losses.isEmpty() ? totals.planned() : totals.undelivered() + totals.interrupted();
   }
@@ -352,7 +352,7 @@ public final class ReportAssembler {
     }
   }
 
-  /** What runs here. */
+  /** The Orca and Java versions of this process. */
   private static final class Versions {
     private Versions() {}
 

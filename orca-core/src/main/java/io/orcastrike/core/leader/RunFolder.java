@@ -9,18 +9,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Where the files of a run are: the folder that was asked for, a temporary one where only a sink
- * needs the intervals, or none.
+ * The folder for a run's files. If none was requested but a sink needs the intervals, it is
+ * temporary.
  *
- * @param path none: nothing is kept
+ * @param path empty if no files are kept
  * @param temporary whether it is removed after the run
  */
 public record RunFolder(Optional<Path> path, boolean temporary) implements AutoCloseable {
   /**
    * Returns the folder of a run.
    *
-   * @param asked for; empty: none was
-   * @param isNeeded whether something reads files of the run while it goes on
+   * @param asked the requested folder, if any
+   * @param isNeeded whether anything reads the files during the run
    */
   public static RunFolder of(Optional<Path> asked, boolean isNeeded) throws IOException {
     if (asked.isPresent()) {

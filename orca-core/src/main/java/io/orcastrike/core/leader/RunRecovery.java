@@ -12,8 +12,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the journal of a run whose leader died, so that its report can be made of what that leader
- * had received.
+ * Reads the journal of a run whose leader died, to build a report from the data it received.
  *
  * <p>Used by one thread at a time.
  */
@@ -50,7 +49,7 @@ public final class RunRecovery implements AutoCloseable {
   }
 
   /**
-   * Returns the next entry; null: there is no more.
+   * Returns the next entry, or null at the end.
    *
    * @throws IOException if it cannot be read
    */
@@ -79,7 +78,7 @@ public final class RunRecovery implements AutoCloseable {
     return started.announce();
   }
 
-  /** Returns what was chosen for the run. */
+  /** Returns the run's settings. */
   public RunSettings options() {
     Message.Announcement announce = announce();
     return RunSettingsBuilder.builder()

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What was chosen for a run by whoever started it.
+ * The settings that a run was started with.
  *
- * @param test where every drone finds it
+ * @param test the address at which drones find the test
  * @param lock its exact files
  */
 @RecordBuilder

@@ -15,17 +15,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Feeds all sinks of a run. Those that publish the whole record elsewhere end first, so that the
- * others can tell what became of it.
+ * Drives all sinks of a run. Interval sinks finish first, so that the others can report their
+ * delivery status.
  */
 public final class RunSinks {
-  /** Verdicts on what was measured: a run with another one has worse to tell than a sink. */
+  /** Verdicts based on measurements. Any other verdict takes priority over a sink failure. */
   private static final Set<Verdict> JUDGED =
       Set.of(Verdict.PASSED, Verdict.FAILED, Verdict.INCONCLUSIVE, Verdict.INVALID);
 
   private static final Duration MAX_ENDING = Duration.ofSeconds(60);
 
-  /** A run that made no load has little to tell, and often because of the sink. */
+  /** A run without load has little to deliver, and the sink is often why it failed. */
   private static final Duration MAX_WITHOUT_LOAD = Duration.ofSeconds(5);
 
   private final Duration maxEnding;
@@ -35,19 +35,19 @@ public final class RunSinks {
   private final List<String> unreachable = new ArrayList<>();
 
   /**
-   * Makes it.
+   * Starts a runner for each sink.
    *
-   * @param folder where the run's record is, if a sink takes it
+   * @param folder holds the run's intervals, if a sink needs them
    */
   public RunSinks(List<ResultSink> sinks, Optional<Path> folder) {
     this(sinks, folder, MAX_ENDING);
   }
 
   /**
-   * Makes it.
+   * Starts a runner for each sink.
    *
-   * @param folder where the run's record is, if a sink takes it
-   * @param maxEnding how long the end of a sink may take
+   * @param folder holds the run's intervals, if a sink needs them
+   * @param maxEnding how long a sink may take to finish
    */
   RunSinks(List<ResultSink> sinks, Optional<Path> folder, Duration maxEnding) {
     this.maxEnding = maxEnding;
@@ -64,15 +64,15 @@ public final class RunSinks {
     }
   }
 
-  /** Tells whether a sink takes the whole record. */
+  /** Tells whether any sink needs the recorded intervals. */
   public static boolean takeRecord(List<ResultSink> sinks) {
     return sinks.stream().anyMatch(IntervalSink.class::isInstance);
   }
 
   /**
-   * Finds out whether sinks can be reached; others than required ones are warned of.
+   * Checks that the sinks are reachable. An unreachable optional sink causes a warning.
    *
-   * @return why a required one cannot
+   * @return why a required sink is unreachable, if one is
    */
   Optional<String> check() throws InterruptedException {
     List<String> refusals = new ArrayList<>();
@@ -106,7 +106,7 @@ public final class RunSinks {
   /**
    * Hands all sinks the report and waits for them, for a bounded time.
    *
-   * @return the report with what became of its deliveries
+   * @return the report with its delivery results
    */
   RunReport end(RunReport report) throws InterruptedException {
     RunReport ended = deliver(report);

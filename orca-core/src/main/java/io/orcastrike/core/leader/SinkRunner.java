@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Feeds one sink on a thread of its own, so that a slow or broken sink delays nobody. It misses
- * progress when it is slow, never the start or the end.
+ * Calls one sink on its own thread, so that a slow or broken sink delays nothing else. A slow sink
+ * misses progress updates, but never the start or the end.
  */
 final class SinkRunner {
   private static final Logger LOG = LoggerFactory.getLogger(SinkRunner.class);
@@ -33,12 +33,12 @@ final class SinkRunner {
   private volatile boolean missed;
   private volatile boolean givenUp;
 
-  /** What a sink is called for; the last call ends the thread. */
+  /** A queued call to the sink. The last call ends the thread. */
   private record Call(String what, boolean last, TestCodeRunner.Action action) {}
 
-  /** What is done on the sink's thread between its start and its end, again and again. */
+  /** A task that runs repeatedly on the sink's thread between start and end. */
   interface Between extends AutoCloseable {
-    /** Nothing. */
+    /** Does nothing. */
     Between NOTHING =
         new Between() {
           @Override
@@ -53,14 +53,14 @@ final class SinkRunner {
           public void close() {}
         };
 
-    /** Returns after how long at the most it is done again. */
+    /** Returns the maximum wait between executions. */
     Duration every();
 
-    /** Does it. */
+    /** Runs the task once. */
     void run() throws Exception;
   }
 
-  /** Begins to feed a sink. */
+  /** Starts the sink's thread. */
   SinkRunner(ResultSink sink, Between between) {
     this.sink = sink;
     this.between = between;
@@ -96,10 +96,7 @@ final class SinkRunner {
     calls.add(new Call("close", true, () -> {}));
   }
 
-  /**
-   * Waits until the sink is closed, for a bounded time, after which it is interrupted; returns what
-   * went wrong since the start.
-   */
+  /** Waits for the sink to close and interrupts it on timeout. Returns all its warnings. */
   List<String> join(Duration max) throws InterruptedException {
     boolean isQuick = max.compareTo(QUIET) <= 0;
     if (!isQuick && !thread.join(QUIET)) {
@@ -114,12 +111,12 @@ final class SinkRunner {
     return warnings;
   }
 
-  /** Tells whether the sink has taken the end, in time, and all there was before. */
+  /** Tells whether the sink received all intervals and the final report in time. */
   boolean hasTakenAll() {
     return ended && !missed && !givenUp;
   }
 
-  /** Tells whether nobody waits for the sink any more, whatever it does with an interrupt. */
+  /** Tells whether the sink was abandoned, even if it ignores the interrupt. */
   boolean isGivenUp() {
     return givenUp;
   }
@@ -158,7 +155,7 @@ final class SinkRunner {
     }
   }
 
-  /** Calls; returns whether that went well. */
+  /** Runs a call and returns whether it succeeded. */
   private boolean call(Call call) throws InterruptedException {
     try {
       call.action.run();

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How a leader steers its run: what a command comes to, and the plan as it has become.
+ * Turns steering commands into load changes and tracks their effect on the plan.
  *
  * <p>Used by one thread at a time: the leader's.
  */
@@ -30,10 +30,10 @@ final class SteeringHandler {
   }
 
   /**
-   * Changes the load, where that can be.
+   * Changes the load if possible.
    *
    * @param elapsed nanoseconds from T0
-   * @param effects takes what the machine wants done about it
+   * @param effects collects the state machine's effects
    */
   SteeringResponse change(
       SteeringCommand command, long elapsed, ClockReading now, List<Effect> effects) {
@@ -85,7 +85,7 @@ final class SteeringHandler {
     return all.isEmpty() ? Progress.Steering.PLANNED : load(all.getLast());
   }
 
-  /** Returns how the load is steered at a time from T0: what was decided may not be in effect. */
+  /** Returns the steering in effect at a time since T0, ignoring changes that are still pending. */
   Progress.Steering load(long elapsed) {
     return machine.steering().reversed().stream()
         .filter(change -> change.instant() <= elapsed)
@@ -98,7 +98,7 @@ final class SteeringHandler {
     return new Progress.Steering(change.factor(), change.paused());
   }
 
-  /** Returns the plan as it has become. */
+  /** Returns the plan with steering applied. */
   RunPlan plan() {
     return plan.steered(time());
   }
@@ -112,14 +112,14 @@ final class SteeringHandler {
   }
 
   /**
-   * Returns how long the load lasts, the grace of its last iterations apart; in a pause that nobody
-   * has ended, as if it ended now.
+   * Returns the load's duration, excluding the grace period. An open pause is treated as ending
+   * now.
    */
   Duration duration(long elapsed) {
     return plan.duration(resumed(elapsed));
   }
 
-  /** Returns the same with the grace. */
+  /** Returns the load's duration, including the grace period. */
   Duration durationWithGrace(long elapsed) {
     return plan.durationWithGrace(resumed(elapsed));
   }

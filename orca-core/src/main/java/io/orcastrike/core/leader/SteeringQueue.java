@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commands on their way to the leader's thread, and its answers on theirs back.
+ * Passes steering commands to the leader's thread and returns its responses.
  *
  * <p>Safe for use by many threads.
  */
@@ -22,9 +22,9 @@ final class SteeringQueue {
   private volatile boolean closed;
 
   /**
-   * A command that waits for its answer.
+   * A command that waits for a response.
    *
-   * @param answer takes one
+   * @param answer holds at most one response
    */
   record Request(SteeringCommand command, String by, BlockingQueue<SteeringResponse> answer) {
     /** Answers; the first answer counts. */
@@ -33,7 +33,7 @@ final class SteeringQueue {
     }
   }
 
-  /** Asks the leader and waits for its answer, but not long. */
+  /** Submits a command and waits briefly for the leader's response. */
   SteeringResponse ask(SteeringCommand command, String by) throws InterruptedException {
     Request request = new Request(command, harmless(by), new ArrayBlockingQueue<>(1));
     if (closed) {
@@ -56,18 +56,18 @@ final class SteeringQueue {
     return given;
   }
 
-  /** Whoever steers names itself. */
+  /** Sanitizes the name, which the sender chooses freely. */
   private static String harmless(String by) {
     String shown = by.replaceAll("\\p{Cntrl}", " ");
     return shown.length() > MAX_NAME ? shown.substring(0, MAX_NAME) : shown;
   }
 
-  /** Returns the next that waits. */
+  /** Returns the next queued request, or null. */
   @Nullable Request next() {
     return waiting.poll();
   }
 
-  /** Answers all that wait and all that come: nothing is steered any more. */
+  /** Refuses all queued and future commands. */
   void close() {
     closed = true;
     for (Request request = waiting.poll(); request != null; request = waiting.poll()) {

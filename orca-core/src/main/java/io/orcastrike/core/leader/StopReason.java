@@ -3,9 +3,9 @@ package io.orcastrike.core.leader;
 import io.orcastrike.report.Verdict;
 
 /**
- * What ends a run before its time.
+ * The reason why a run ends early.
  *
- * @param verdict what the run comes to by this
+ * @param verdict the resulting verdict
  * @param reason in plain words
  * @param interrupts whether running iterations are interrupted
  */

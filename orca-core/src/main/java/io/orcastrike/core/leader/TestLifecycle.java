@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The test as the leader has it: its plan, and what it sets up and tears down. */
+/** The leader's side of a test: planning, setup and teardown. */
 public final class TestLifecycle {
   private static final Duration MAX_SET_UP = Duration.ofMinutes(10);
   private static final Duration MAX_TEAR_DOWN = Duration.ofMinutes(2);
@@ -31,7 +31,7 @@ public final class TestLifecycle {
   private final RunPlan plan;
   private Map<String, String> values = Map.of();
 
-  /** Plans the test; runs the author's {@code plan}, whose exceptions come out. */
+  /** Calls the test's {@code plan} method. Its exceptions propagate. */
   public TestLifecycle(LoadedBundle loaded, RunSettings options, Parameters parameters) {
     this.loaded = loaded;
     this.options = options;
@@ -97,7 +97,7 @@ public final class TestLifecycle {
     return values;
   }
 
-  /** An author may return null, or a map that holds it, all the same. */
+  /** Copies the map. Rejects a null map, key or value. */
   private static Map<String, String> copy(@Nullable Map<String, ? extends @Nullable String> given) {
     Map<String, String> copy = new HashMap<>();
     if (given == null) {
@@ -134,7 +134,7 @@ public final class TestLifecycle {
     }
   }
 
-  /** Calls the author's {@code tearDown}, whatever came of the run; returns what went wrong. */
+  /** Calls the test's {@code tearDown}, whatever the run's outcome. Returns the failure, if any. */
   public Optional<String> tearDown() throws InterruptedException {
     Map<String, String> given = Map.copyOf(values);
     Optional<Throwable> thrown =
@@ -152,7 +152,7 @@ public final class TestLifecycle {
     return new SecretMask(parameters);
   }
 
-  /** Says why a test was not set up. */
+  /** Thrown if a test's setup fails. */
   public static final class SetUpException extends Exception {
     private static final long serialVersionUID = 1L;
 

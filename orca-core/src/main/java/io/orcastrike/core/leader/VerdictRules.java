@@ -12,16 +12,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Comes to the verdict of a run that made load: the first rule that applies.
+ * Determines the verdict of a run that generated load. The first matching rule wins.
  *
- * @param ending what ended the run before its time
+ * @param ending why the run ended early
  * @param failure why the protocol could not go on
  * @param complete whether all data has arrived
  * @param lost the drones that were lost
- * @param measured iterations that ended after the warm-up, well or not
+ * @param measured iterations that ended after the warm-up, with any outcome
  * @param mostFailed whether the target failed most of the time
  * @param endless iterations that did not end although interrupted, by workload
- * @param invalid why the load was not made as planned
+ * @param invalid why the load differed from the plan
  */
 @RecordBuilder
 record VerdictRules(

@@ -4,8 +4,8 @@ import io.orcastrike.api.ArrivalRate;
 import java.util.function.LongUnaryOperator;
 
 /**
- * When each iteration of an arrival rate is due: a pure function of its number, so that every drone
- * finds any number at once and nobody has to be asked.
+ * The due times of an arrival rate's iterations. Each is a pure function of the iteration number,
+ * so drones compute it without coordination.
  *
  * <p>Implementations are safe for use by many threads.
  */
@@ -23,20 +23,17 @@ public sealed interface Arrivals permits PlannedArrivals, SteeredArrivals {
   /** Returns how many there are; their numbers are 0 to total − 1. */
   long total();
 
-  /**
-   * Returns when a number is due, in nanoseconds from the start of the run; never falls with the
-   * number.
-   */
+  /** Returns when a number is due, in nanoseconds from the start of the run. Non-decreasing. */
   long dueNanos(long number);
 
   /**
    * Returns how many numbers a drone can have reached before an instant: those due before it.
    *
-   * @param known how many changes of the load it knew of for sure, each in time
+   * @param known how many load changes the drone is known to have received in time
    */
   long reached(long instant, int known);
 
-  /** Returns how many numbers below a limit are due before an instant: due times rise. */
+  /** Counts the numbers below a limit that are due before an instant, by binary search. */
   static long before(long instant, long limit, LongUnaryOperator due) {
     long low = 0;
     long high = limit;

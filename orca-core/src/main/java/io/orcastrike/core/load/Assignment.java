@@ -5,15 +5,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of a load that one drone makes for a time: the numbers first, first + stride, first +
- * 2·stride … between the handovers by which it came and went.
+ * The iteration numbers that one drone runs between handovers: first, first + stride, first +
+ * 2·stride, and so on.
  *
  * <p>Immutable.
  *
  * @param first number
  * @param stride from one number to the next
- * @param from the handovers by which it has come to this drone; its numbers are above all of them
- * @param to by which it went to others; null: it did not
+ * @param from the handovers that brought it to this drone; its numbers come after all of them
+ * @param to the handover that passed it on, or null
  */
 public record Assignment(long first, long stride, List<Handover> from, @Nullable Handover to) {
   /** Copies the handovers. */
@@ -30,7 +30,7 @@ public record Assignment(long first, long stride, List<Handover> from, @Nullable
     return to == null ? new Assignment(first, stride, from, handover) : this;
   }
 
-  /** Returns the part that one of so many survivors takes over. */
+  /** Returns the part that one survivor takes over. */
   Assignment part(int survivor, int survivors, Handover handover) {
     List<Handover> all = new ArrayList<>(from);
     all.add(handover);
@@ -53,7 +53,7 @@ public record Assignment(long first, long stride, List<Handover> from, @Nullable
     return Math.max(0, turn(end) - turn(Math.min(total, beginning(arrivals))));
   }
 
-  /** Returns the first number in it; may lie beyond all there are. */
+  /** Returns its first number, which may be past the end of the load. */
   public long begin(Arrivals arrivals) {
     return first + turn(beginning(arrivals)) * stride;
   }

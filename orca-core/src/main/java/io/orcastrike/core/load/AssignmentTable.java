@@ -4,18 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Says which drone makes which part of a load while a team loses drones: a pure function of the
- * team's size and its losses, the same for the leader and every drone. What a lost drone made is
- * dealt out among those who are left, and nothing else moves: number n is owned by drone n mod N,
- * and when that is lost from an instant on, the one in place (n div N) mod S of the S survivors,
- * and so on.
+ * Assigns load to drones as a team loses members. It is a pure function of team size and losses, so
+ * the leader and all drones agree. Only a lost drone's load moves. Number n belongs to drone n mod
+ * N. If that drone is lost, it goes to survivor (n div N) mod S of the S survivors, and so on.
  *
  * <p>Used by one thread at a time.
  */
 public final class AssignmentTable {
   private final List<List<Assignment>> drones = new ArrayList<>();
 
-  /** Makes the assignments of a whole team. */
+  /** Creates the assignments of a whole team. */
   public AssignmentTable(int team) {
     for (int i = 0; i < team; i++) {
       List<Assignment> own = new ArrayList<>();
@@ -25,12 +23,12 @@ public final class AssignmentTable {
   }
 
   /**
-   * Takes in a loss.
+   * Applies a loss.
    *
-   * @param drone the lost one's place in the team
-   * @param instant from when on others make its load, in nanoseconds from T0
-   * @param known how many changes of the load the lost one knew of for sure, each in time
-   * @param survivors who does; empty: nobody
+   * @param drone the lost drone's index
+   * @param instant when others take over, in nanoseconds from T0
+   * @param known how many load changes the drone is known to have received in time
+   * @param survivors the drones that take over; may be empty
    */
   public void lose(int drone, long instant, int known, List<Integer> survivors) {
     Handover handover = new Handover(instant, known);

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Reads comma-separated values as RFC 4180 has them: a header line, quoted fields that may hold
- * commas, doubled quotes and line breaks. Blank lines are passed over.
+ * Reads RFC 4180 CSV with a header line. Quoted fields may contain commas, doubled quotes and line
+ * breaks. Blank lines are skipped.
  */
 final class CsvReader {
   private final byte[] text;
@@ -77,7 +77,7 @@ final class CsvReader {
     return fields;
   }
 
-  /** Passes blank lines over, and tells whether there is more. */
+  /** Skips blank lines and tells whether a record follows. */
   private boolean isBeforeRecord() {
     while (at < text.length && (text[at] == '\r' || text[at] == '\n')) {
       endLine();

@@ -31,7 +31,7 @@ public final class FeederFiles {
 
   private static final byte[] BYTE_ORDER_MARK = "\ufeff".getBytes(StandardCharsets.UTF_8);
 
-  /** What a name on a class path does not have: a slash at its beginning, and "./" anywhere. */
+  /** Matches what a class path name must not contain: a leading slash or a "./" segment. */
   private static final Pattern HERE = Pattern.compile("^/|(?<![^/])\\./");
 
   private static final WeakReference<FileRows> NOTHING = new WeakReference<>(null);
@@ -61,7 +61,7 @@ public final class FeederFiles {
     return rows;
   }
 
-  /** Reads one file at a time: whoever reads the same as somebody before gets the same rows. */
+  /** Reads one file at a time. Callers that read the same content share the rows. */
   private static List<Row> read(
       Feeder.Source<Row> source,
       String resource,
@@ -99,7 +99,7 @@ public final class FeederFiles {
     }
   }
 
-  /** Refuses another charset, of which other letters would come. */
+  /** Rejects other charsets, which would garble the text. */
   private static void requireUtf8(byte[] text, String resource) {
     CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
     ByteBuffer from = ByteBuffer.wrap(text);

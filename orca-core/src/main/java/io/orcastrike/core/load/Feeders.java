@@ -43,7 +43,7 @@ final class Feeders {
         .orElse(Schedule.UNBOUNDED);
   }
 
-  /** Returns the first number for which a feeder has no row left, were none given out twice. */
+  /** Returns the first number for which a feeder has no row left if rows are not reused. */
   long numbers(Feeder<?> feeder, ScenarioMix mix) {
     return mix.numberOf(size(feeder), feeder);
   }
@@ -71,7 +71,7 @@ final class Feeders {
     return of.all.get((int) place);
   }
 
-  /** Returns what a plan's digest says of a feeder: as many rows with the same content. */
+  /** Returns a feeder's row count and content hash, for the plan's digest. */
   String digest(Feeder<?> feeder) {
     Rows of = rows.get(feeder);
     if (of == null) {
@@ -84,7 +84,7 @@ final class Feeders {
     return of.all.size() + " rows " + Integer.toHexString(content);
   }
 
-  /** An author's own types may have a hash, and a text, that differ from one process to another. */
+  /** Ignores the author's own types, whose hash and text may differ between processes. */
   private static String content(Object row) {
     return row instanceof Row || row instanceof String || row instanceof Number
         ? row.toString()

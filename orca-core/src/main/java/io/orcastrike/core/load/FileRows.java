@@ -18,9 +18,9 @@ final class FileRows extends AbstractList<Row> implements RandomAccess {
   private final IntFunction<Row> reader;
 
   /**
-   * Takes over the arrays.
+   * Takes ownership of the arrays.
    *
-   * @param reader returns the row that begins at a place
+   * @param reader parses the row at a byte offset
    */
   FileRows(byte[] text, int[] begins, IntFunction<Row> reader) {
     this.text = text;

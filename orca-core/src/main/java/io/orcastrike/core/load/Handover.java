@@ -1,16 +1,16 @@
 package io.orcastrike.core.load;
 
 /**
- * The passing of a lost drone's load to others: the numbers that are due from an instant on, and
- * none that the lost one can have reached.
+ * The transfer of a lost drone's load to others. It covers the numbers due from an instant on,
+ * except any that the lost drone may have reached.
  *
  * <p>Immutable.
  *
  * @param instant nanoseconds from T0, by which the lost drone has stopped
- * @param known how many changes of the load it knew of for sure, each in time
+ * @param known how many load changes the drone is known to have received in time
  */
 record Handover(long instant, int known) {
-  /** Returns the first number that passes. */
+  /** Returns the first number handed over. */
   long first(Arrivals arrivals) {
     return arrivals.reached(instant, known);
   }

@@ -9,7 +9,7 @@ import java.util.Locale;
  *
  * @param instant nanoseconds from T0, a whole second
  * @param factor multiplies the rate of every arrival profile; above 0
- * @param paused whether the time of the profiles stands still
+ * @param paused whether profile time is paused
  */
 public record LoadChange(long instant, double factor, boolean paused) {
   private static final long SECOND = 1_000_000_000L;

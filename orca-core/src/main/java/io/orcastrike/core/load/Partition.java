@@ -5,12 +5,12 @@ package io.orcastrike.core.load;
  *
  * <p>Immutable.
  *
- * @param number the drone's place i in the team, from 0
+ * @param number the drone's index i in the team, from 0
  * @param of the team's size N
  */
 public record Partition(int number, int of) {
 
-  /** Checks the place. */
+  /** Validates the index. */
   public Partition {
     if (number < 0 || number >= of) {
       throw new IllegalArgumentException(

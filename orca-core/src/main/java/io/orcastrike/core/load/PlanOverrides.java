@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is chosen for a run beside its plan.
+ * The settings of a run that override or add to its plan.
  *
  * <p>Immutable.
  *
@@ -31,7 +31,7 @@ public record PlanOverrides(
     thresholds = List.copyOf(thresholds);
   }
 
-  /** A shape of the plan's own load and thresholds. */
+  /** Creates overrides that keep the plan's load and thresholds. */
   public PlanOverrides(long seed, double scale, Optional<Duration> maxDuration) {
     this(seed, scale, maxDuration, Optional.empty(), List.of());
   }

@@ -1,9 +1,9 @@
 package io.orcastrike.core.load;
 
 /**
- * Arrivals of a plan that nobody steers, as points of a process of rate 1: number n is due where
- * the integral of the rate reaches its point. The points go on without end; those of the plan are
- * below the integral's total.
+ * Unsteered arrivals, modelled as points of a unit-rate process. Number n is due when the integral
+ * of the rate reaches its point. The sequence is infinite; the plan uses the points below the
+ * integral's total.
  *
  * <p>Implementations are safe for use by many threads.
  */
@@ -11,7 +11,7 @@ sealed interface PlannedArrivals extends Arrivals permits EvenArrivals, PoissonA
 
   RateCurve curve();
 
-  /** Returns the point of a number; never falls with the number. */
+  /** Returns the point of a number. Non-decreasing. */
   double point(long number);
 
   /** Returns how many points are below a count. */

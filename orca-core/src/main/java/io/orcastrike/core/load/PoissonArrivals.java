@@ -8,9 +8,9 @@ import java.util.SplittableRandom;
  *
  * <p>In each second of the plan their number is Poisson distributed with the integral of the rate
  * as its mean, and given their number, their points are independent and uniform under the integral
- * (Lewis and Shedler, 1979). Both are drawn from a seed of the second's own; so a number is found
- * by adding up the seconds before it, once, and drawing its second. A run whose load is raised
- * needs points beyond the plan's: they come in blocks of the plan's mean per second, likewise.
+ * (Lewis and Shedler, 1979). Both are drawn from a per-second seed, so a number is found by adding
+ * up the seconds before it, once, and drawing its second. A run whose load is raised needs points
+ * beyond the plan's: they come in blocks of the plan's mean per second, likewise.
  */
 final class PoissonArrivals implements PlannedArrivals {
   /** A run is steered to 100 times its rate at most. */
@@ -23,7 +23,7 @@ final class PoissonArrivals implements PlannedArrivals {
   /** The width of a block beyond the plan. */
   private final double width;
 
-  /** Points before each block, as far as they were counted; replaced by a longer one. */
+  /** The point count before each block. Replaced by a longer array on demand. */
   private volatile long[] before;
 
   /** The block drawn last: numbers are mostly asked for in order. */

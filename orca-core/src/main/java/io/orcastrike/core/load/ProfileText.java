@@ -9,9 +9,8 @@ import io.orcastrike.api.Users;
 import java.util.List;
 
 /**
- * A load profile as canonical text: equal text, equal load. Written out, since what the language
- * makes of records and of switches over types is put together at its first use, when a run is to
- * start.
+ * Formats a load profile as canonical text: equal text means equal load. It avoids generated record
+ * methods and type switches, whose first-use bootstrap would delay the start of a run.
  */
 final class ProfileText {
   private ProfileText() {}

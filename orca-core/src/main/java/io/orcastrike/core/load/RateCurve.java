@@ -74,9 +74,8 @@ final class RateCurve {
   }
 
   /**
-   * Returns the highest sum of curves at any time. Between two times at which a piece of any of
-   * them begins or ends, the sum is a line, so it is highest just behind the one or just before the
-   * other; a jump makes these two differ from what is on the other side.
+   * Returns the maximum of the curves' sum. The sum is linear between piece boundaries, so the
+   * maximum is at a boundary. Both sides of each are checked, since the rate may jump.
    */
   static double highest(List<RateCurve> curves) {
     double[] times =

@@ -15,7 +15,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A plan in the shape of a run.
+ * A plan with a run's overrides applied.
  *
  * <p>Safe for use by many threads.
  */
@@ -34,11 +34,11 @@ public final class RunPlan {
   }
 
   /**
-   * Shapes a plan.
+   * Applies overrides to a plan.
    *
    * @param tests where feeders find their files
    * @throws IllegalArgumentException if there is no plan, a feeder's file is missing or wrong, or
-   *     the shape does not fit the plan
+   *     the overrides do not fit the plan
    * @throws io.orcastrike.api.InvalidPlanException if its thresholds do not
    */
   public static RunPlan of(@Nullable Plan plan, PlanOverrides shape, ClassLoader tests) {
@@ -56,12 +56,12 @@ public final class RunPlan {
     return new RunPlan(plan, schedules.stream().map(schedule -> schedule.steered(time)).toList());
   }
 
-  /** Tells whether a rate can be changed: whether iterations arrive by themselves. */
+  /** Tells whether any workload has an arrival rate, which steering can change. */
   public boolean hasArrivals() {
     return schedules.stream().anyMatch(schedule -> schedule.profile() instanceof ArrivalRate);
   }
 
-  /** Returns the plan, with the load and the thresholds that the shape gives it. */
+  /** Returns the plan with its overridden load and thresholds. */
   public Plan plan() {
     return plan;
   }
@@ -76,12 +76,12 @@ public final class RunPlan {
     return schedules.stream().flatMap(schedule -> schedule.tooFewRows(false).stream()).toList();
   }
 
-  /** Returns when the last load ends at the latest, grace apart. */
+  /** Returns when the last load ends at the latest, excluding grace. */
   public Duration duration() {
     return duration(SteeredTime.UNSTEERED);
   }
 
-  /** Returns the same in a run whose load is steered. */
+  /** Returns the duration of a steered run. */
   public Duration duration(SteeredTime time) {
     return latest(schedule -> Duration.ofNanos(schedule.end(time)));
   }
@@ -96,21 +96,21 @@ public final class RunPlan {
     return schedules.stream().map(end).max(Comparator.naturalOrder()).orElse(Duration.ZERO);
   }
 
-  /** Tells whether the first second has so many arrivals that code must have run before it. */
+  /** Tells whether the initial rate is high enough to need an engine warm-up. */
   public boolean needsWarmUp() {
     return firstRate() >= WARM_UP_RATE;
   }
 
   /**
-   * Returns how far ahead the start must be set at least: what is said before it is said for the
-   * first time in a young process, and a drone that is not ready at the start makes up for it at
-   * once, which the target would answer slowly. A few per second can wait.
+   * Returns the minimum lead time for the start; zero for low rates. A fresh process handles its
+   * first messages slowly, and a drone that starts late catches up in a burst that slows the
+   * target.
    */
   public Duration startLead() {
     return needsWarmUp() ? MIN_LEAD : Duration.ZERO;
   }
 
-  /** Returns the highest rate of all arrivals together, per second, within its first seconds. */
+  /** Returns the highest total rate per second in the first seconds. Each user counts as one. */
   public double firstRate() {
     double highest = 0;
     for (int second = 0; second <= 5; second++) {
@@ -128,14 +128,14 @@ public final class RunPlan {
     return RateCurve.highest(schedules.stream().flatMap(schedule -> schedule.curve()).toList());
   }
 
-  /** Returns the most users of all loads together; those of one load may come after another's. */
+  /** Returns the sum of all workloads' peak users, even if the peaks do not coincide. */
   public int maxUsers() {
     return schedules.stream().mapToInt(Schedule::users).reduce(0, Math::addExact);
   }
 
   /**
-   * Returns the plan as canonical lines: equal lines make an equal run. Due times stand in them as
-   * whole nanoseconds, so that arithmetic that differs shows itself before the load.
+   * Returns the plan as canonical lines: equal lines mean an equal run. They include due times in
+   * whole nanoseconds, to reveal differences in arithmetic before the load starts.
    */
   public List<String> canonical() {
     List<String> lines = new ArrayList<>();

@@ -7,9 +7,9 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 
 /**
- * Which scenario a number runs. In each block of as many numbers as the weights sum to, every
- * scenario stands exactly as often as its weight says, in an order seeded by the block; so shares
- * are exact, and how often a scenario came before a number follows without counting.
+ * Maps iteration numbers to scenarios. Numbers form blocks whose size is the sum of the weights. A
+ * block contains each scenario as often as its weight, shuffled with the block's seed. So shares
+ * are exact, and a scenario's earlier iterations can be computed without counting them.
  *
  * <p>Safe for use by many threads.
  */
@@ -38,7 +38,7 @@ final class ScenarioMix {
     this.drawn = draw(0);
   }
 
-  /** Returns the place of a number's scenario in the list. */
+  /** Returns the index of a number's scenario. */
   int scenarioOf(long number) {
     return block(number / size).scenarioAt[(int) (number % size)];
   }
@@ -84,7 +84,7 @@ final class ScenarioMix {
     return block;
   }
 
-  /** Shuffles as Fisher and Yates do. */
+  /** Builds a block with a Fisher-Yates shuffle. */
   private Block draw(long index) {
     int[] order = new int[size];
     int place = 0;

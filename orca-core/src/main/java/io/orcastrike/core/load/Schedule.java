@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a workload does, as a pure function of plan and shape: the same for the leader and every
- * drone.
+ * The schedule of a workload. It is a pure function of plan and overrides, so the leader and all
+ * drones agree.
  *
  * <p>Safe for use by many threads.
  */
@@ -42,7 +42,7 @@ public final class Schedule {
 
   private final SteeredTime time;
 
-  /** Asked for by every iteration, so not computed anew. */
+  /** Cached, since every iteration reads it. */
   private final long end;
 
   private Schedule(Workload workload, PlanOverrides shape, ClassLoader tests) {
@@ -100,12 +100,12 @@ public final class Schedule {
     return new Schedule(workload, shape, tests);
   }
 
-  /** Returns the same schedule in a run whose time passes otherwise. */
+  /** Returns this schedule with load changes applied. */
   public Schedule steered(SteeredTime changed) {
     return changed.changes() == 0 ? this : new Schedule(this, changed);
   }
 
-  /** Returns how the run's time passes for the profile. */
+  /** Returns the mapping from run time to profile time. */
   public SteeredTime time() {
     return time;
   }
@@ -115,30 +115,32 @@ public final class Schedule {
     return workload;
   }
 
-  /** Returns the profile, as far as the run's longest duration lets it go. */
+  /** Returns the profile, capped at the run's maximum duration. */
   public LoadProfile profile() {
     return profile;
   }
 
   /**
-   * Returns when the load ends at the latest, from the start of the run: where its profile ends in
-   * the time that a pause stops, or its longest duration, which counts real time.
+   * Returns the latest end of the load, from the start of the run. This is the profile's end, which
+   * pauses postpone, or the maximum duration, which counts real time.
    */
   public Duration duration() {
     return Duration.ofNanos(end());
   }
 
-  /** Returns the same in nanoseconds; never in a pause that nobody has ended. */
+  /**
+   * Returns the duration in nanoseconds; {@code NEVER} in an open-ended pause without a maximum.
+   */
   public long end() {
     return end;
   }
 
-  /** Returns when the load ends in a run whose time passes otherwise. */
+  /** Returns when the load ends under the given load changes. */
   long end(SteeredTime other) {
     return Math.min(limit, other.reaches(profile.duration().toNanos()));
   }
 
-  /** Returns how many iterations are planned in all; empty with users, who run what they can. */
+  /** Returns the total of planned iterations, or empty for a user profile. */
   public OptionalLong planned() {
     return numbers == UNBOUNDED || profile instanceof Users
         ? OptionalLong.empty()
@@ -152,7 +154,7 @@ public final class Schedule {
         : OptionalLong.of(includes(partition) ? effective(partition).count(numbers) : 0);
   }
 
-  /** Returns how many iterations are planned for a drone of a team that loses some. */
+  /** Returns how many iterations are planned for a drone, allowing for lost drones. */
   public OptionalLong planned(AssignmentTable assignments, int drone, int team) {
     return profile instanceof ArrivalRate
         ? OptionalLong.of(
@@ -193,7 +195,7 @@ public final class Schedule {
     };
   }
 
-  /** Returns the most users at once, of profiles that have users. */
+  /** Returns the peak number of users, or 0 for an arrival rate. */
   public int users() {
     return switch (profile) {
       case ArrivalRate rate -> 0;
@@ -203,7 +205,7 @@ public final class Schedule {
   }
 
   /**
-   * Returns the partition that a drone really runs: a few shared users leave some drones without.
+   * Returns the partition that a drone actually runs. With fewer users than drones, some are idle.
    */
   public Partition effective(Partition partition) {
     return profile instanceof Iterations iterations && iterations.users() < partition.of()
@@ -227,10 +229,10 @@ public final class Schedule {
   }
 
   /**
-   * Says which feeders have too few rows for the load, and how many it takes. How many users take
-   * is not known: of them it says so only once some have found none.
+   * Describes the feeders that have too few rows, and how many are needed. For a user profile, this
+   * is known only after users have run out.
    *
-   * @param ranOut whether some have
+   * @param ranOut whether users have run out of rows
    */
   public List<String> tooFewRows(boolean ranOut) {
     return profile instanceof Users && !ranOut

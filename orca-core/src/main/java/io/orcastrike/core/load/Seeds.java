@@ -11,7 +11,7 @@ final class Seeds {
 
   private Seeds() {}
 
-  /** Returns the seed of something told by its name, such as a workload. */
+  /** Derives a seed from a name, such as a workload's. */
   static long named(long seed, String name) {
     long result = seed;
     for (int i = 0; i < name.length(); i++) {
@@ -20,7 +20,7 @@ final class Seeds {
     return result;
   }
 
-  /** Returns the seed of a number under a seed. */
+  /** Derives a seed from a number. */
   static long fold(long seed, long number) {
     long z = (seed ^ finish(number + GOLDEN)) + GOLDEN;
     return finish(z);

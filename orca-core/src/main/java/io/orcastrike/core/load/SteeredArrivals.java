@@ -75,8 +75,8 @@ final class SteeredArrivals implements Arrivals {
   }
 
   /**
-   * Returns the most that it can have reached with those changes, and with each further one that it
-   * may have known of or not.
+   * Returns the most numbers a drone can have reached, whether or not it received the changes after
+   * the known ones.
    */
   @Override
   public long reached(long instant, int known) {
@@ -118,8 +118,8 @@ final class SteeredArrivals implements Arrivals {
   }
 
   /**
-   * Returns how many there are if a piece is the last. In a pause, as if it ended at once: what is
-   * still to come is planned all the same.
+   * Returns the total if the given piece is the last. A pause is treated as ending at once, since
+   * the remaining arrivals are still planned.
    */
   private long totalWith(int i) {
     Piece piece = pieces.get(i);

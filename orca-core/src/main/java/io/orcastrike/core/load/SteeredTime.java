@@ -19,7 +19,7 @@ import java.util.Locale;
  * <p>Immutable.
  */
 public final class SteeredTime {
-  /** Stands for the end of a pause that nobody has ended; may be added to an instant. */
+  /** The end of an open-ended pause. Can be added to an instant without overflow. */
   public static final long NEVER = 1L << 61;
 
   /** A run that nobody has steered. */
@@ -28,7 +28,7 @@ public final class SteeredTime {
   private final List<Piece> pieces;
 
   /**
-   * What holds from one change to the next.
+   * The period between two load changes.
    *
    * @param start its instant
    * @param profile τ at its start
@@ -44,11 +44,11 @@ public final class SteeredTime {
   }
 
   /**
-   * Returns the time with one change more.
+   * Returns a copy with another load change.
    *
    * @param instant not before that of any other
    * @param factor of arrival rates from then on
-   * @param paused whether the time of the profiles stands still from then on
+   * @param paused whether profile time is paused from then on
    */
   public SteeredTime changed(long instant, double factor, boolean paused) {
     Piece last = pieces.getLast();
@@ -65,7 +65,7 @@ public final class SteeredTime {
     return new SteeredTime(all);
   }
 
-  /** Returns what holds one after another; the first before any change. */
+  /** Returns the pieces in order. The first precedes any change. */
   List<Piece> pieces() {
     return pieces;
   }
@@ -84,7 +84,10 @@ public final class SteeredTime {
     return pieceAt(nanos).profileAt(nanos);
   }
 
-  /** Returns when τ first reaches a time of the profile; never in a pause that nobody has ended. */
+  /**
+   * Returns when τ first reaches a profile time, or {@code NEVER} if an open-ended pause comes
+   * first.
+   */
   long reaches(long profile) {
     for (int i = 0; i < pieces.size(); i++) {
       Piece piece = pieces.get(i);
@@ -96,7 +99,7 @@ public final class SteeredTime {
     return NEVER;
   }
 
-  /** Returns when τ goes on from a time of the profile: at the end of a pause that began there. */
+  /** Returns when τ moves past a profile time, after any pause that began there. */
   public long leaves(long profile) {
     int i = pieces.size() - 1;
     while (i > 0 && pieces.get(i).profile > profile) {

@@ -8,7 +8,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 
-/** Says which feeders give each row out once, and have too few for their load. */
+/** Describes the use-once feeders that have too few rows for their workload. */
 record TooFewRows(Schedule schedule, ScenarioMix mix, Feeders feeders) {
 
   List<String> texts() {
@@ -23,7 +23,7 @@ record TooFewRows(Schedule schedule, ScenarioMix mix, Feeders feeders) {
         .toList();
   }
 
-  /** How many rows users take is not known: it was the feeder that ran out first. */
+  /** For a user profile the demand is unknown, so the feeder that runs out first is blamed. */
   private boolean endsTheLoad(Feeder<?> feeder) {
     long end = feeders.numbers(feeder, mix);
     return schedule.profile() instanceof Users

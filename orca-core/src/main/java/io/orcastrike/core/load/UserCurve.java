@@ -13,7 +13,7 @@ public final class UserCurve {
   private final Users profile;
   private final double scale;
 
-  /** Asked for by every iteration, so not computed anew. */
+  /** Cached, since every iteration reads it. */
   private final long end;
 
   UserCurve(Users profile, double scale) {
@@ -22,7 +22,7 @@ public final class UserCurve {
     this.end = profile.duration().toNanos();
   }
 
-  /** Returns the most users active at once: the numbers of users are below. */
+  /** Returns the peak number of active users. All user numbers are below it. */
   public int maxUsers() {
     return scaled(profile.maxUsers());
   }
@@ -50,7 +50,7 @@ public final class UserCurve {
     return 0;
   }
 
-  /** Scales up to a whole user, so that a small scale of a few users still is a load. */
+  /** Rounds up when scaling, so that a small scale still leaves a user. */
   private int scaled(double users) {
     return scale == 1 ? (int) Math.floor(users + 1e-9) : (int) Math.ceil(users * scale - 1e-9);
   }

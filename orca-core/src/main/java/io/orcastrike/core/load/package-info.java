@@ -1,7 +1,4 @@
-/**
- * Makes the load: when iterations are due, which scenario and row each gets, and the threads that
- * run them.
- */
+/** Computes the load: when iterations are due, and which drone, scenario and row each gets. */
 @NullMarked
 package io.orcastrike.core.load;
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * Follows whether a threshold is broken, second by second, and for how long without a pause.
+ * Tracks, second by second, whether a threshold is breached and for how long in a row.
  *
  * <p>Used by one thread at a time.
  */
@@ -15,9 +15,9 @@ final class BreachTracker {
   private boolean seen;
 
   /**
-   * Makes one that nothing has broken.
+   * Creates a tracker.
    *
-   * @param holdingFor how long it must last to count
+   * @param holdingFor how long a breach must last to count
    */
   BreachTracker(Duration holdingFor) {
     this.holdingFor = holdingFor.toSeconds();

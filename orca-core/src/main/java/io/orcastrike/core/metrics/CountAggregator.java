@@ -17,13 +17,13 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
- * Sums how much snapshots hold, without their distributions: small enough to be kept for each drone
- * of a large swarm.
+ * Sums the counts of snapshots, without their distributions. Small enough to keep for each drone of
+ * a large swarm.
  *
  * <p>Used by one thread at a time.
  */
 public final class CountAggregator {
-  /** More than a test has that somebody wrote; the rest stands under "other". */
+  /** More than any hand-written test has. Further series go under "other". */
   private static final int MAX_SERIES = 10_000;
 
   private final Map<SeriesKey, SeriesCount> series = new HashMap<>();
@@ -101,7 +101,7 @@ public final class CountAggregator {
     return count;
   }
 
-  /** Returns the iterations counted of workloads; what was not reached is not known here. */
+  /** Returns the totals of the selected workloads, without unreached iterations. */
   Totals totals(Predicate<String> workload, boolean withWarmUp) {
     long planned = 0;
     long started = 0;
@@ -124,13 +124,13 @@ public final class CountAggregator {
   }
 
   /**
-   * Returns what became of the iterations of a workload that were planned for a drone. What is left
-   * of the plan is undelivered. Where not all it counted has arrived, who told of an end had begun,
-   * and what began without word of its end is interrupted.
+   * Returns a drone's final totals for a workload. Planned iterations not accounted for are
+   * undelivered. If data is incomplete, ended iterations count as started, and those without a
+   * reported end as interrupted.
    *
-   * @param planned for it; empty: as many as it could do
-   * @param notReached as it said at its end
-   * @param complete whether all it counted has arrived: then a mistake in it must show
+   * @param planned the drone's planned iterations; empty if not fixed
+   * @param notReached from its final report
+   * @param complete whether all its data arrived; if so, inconsistencies are left visible
    */
   public Totals settled(String workload, OptionalLong planned, long notReached, boolean complete) {
     Totals told = totals(workload::equals, true);

@@ -12,19 +12,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The thresholds that hold where the author of a plan says nothing: a run in which much fails or is
- * dropped must not pass for lack of a rule.
+ * The thresholds that apply unless a plan sets its own. They keep a run with many failures or drops
+ * from passing.
  */
 final class DefaultThresholds {
-  /** As much of a scenario may fail, or of all arrivals be dropped. */
+  /** The share of a scenario's iterations that may fail, or of all arrivals that may be dropped. */
   private static final double MAX_ERROR_RATE = 0.05;
 
-  /** A threshold on all errors does not see a rare scenario: as much of it may fail then. */
+  /**
+   * The limit per scenario if there is an overall error threshold, which can miss a rare scenario.
+   */
   private static final double MAX_UNSEEN = 0.5;
 
   private DefaultThresholds() {}
 
-  /** Returns them, in the order of the scenarios. */
+  /** Returns a plan's default thresholds, in scenario order. */
   static List<Threshold> of(Plan plan) {
     Map<Selector, Double> errors = new HashMap<>();
     boolean judgesDrops = false;
@@ -56,7 +58,7 @@ final class DefaultThresholds {
     return defaults;
   }
 
-  /** Tells whether a reader should know of the result; a scenario may be too rare to have any. */
+  /** Tells whether to report the result. A rare scenario may have no data. */
   static boolean isTold(ThresholdResult result) {
     return switch (result.state()) {
       case NO_DATA -> false;

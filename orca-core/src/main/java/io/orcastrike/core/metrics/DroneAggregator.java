@@ -8,7 +8,7 @@ import io.orcastrike.report.SeriesKey;
 import io.orcastrike.report.SeriesStats;
 
 /**
- * What one drone has sent.
+ * Aggregates the snapshots of one drone.
  *
  * <p>Used by one thread at a time.
  */
@@ -48,7 +48,7 @@ final class DroneAggregator {
     return sums;
   }
 
-  /** Returns the response times of its iterations that ended, warm-up apart. */
+  /** Returns the response times of its iterations that ended, excluding warm-up. */
   Distribution judged() {
     return judged.build();
   }

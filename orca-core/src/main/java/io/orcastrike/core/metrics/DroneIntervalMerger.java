@@ -4,29 +4,29 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Joins the seconds that each drone sends to intervals.
+ * Merges each drone's snapshots into intervals.
  *
  * <p>Used by one thread at a time.
  */
 public final class DroneIntervalMerger {
-  /** How long an interval is where nothing cuts it short. */
+  /** The length of a full interval. */
   public static final int SECONDS = 10;
 
   private final Closed closed;
   private final List<OpenInterval> drones = new ArrayList<>();
 
-  /** Takes an interval that does not change any more. */
+  /** Receives closed intervals. */
   public interface Closed {
     /**
-     * Takes it.
+     * Receives a closed interval.
      *
-     * @param drone the place in the team
+     * @param drone the index in the team
      * @param number of the last batch in it
      */
     void accept(int drone, long number, MetricsSnapshot interval);
   }
 
-  /** Makes it for a team of so many drones. */
+  /** Creates a merger for a team of the given size. */
   public DroneIntervalMerger(int team, Closed closed) {
     this.closed = closed;
     for (int i = 0; i < team; i++) {
@@ -48,7 +48,7 @@ public final class DroneIntervalMerger {
     }
   }
 
-  /** Notes that a drone has sent its last, or is lost: what still comes stands for itself. */
+  /** Marks a drone as finished or lost. Each later snapshot becomes its own interval. */
   public void finish(int drone) {
     drones.get(drone).finish();
     close(drone);

@@ -40,7 +40,7 @@ public final class ErrorAggregator {
         .toList();
   }
 
-  /** Returns the groups as a snapshot has them. */
+  /** Returns the groups in snapshot form. */
   List<MetricsSnapshot.Failures> failures() {
     return groups.values().stream()
         .map(

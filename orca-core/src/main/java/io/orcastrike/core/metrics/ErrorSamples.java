@@ -2,13 +2,15 @@ package io.orcastrike.core.metrics;
 
 import java.util.List;
 
-/** Chooses the messages that show what the errors of a group are. */
+/** Chooses sample messages for an error group. */
 public final class ErrorSamples {
   private static final int MAX_SAMPLES = 3;
 
   private ErrorSamples() {}
 
-  /** Tells whether a message says something new: more than another number or id. */
+  /**
+   * Tells whether to keep a message. It must differ from the samples by more than numbers or ids.
+   */
   public static boolean isNew(String message, List<String> samples) {
     if (samples.size() >= MAX_SAMPLES) {
       return false;

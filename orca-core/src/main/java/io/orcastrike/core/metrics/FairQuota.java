@@ -7,8 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Room for the things that several bring: first come, first served, but nobody can use up all of
- * it.
+ * A first-come, first-served quota that none of several contributors can use up alone.
  *
  * <p>Safe for use by many threads.
  */
@@ -22,21 +21,21 @@ final class FairQuota<T> {
   private long taken;
 
   /**
-   * Makes room.
+   * Creates a quota.
    *
-   * @param sharers who bring things: where they are several, one can use up three quarters of it
+   * @param sharers the number of contributors; if several, each may use up to three quarters
    */
   FairQuota(long size, int sharers) {
     this.size = size;
     this.share = sharers == 1 ? size : size * 3 / 4;
   }
 
-  /** Tells whether something has its place, at least so large. */
+  /** Tells whether an item is already admitted with at least this size. */
   boolean holds(T thing, long large) {
     return held.getOrDefault(thing, 0L) >= large;
   }
 
-  /** Tells whether something has its place, at least so large, perhaps from now on. */
+  /** Admits an item with at least this size if possible, and tells whether it is admitted. */
   boolean admits(int from, T thing, long large) {
     // Asks once more after a refusal: others may have brought it just before.
     return holds(thing, large)

@@ -15,17 +15,17 @@ import java.util.OptionalDouble;
 import java.util.function.Predicate;
 
 /**
- * Reads what a threshold looks at from a count, warm-up apart, and how far the generator may have
- * changed it.
+ * Reads a threshold's metric from aggregated data, excluding warm-up, with bounds on how far the
+ * drones may have distorted it.
  *
- * <p>What the generator dropped, and what is missing, is counted once the best and once the worst
- * way. Means, checks and the author's own values are taken as measured, since a run that lacks more
- * than one iteration in a hundred is invalid anyway.
+ * <p>Missing iterations and those the drones dropped give a best and a worst case. Means, checks
+ * and the author's own values are taken as measured, since a run that lacks more than one iteration
+ * in a hundred is invalid anyway.
  *
  * @param counts what was measured
- * @param seconds how long the count is, warm-up apart
- * @param missing iterations that may have ended without a word of it
- * @param maxLag a generator whose delays have at most this 99th percentile counts as never late
+ * @param seconds the measured duration, excluding warm-up
+ * @param missing iterations that may have ended without being reported
+ * @param maxLag the p99 lag up to which a drone counts as on time
  */
 record MetricReader(MetricsAggregator counts, double seconds, long missing, Duration maxLag) {
 
@@ -41,7 +41,7 @@ record MetricReader(MetricsAggregator counts, double seconds, long missing, Dura
     };
   }
 
-  /** Returns the series that a selector means, of an outcome and warm-up apart. */
+  /** Matches the series with the given selector and outcome, excluding warm-up. */
   static Predicate<SeriesKey> selects(Selector selector, Outcome outcome) {
     return key ->
         !key.warmUp()
@@ -56,7 +56,7 @@ record MetricReader(MetricsAggregator counts, double seconds, long missing, Dura
         && selects(latency.of(), key.outcome()).test(key);
   }
 
-  /** Returns the workloads that hold what a selector means. */
+  /** Matches the workloads that a selector covers. */
   static Predicate<String> workloads(Selector selector, MetricsAggregator counts) {
     return selector
         .scenario()
@@ -102,7 +102,10 @@ record MetricReader(MetricsAggregator counts, double seconds, long missing, Dura
     };
   }
 
-  /** Returns a percentile in milliseconds; above 100 are those that never ended. */
+  /**
+   * Returns a percentile in milliseconds. Above 100 it is infinite, for iterations that never
+   * ended.
+   */
   private static double millis(Distribution micros, double percent) {
     if (percent > 100 + 1e-9) {
       return Double.POSITIVE_INFINITY;
@@ -110,7 +113,7 @@ record MetricReader(MetricsAggregator counts, double seconds, long missing, Dura
     return percent <= 0 ? 0 : micros.percentile(Math.min(100, percent)) / 1_000.0;
   }
 
-  /** Returns how much of a percentile may be the generator's own delay. */
+  /** Returns how much of a percentile may be the drone's own delay. */
   private double delayMillis(
       Selector of, Predicate<SeriesKey> selected, Distribution micros, double percent) {
     GeneratorDelay delay = counts.generatorDelay();
@@ -151,7 +154,7 @@ record MetricReader(MetricsAggregator counts, double seconds, long missing, Dura
     return MetricReading.of(rate, low, high, all, result.failed());
   }
 
-  /** That nothing ended in this time is a finding, not a lack of one. */
+  /** Reads the throughput. If nothing ended, the value is zero rather than missing. */
   private MetricReading throughput(Selector of) {
     if (seconds <= 0) {
       return MetricReading.NOTHING;
@@ -193,7 +196,7 @@ record MetricReader(MetricsAggregator counts, double seconds, long missing, Dura
         value, canFall ? 0 : value, max(value), values.count(), beyond(values, threshold, 1));
   }
 
-  /** Returns the most that a value can be which any missing one could raise. */
+  /** Returns the upper bound of a value that missing data could raise. */
   private double max(double value) {
     return missing > 0 ? Double.POSITIVE_INFINITY : value;
   }
@@ -208,7 +211,7 @@ record MetricReader(MetricsAggregator counts, double seconds, long missing, Dura
     };
   }
 
-  /** Returns the share of a load of which nobody can tell how it would have ended. */
+  /** Returns the share of iterations whose outcome is unknown. */
   private double unknown(Totals load) {
     return share(lost(load) + missing, load);
   }

@@ -4,13 +4,13 @@ import io.orcastrike.api.Threshold.Comparison;
 import java.util.OptionalDouble;
 
 /**
- * What a metric shows.
+ * The value of a metric, with its uncertainty.
  *
  * @param value in the unit of the threshold's bound; infinite: slower than any bound; empty:
  *     nothing was measured
- * @param low the least it can be, with all that the generator may have changed
- * @param high the most it can be
- * @param samples how many events stand behind the value
+ * @param low the lower bound, allowing for distortion by the drones
+ * @param high the upper bound
+ * @param samples how many events the value is based on
  * @param beyond how many of them lie beyond the bound; where that has no meaning, any number
  */
 record MetricReading(OptionalDouble value, double low, double high, long samples, long beyond) {

@@ -112,7 +112,7 @@ final class MetricsAggregator {
     return slow.slowest();
   }
 
-  /** Returns what windows are judged by: seconds are kept for as long as the longest of them. */
+  /** Returns only the data needed to evaluate windows, since it is kept for the longest window. */
   MetricsAggregator judged(ThresholdEvaluator judge) {
     MetricsAggregator judged = new MetricsAggregator();
     series.forEach(
@@ -130,7 +130,7 @@ final class MetricsAggregator {
     return judged;
   }
 
-  /** Returns the sum of series, as latency thresholds judge them. */
+  /** Merges the selected series' times that latency thresholds evaluate. */
   Distribution judged(Predicate<SeriesKey> selected) {
     DistributionBuilder sum = new DistributionBuilder();
     series.forEach(
@@ -154,7 +154,7 @@ final class MetricsAggregator {
     return sum.build();
   }
 
-  /** Returns by how much the drones themselves were late, warm-up apart. */
+  /** Returns by how much the drones themselves were late, excluding warm-up. */
   GeneratorDelay generatorDelay() {
     return new GeneratorDelay(lag.build(), wakeUps.build());
   }
@@ -172,7 +172,7 @@ final class MetricsAggregator {
     return sums.count(selected);
   }
 
-  /** Returns the iterations counted of workloads; what was not reached is not known here. */
+  /** Returns the totals of the selected workloads, without unreached iterations. */
   Totals totals(Predicate<String> workload, boolean withWarmUp) {
     return sums.totals(workload, withWarmUp);
   }

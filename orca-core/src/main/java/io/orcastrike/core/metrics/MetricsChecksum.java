@@ -3,8 +3,8 @@ package io.orcastrike.core.metrics;
 import java.util.List;
 
 /**
- * How much a drone has recorded in all: sent at its end, to be compared with what arrived. Of its
- * series, which can be too many for one message, it holds a digest.
+ * A checksum of all that a drone recorded, sent at the end to compare with what arrived. Series are
+ * reduced to a digest, since they may not fit in one message.
  *
  * <p>Immutable.
  *

@@ -21,13 +21,13 @@ import java.util.stream.Stream;
  * @param from its first second
  * @param to the second after its last
  * @param workloads how many iterations of each workload were due, begun and dropped
- * @param series what ended
- * @param checks how checks came out, warm-up apart
- * @param counters of the author's own, warm-up apart
- * @param distributions distributions of the author's own, warm-up apart
+ * @param series the stats of iterations and steps that ended
+ * @param checks check results, excluding warm-up
+ * @param counters custom counters, excluding warm-up
+ * @param distributions custom distributions, excluding warm-up
  * @param errors by group
- * @param slowest iterations of their scenarios on the drone up to then, warm-up apart
- * @param drone how the drone itself did
+ * @param slowest iterations among their scenario's slowest on the drone so far, excluding warm-up
+ * @param drone the drone's own stats
  */
 @RecordBuilder
 public record MetricsSnapshot(
@@ -41,7 +41,7 @@ public record MetricsSnapshot(
     List<Failures> errors,
     List<SlowIteration> slowest,
     DroneStats drone) {
-  /** No run is longer: 100 days. */
+  /** The maximum length of a run: 100 days. */
   private static final int MAX_SECONDS = 100 * 24 * 3_600;
 
   /** Copies the lists, and checks the seconds: the leader counts them one by one. */
@@ -78,7 +78,7 @@ public record MetricsSnapshot(
    * Errors that are counted together.
    *
    * @param samples messages that no earlier snapshot of the drone had
-   * @param response the beginning of one, in the first snapshot that has the group
+   * @param response the start of a response, only in the group's first snapshot
    */
   public record Failures(ErrorKey key, long count, List<String> samples, String response) {
     /** Copies the samples. */
@@ -88,14 +88,15 @@ public record MetricsSnapshot(
   }
 
   /**
-   * How the drone itself did.
+   * The drone's own stats.
    *
-   * @param lag microseconds that iterations started late, warm-up apart
+   * @param lag microseconds that iterations started late, excluding warm-up
    * @param probe microseconds that a virtual thread woken every 10 ms woke late
    * @param inFlight iterations running at the end
    * @param oldestMicros the age of the longest-running iteration
-   * @param excess iterations begun up to then before a change of the load had them due
-   * @param shortages how many iterations failed up to then for lack of something on the drone
+   * @param excess iterations so far that started early because a load change arrived late
+   * @param shortages how many iterations failed up to then because of a resource shortage on the
+   *     drone
    * @param namesOverflowed whether names above the limit were put under "other"
    */
   @RecordBuilder
@@ -116,7 +117,7 @@ public record MetricsSnapshot(
       shortages = Map.copyOf(shortages);
     }
 
-    /** Returns one of which only the iterations running are known. */
+    /** Returns stats with only the in-flight count. */
     static DroneStats inFlight(long count) {
       return DroneStatsBuilder.builder()
           .lag(Distribution.EMPTY)
@@ -137,13 +138,13 @@ public record MetricsSnapshot(
         .build();
   }
 
-  /** Returns this snapshot, told of a drone. */
+  /** Returns a copy whose slowest iterations are attributed to a drone. */
   MetricsSnapshot of(int drone) {
     List<SlowIteration> its = slowest.stream().map(iteration -> iteration.of(drone)).toList();
     return MetricsSnapshotBuilder.builder(this).slowest(its).build();
   }
 
-  /** Returns this snapshot with another word of how the drone did. */
+  /** Returns a copy with other drone stats. */
   MetricsSnapshot withDrone(DroneStats other) {
     return MetricsSnapshotBuilder.builder(this).drone(other).build();
   }
@@ -173,7 +174,7 @@ public record MetricsSnapshot(
         .anyMatch(list -> list.size() > 1);
   }
 
-  /** Returns two snapshots of the same seconds whose sum this is; the second tells of the drone. */
+  /** Splits this into two snapshots of the same seconds. The second has the drone stats. */
   public List<MetricsSnapshot> halves() {
     return List.of(
         MetricsSnapshotBuilder.builder()

@@ -4,13 +4,13 @@ import io.orcastrike.report.SeriesKey;
 import java.util.Set;
 
 /**
- * Keeps names in bounds: the first so many are kept, and those that thresholds look at; the rest is
- * put under one. Names that are too long are clipped, and made such that they can be sent.
+ * Limits the number of distinct names. The first names and those used by thresholds are kept; the
+ * rest go under "other". Names are clipped and made safe to encode.
  *
  * <p>Safe for use by many threads.
  */
 public final class NameLimit {
-  /** As long as names in a plan may be. */
+  /** The same limit as for names in a plan. */
   private static final int MAX_LENGTH = 200;
 
   private final Set<String> reserved;
@@ -20,21 +20,21 @@ public final class NameLimit {
     this(max, 1, reserved);
   }
 
-  /** Makes it for names that so many bring: none of them can use up all the room. */
+  /** Creates a limit shared by several senders. None can use it up alone. */
   NameLimit(int max, int sharers, Set<String> reserved) {
     this.reserved = Set.copyOf(reserved);
     this.room = new FairQuota<>(max, sharers);
   }
 
-  /** Returns the name itself, or the one for all others. */
+  /** Returns the name, or "other" if over the limit. */
   public String admit(String given) {
     return admit(0, given);
   }
 
   /**
-   * Returns the name itself, or the one for all others.
+   * Returns the name, or "other" if over the limit.
    *
-   * @param from who brings it
+   * @param from the sender's index
    */
   String admit(int from, String given) {
     if (room.holds(given, 1) || reserved.contains(given)) {
@@ -44,7 +44,7 @@ public final class NameLimit {
     return room.admits(from, name, 1) ? name : SeriesKey.OTHER;
   }
 
-  /** Tells whether a name was ever put under the one for all others. */
+  /** Tells whether any name was put under "other". */
   boolean overflowed() {
     return room.isFull();
   }

@@ -32,7 +32,7 @@ final class OpenInterval {
     return from < 0;
   }
 
-  /** Tells whether the next second is one of another interval. */
+  /** Tells whether the next second belongs to another interval. */
   boolean isFull() {
     return to / DroneIntervalMerger.SECONDS > from / DroneIntervalMerger.SECONDS;
   }

@@ -25,13 +25,12 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Merges what the drones of a team send, exactly and in any order, and has it judged second by
- * second.
+ * Merges the snapshots of a team, exactly and in any order, and evaluates thresholds each second.
  *
  * <p>Used by one thread at a time.
  */
 public final class RunAggregator {
-  /** Nobody waits longer for the results of a drone, in seconds: all others' are held meanwhile. */
+  /** The maximum wait for a drone's results, in seconds. The others' are buffered meanwhile. */
   private static final int MAX_BEHIND = 90;
 
   private final List<DroneAggregator> drones = new ArrayList<>();
@@ -45,15 +44,15 @@ public final class RunAggregator {
   private final SwarmIntervalBuilder intervals;
   private int covered;
 
-  /** Makes the aggregation of a plan's run by a team of so many drones. */
+  /** Creates an aggregator for a team of the given size. */
   public RunAggregator(Plan plan, int team) {
     this(plan, team, Duration.ZERO, interval -> {});
   }
 
   /**
-   * Makes the aggregation of a plan's run by a team of so many drones.
+   * Creates an aggregator for a team of the given size.
    *
-   * @param maxLag a generator whose delays have at most this 99th percentile counts as never late
+   * @param maxLag the p99 lag up to which a drone counts as on time
    * @param closed gets each interval, of all drones together, once it does not change any more
    */
   public RunAggregator(Plan plan, int team, Duration maxLag, Consumer<Interval> closed) {
@@ -85,7 +84,7 @@ public final class RunAggregator {
   /**
    * Adds a part of a snapshot, once each.
    *
-   * @param drone the place in the team
+   * @param drone the index in the team
    * @param closes whether it is the last part of its seconds
    * @return what was added: step names above the limit are under "other"
    */
@@ -110,7 +109,7 @@ public final class RunAggregator {
     }
   }
 
-  /** Notes that a drone of the team has sent its last, or is lost: nobody waits for it any more. */
+  /** Marks a drone as finished or lost, and stops waiting for it. */
   public void finish(int drone) {
     drones.get(drone).finish();
     judgeCovered();
@@ -124,12 +123,12 @@ public final class RunAggregator {
     }
   }
 
-  /** Closes the interval of all drones together that is not full, since no more comes. */
+  /** Closes the last, partial interval of the whole team. */
   public void closeInterval() {
     intervals.close();
   }
 
-  /** The next second does not change any more. */
+  /** Finalizes the next second. */
   private Interval cover(long inFlight) {
     Interval latest = interval(covered, inFlight);
     timeline.add(latest);
@@ -144,8 +143,8 @@ public final class RunAggregator {
   }
 
   /**
-   * Returns the second that every drone has reached which still sends, or nearly; at the end, that
-   * any has.
+   * Returns the second that all active drones have reached, unless one is too far behind. At the
+   * end, returns the furthest.
    */
   private int reached() {
     int furthest = drones.stream().mapToInt(DroneAggregator::covered).max().orElse(0);
@@ -168,7 +167,7 @@ public final class RunAggregator {
     return covered;
   }
 
-  /** Tells whether what arrived of a drone is what it says it recorded. */
+  /** Tells whether the data received from a drone matches its checksum. */
   public boolean agrees(int drone, MetricsChecksum recorded) {
     return drones.get(drone).sums().build().equals(recorded);
   }
@@ -178,17 +177,17 @@ public final class RunAggregator {
     return whole.series(key -> true);
   }
 
-  /** Returns how checks came out. */
+  /** Returns the check results. */
   public List<CheckResult> checks() {
     return whole.checks();
   }
 
-  /** Returns the counters of the author's own. */
+  /** Returns the custom counters. */
   public Map<String, Long> counters() {
     return Map.copyOf(whole.counters());
   }
 
-  /** Returns the distributions of the author's own. */
+  /** Returns the custom distributions. */
   public Map<String, Distribution> distributions() {
     return whole.distributions();
   }
@@ -203,12 +202,12 @@ public final class RunAggregator {
     return whole.slowest();
   }
 
-  /** Returns the time series. */
+  /** Returns the timeline. */
   public List<Interval> intervals() {
     return timeline.intervals();
   }
 
-  /** Returns how every series went over time, in order. */
+  /** Returns the time series of every series, in order. */
   public List<TimeSeries> timeSeries() {
     return timeSeries.with(seconds.tailMap(covered));
   }

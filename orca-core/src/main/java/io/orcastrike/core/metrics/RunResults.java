@@ -16,7 +16,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Reads what an aggregation holds as a report has it.
+ * Converts aggregated metrics into the records of a report.
  *
  * <p>Used by one thread at a time.
  */
@@ -28,10 +28,10 @@ public final class RunResults {
   private final ValidityCheck validity;
 
   /**
-   * Makes the results of a run.
+   * Creates the results of a run.
    *
    * @param names of the drones, in the order of the team
-   * @param maxLag a generator whose delays have at most this 99th percentile counts as never late
+   * @param maxLag the p99 lag up to which a drone counts as on time
    */
   public RunResults(Plan plan, RunAggregator aggregation, List<String> names, Duration maxLag) {
     this.aggregation = aggregation;
@@ -40,10 +40,10 @@ public final class RunResults {
   }
 
   /**
-   * Returns how the run stands.
+   * Returns the run's progress.
    *
    * @param load how it is steered
-   * @param heard tells whether a drone's signs of life arrive
+   * @param heard tells whether a drone's heartbeats arrive
    * @param losses drones that were lost
    */
   public Progress progress(
@@ -84,34 +84,34 @@ public final class RunResults {
         .build();
   }
 
-  /** Returns how many iterations ended after the warm-up, well or not. */
+  /** Returns how many iterations succeeded or failed after the warm-up. */
   public long measured() {
     Totals judged = aggregation.whole().totals(workload -> true, false);
     return judged.succeeded() + judged.failed();
   }
 
-  /** Tells whether the target failed most of the time: no fault of the drones' excuses that. */
+  /** Tells whether most iterations failed for reasons other than the drones. */
   public boolean mostFailed() {
     Totals all = aggregation.whole().totals(workload -> true, true);
     long excused = ValidityCheck.unresolved(aggregation.drones());
     return (all.failed() - excused) * 2 > all.started();
   }
 
-  /** Returns why the load was not made as planned; empty: it was. */
+  /** Returns why the load was not generated as planned; empty if it was. */
   public List<String> invalid() {
     return validity.reasons(aggregation.whole(), names, aggregation.drones());
   }
 
   /**
-   * Returns what the thresholds come to.
+   * Returns the threshold results.
    *
-   * @param missing iterations that may have ended without a word of it
+   * @param missing iterations that may have ended without being reported
    */
   public List<ThresholdResult> thresholds(Duration elapsed, long missing) {
     return aggregation.judge().results(aggregation.whole(), elapsed.toNanos() / 1e9, missing);
   }
 
-  /** Returns what each drone has told, as far as it has arrived. */
+  /** Returns the counts received from each drone. */
   public List<CountAggregator> told() {
     return IntStream.range(0, names.size()).mapToObj(i -> aggregation.drone(i).sums()).toList();
   }

@@ -51,7 +51,9 @@ public final class SeriesAggregator {
     }
   }
 
-  /** What latency thresholds judge: response of iterations, service of steps. */
+  /**
+   * Returns the times for latency thresholds: response time of iterations, service time of steps.
+   */
   Distribution judged() {
     return key.isIteration() ? response.build() : service.build();
   }

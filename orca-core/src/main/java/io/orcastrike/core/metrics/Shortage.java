@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a generator may lack, so that an iteration fails for no fault of the target's. */
+/** A resource shortage on a drone that fails an iteration through no fault of the target. */
 public enum Shortage {
   /** No more files or sockets may be open. */
   FILES(
@@ -30,7 +30,7 @@ public enum Shortage {
       "Cannot allocate memory"),
   /** The heap is full, or no thread can be made. */
   MEMORY("ran out of memory", "give it a larger heap (-Xmx), or add drones"),
-  /** A name is not known here; whether it is elsewhere, the leader knows. */
+  /** A host name cannot be resolved. The leader checks whether other drones can resolve it. */
   NAME("cannot resolve a name that other drones can", "mend its DNS");
 
   private static final int MAX_CAUSES = 20;
@@ -47,7 +47,7 @@ public enum Shortage {
     this.messages = List.of(messages);
   }
 
-  /** Returns what a failure shows the generator to lack, whatever client threw it. */
+  /** Returns the shortage that a failure indicates, whichever client threw it. */
   public static Optional<Shortage> of(@Nullable Throwable failure) {
     try {
       return find(failure);
@@ -78,7 +78,7 @@ public enum Shortage {
     return Optional.empty();
   }
 
-  /** Returns what is to be told of a drone, with what to do. */
+  /** Returns the message for a drone, with a remedy. */
   String told(String drone, long times) {
     return String.format(Locale.ROOT, "%s %s %,d times: %s", drone, happened, times, remedy);
   }

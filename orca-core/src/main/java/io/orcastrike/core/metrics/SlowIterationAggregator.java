@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * The slowest iterations of each scenario over drones and time. Those that each drone calls its
- * slowest hold the slowest of all, whatever the order in which they come.
+ * Collects each scenario's slowest iterations across drones and time. Merging each drone's slowest
+ * gives the overall slowest, in any order.
  *
  * <p>Used by one thread at a time.
  */
 public final class SlowIterationAggregator {
-  /** The most scenarios, and the most iterations of a run. */
+  /** The maximum number of scenarios, and of slow iterations in a run. */
   public static final int MAX_SCENARIOS = 200;
 
   private final Map<Key, TreeSet<SlowIteration>> scenarios = new HashMap<>();

@@ -4,8 +4,8 @@ import io.orcastrike.api.Iteration;
 import java.util.Set;
 
 /**
- * Keeps the names of steps in bounds. The parts of a step stand or fall with it and do not count
- * against the limit, but are few themselves: a client names them, not the author.
+ * Limits the number of distinct step names. Sub-steps are kept or merged with their step. They have
+ * a separate, small limit, since a client names them, not the author.
  *
  * <p>Safe for use by many threads.
  */
@@ -20,19 +20,19 @@ public final class StepNameLimit {
     this(max, 1, reserved);
   }
 
-  /** Makes it for names that so many bring: none of them can use up all the room. */
+  /** Creates a limit shared by several senders. None can use it up alone. */
   StepNameLimit(int max, int sharers, Set<String> reserved) {
     this.reserved = Set.copyOf(reserved);
     this.steps = new NameLimit(max, sharers, reserved);
     this.parts = new NameLimit(MAX_PARTS, sharers, Set.of());
   }
 
-  /** Returns the name itself, or one under which it stands with others. */
+  /** Returns the name, with "other" for any part over the limit. */
   public String admit(String given) {
     return admit(0, given);
   }
 
-  /** Returns the same for one of several who bring names. */
+  /** Admits a name from one of several senders. */
   String admit(int from, String given) {
     int end = given.indexOf(Iteration.PART);
     if (end < 0) {
@@ -45,7 +45,7 @@ public final class StepNameLimit {
     return steps.admit(from, given.substring(0, end)) + Iteration.PART + parts.admit(from, part);
   }
 
-  /** Tells whether a name was ever put under the one for all others. */
+  /** Tells whether any name was put under "other". */
   public boolean overflowed() {
     return steps.overflowed() || parts.overflowed();
   }

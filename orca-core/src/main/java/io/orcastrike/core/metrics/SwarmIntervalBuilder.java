@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins the seconds of all drones together to intervals.
+ * Merges the whole team's seconds into intervals.
  *
  * <p>Used by one thread at a time.
  */

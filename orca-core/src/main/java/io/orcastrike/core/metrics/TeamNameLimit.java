@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Keeps what the drones of a team name in bounds: so much is kept apart, the rest is put under
- * "other". No drone can use up all the room.
+ * Limits the distinct names across a team; the rest go under "other". No drone can use up the limit
+ * alone.
  *
  * <p>Used by one thread at a time.
  */
 final class TeamNameLimit {
   private static final int MAX_STEPS = 200;
 
-  /** The part of the memory that the distributions of names may take in each sum. */
+  /** Named distributions may use 1/SHARE of the memory in each aggregator. */
   private static final int SHARE = 16;
 
   private final Set<String> judged;
@@ -32,7 +32,7 @@ final class TeamNameLimit {
   private final FairQuota<Object> distributions;
 
   /**
-   * Makes it for a run of a plan.
+   * Creates the limits for a run.
    *
    * @param memory that the leader has, in bytes
    */
@@ -99,7 +99,7 @@ final class TeamNameLimit {
         isKept ? name : SeriesKey.OTHER, part.distribution());
   }
 
-  /** Tells whether there is memory for a distribution; for those that thresholds look at always. */
+  /** Tells whether a distribution fits in memory. Those used by thresholds are always kept. */
   private boolean isKept(int drone, Object key, String name, Distribution distribution) {
     return judged.contains(name) || distributions.admits(drone, key, distribution.unpackedBytes());
   }

@@ -13,9 +13,9 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
- * Judges all thresholds of a plan, and those that hold by default. A window is judged once every
- * drone has covered its last second, after warm-up, and only if every snapshot lies in it whole;
- * what it says does not change later.
+ * Evaluates a plan's thresholds and the default ones. A window after warm-up is evaluated once all
+ * drones have reported its last second, unless a snapshot crosses its boundary. Its result is
+ * final.
  *
  * <p>Used by one thread at a time.
  */
@@ -25,9 +25,9 @@ final class ThresholdEvaluator {
   private final Duration maxLag;
 
   /**
-   * Makes the judge of a plan.
+   * Creates the evaluator for a plan.
    *
-   * @param maxLag a generator whose delays have at most this 99th percentile counts as never late
+   * @param maxLag the p99 lag up to which a drone counts as on time
    */
   ThresholdEvaluator(Plan plan, int warmUpEnd, Duration maxLag) {
     plan.thresholds().forEach(threshold -> judges.add(new ThresholdTracker(threshold, false)));
@@ -43,12 +43,11 @@ final class ThresholdEvaluator {
   }
 
   /**
-   * Judges what ends with a second that all drones have covered.
+   * Evaluates the thresholds at a second that all drones have reported.
    *
    * @param end the second after it
    * @param whole the run up to now
-   * @param window the count of so many last seconds; empty where a snapshot lies in them only in
-   *     part
+   * @param window sums the last n seconds; empty if a snapshot overlaps them only in part
    */
   void judge(int end, MetricsAggregator whole, IntFunction<Optional<MetricsAggregator>> window) {
     for (ThresholdTracker judge : judges) {
@@ -66,7 +65,7 @@ final class ThresholdEvaluator {
     }
   }
 
-  /** Tells whether a window's judgement needs the times of a series. */
+  /** Tells whether evaluating windows needs the times of a series. */
   boolean looksAt(SeriesKey key) {
     return key.isIteration()
         || judges.stream()
@@ -75,8 +74,8 @@ final class ThresholdEvaluator {
   }
 
   /**
-   * Tells whether load was still made in the last second of a window: throughput that falls because
-   * the load has ended is no finding.
+   * Tells whether load was still planned in a window's last second. Throughput that falls because
+   * the load ended is not a breach.
    */
   private static boolean isOffered(
       ThresholdTracker judge,
@@ -98,10 +97,10 @@ final class ThresholdEvaluator {
   }
 
   /**
-   * Returns what the thresholds come to.
+   * Returns the threshold results.
    *
-   * @param seconds how long the run was, warm-up too
-   * @param missing iterations that may have ended without a word of it
+   * @param seconds the run's length, including warm-up
+   * @param missing iterations that may have ended without being reported
    */
   List<ThresholdResult> results(MetricsAggregator whole, double seconds, long missing) {
     List<ThresholdResult> results = new ArrayList<>();

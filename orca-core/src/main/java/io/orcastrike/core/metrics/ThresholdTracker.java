@@ -10,22 +10,22 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /**
- * Judges one threshold: live, second by second, and at the end.
+ * Evaluates one threshold, each second during the run and at the end.
  *
  * <p>Used by one thread at a time.
  */
 final class ThresholdTracker {
-  /** With fewer values beyond its bound a window keeps it: one unlucky request breaks nothing. */
+  /** A breach needs this many values beyond the bound, so one unlucky request cannot cause it. */
   private static final long MIN_BEYOND = 3;
 
   private final Threshold threshold;
   private final boolean isDefault;
   private OptionalDouble worst = OptionalDouble.empty();
 
-  /** Breaches that nothing of the generator's can explain. */
+  /** Breaches that the drones cannot have caused. */
   private final BreachTracker sure;
 
-  /** Breaches as measured, those among them that the generator may have made. */
+  /** All measured breaches, including those the drones may have caused. */
   private final BreachTracker measured;
 
   ThresholdTracker(Threshold threshold, boolean isDefault) {
@@ -39,7 +39,7 @@ final class ThresholdTracker {
     return threshold;
   }
 
-  /** Tells whether it holds since the author of the plan says nothing. */
+  /** Tells whether this is a default threshold. */
   boolean isDefault() {
     return isDefault;
   }
@@ -50,8 +50,7 @@ final class ThresholdTracker {
   }
 
   /**
-   * Judges what ends with a second: a window, or the run up to there. Only where {@link
-   * #judgesLive()}.
+   * Evaluates a window, or the run so far. Call only if {@link #judgesLive()}.
    *
    * @param end the second after the last that was read
    */
@@ -68,7 +67,7 @@ final class ThresholdTracker {
     measured.see(counts && !passes(reading.worst(threshold.comparison())), end);
   }
 
-  /** Tells whether only the end shows if a total is enough. */
+  /** Tells whether a total could still reach its bound before the run ends. */
   private boolean canStillRise() {
     return isTotal() && window() == 0 && threshold.comparison() == Threshold.Comparison.ABOVE;
   }
@@ -92,10 +91,10 @@ final class ThresholdTracker {
   }
 
   /**
-   * Returns what the threshold comes to.
+   * Returns the threshold's result.
    *
-   * @param whole what the metric shows of the whole run
-   * @param atWorst the same with all that is missing, which may be nothing
+   * @param whole the reading for the whole run
+   * @param atWorst the same reading, allowing for any missing data
    */
   ThresholdResult result(MetricReading whole, MetricReading atWorst) {
     if (whole.samples() == 0 || whole.value().isEmpty()) {
@@ -118,16 +117,14 @@ final class ThresholdTracker {
     return measured.held() || (wholeCounts && isBroken(whole)) ? State.UNDECIDED : State.PASSED;
   }
 
-  /**
-   * Tells whether a breach counts that the whole run does not show; only then it is judged live.
-   */
+  /** Tells whether to evaluate during the run, because a temporary breach can count. */
   boolean judgesLive() {
     return window() > 0 || !threshold.holdingFor().isZero() || threshold.aborts();
   }
 
   /**
-   * A trickle of failures may hide from every window, so the whole run counts as well; not where a
-   * breach may last for a time, and there was one.
+   * Tells whether the whole run counts too, since windows can miss a trickle of failures. It does
+   * not if short breaches are tolerated and one occurred.
    */
   private boolean wholeRunDecides() {
     if (isTotal() && window() > 0) {

@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How every series of a run goes over time. Blocks are a second long at first; when a run becomes
- * too long for that, neighbours are joined, and again. Blocks of any two grains nest, and from ten
- * seconds on they divide hours, so that runs of different length can be laid beside each other.
+ * Builds a time series for every series. Points start at one second and are merged as the run
+ * grows. All resolutions nest, and from ten seconds on they align with hours, so runs of different
+ * lengths can be compared.
  *
  * <p>Used by one thread at a time.
  */
 final class TimeSeriesAggregator {
-  /** The most blocks of a time series. */
+  /** The maximum number of points in a time series. */
   static final int MAX_POINTS = 120;
 
   private static final List<Integer> GRAINS = List.of(1, 5, 10, 30, 60, 300, 900, 3_600);
@@ -28,7 +28,7 @@ final class TimeSeriesAggregator {
   private int openFrom;
   private int end;
 
-  /** Adds what ended in a second; seconds come in order, one again and again where need be. */
+  /** Adds a second's data. Seconds must come in order, but may repeat. */
   void add(int second, MetricsAggregator ended) {
     while (second / grain >= MAX_POINTS) {
       close();
@@ -59,7 +59,7 @@ final class TimeSeriesAggregator {
         .toList();
   }
 
-  /** The run's last block ends with the run. */
+  /** Trims the last point to the end of the run. */
   private List<TimeSeries.Point> ended(List<TimeSeries.Point> blocks) {
     TimeSeries.Point last = blocks.getLast();
     if (last.toSecond() > end) {

@@ -5,19 +5,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The time series of a run: second by second at first; when there are too many, neighbours are
- * joined, and again.
+ * The intervals of a run in order. They start at one second, and neighbours are merged whenever
+ * there are too many.
  *
  * <p>Used by one thread at a time.
  */
 final class Timeline {
-  /** The most intervals kept. */
+  /** The maximum number of intervals kept. */
   static final int MAX_INTERVALS = 600;
 
   private final List<Interval> intervals = new ArrayList<>();
   private int grain = 1;
 
-  /** Adds a second, each one time, in order. */
+  /** Adds a second. Call once for each, in order. */
   void add(Interval second) {
     int last = intervals.size() - 1;
     if (last >= 0 && second.fromSecond() / grain == intervals.get(last).fromSecond() / grain) {

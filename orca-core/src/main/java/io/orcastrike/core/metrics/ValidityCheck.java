@@ -16,27 +16,28 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Tells why a run says nothing, whatever its thresholds came to: the load was not made as planned.
+ * Checks that the load was generated as planned. If not, the run is invalid whatever its threshold
+ * results.
  *
- * @param plan what was to be made
- * @param maxLag a generator whose delays have at most this 99th percentile counts as never late
+ * @param plan the run's plan
+ * @param maxLag the p99 lag up to which a drone counts as on time
  */
 record ValidityCheck(Plan plan, Duration maxLag) {
-  /** So much of the load may be missing, and of a small one two iterations. */
+  /** The share of the load that may be missing. Two iterations are always tolerated. */
   private static final double MAX_LOST = 0.01;
 
   private static final long FEW = 2;
 
-  /** So much of its users' time a generator may take. */
+  /** The share of its users' time that a drone's lag may take. */
   private static final double MAX_DELAYED = 0.1;
 
-  /** An arrival that is later is dropped: who allows such a lag allows that, too. */
+  /** Later arrivals are dropped, so allowing more lag than this also allows those drops. */
   private static final Duration CATCH_UP = Duration.ofSeconds(1);
 
-  /** A thread that wakes sooner is as quick as on any machine. */
+  /** A wake-up delay up to this is normal on any machine. */
   private static final long PROMPT_MICROS = 1_000;
 
-  /** A second's: with fewer nothing is known. */
+  /** The minimum sample: one second of wake-ups. */
   private static final long MIN_WAKE_UPS = 100;
 
   private static final String REMEDY =
@@ -46,7 +47,7 @@ record ValidityCheck(Plan plan, Duration maxLag) {
   private static final double BUSY_GC = 0.1;
 
   /**
-   * Returns the reasons; empty: the load was made.
+   * Returns why the run is invalid; empty if it is valid.
    *
    * @param names of the drones
    * @param drones what each has sent, in the same order
@@ -80,7 +81,7 @@ record ValidityCheck(Plan plan, Duration maxLag) {
     return reasons;
   }
 
-  /** Tells whether arrivals that a drone was too late for are left out of account. */
+  /** Tells whether drops caused by drone lag are ignored. */
   static boolean excusesDrops(Duration maxLag) {
     return maxLag.compareTo(CATCH_UP) > 0;
   }
@@ -144,8 +145,8 @@ record ValidityCheck(Plan plan, Duration maxLag) {
   }
 
   /**
-   * Returns how many iterations failed since a name was not resolved that another drone could
-   * resolve: one that nobody can is the test's mistake, or the target's.
+   * Counts iterations that failed on a host name that another drone could resolve. If no drone can,
+   * the test or the target is at fault.
    */
   static long unresolved(List<DroneAggregator> drones) {
     long unresolved = 0;
@@ -163,14 +164,14 @@ record ValidityCheck(Plan plan, Duration maxLag) {
     return dropped.generator() + dropped.late();
   }
 
-  /** Tells whether the target decides how much load there is: nothing is due, or given. */
+  /** Tells whether this is a closed workload, where the target's speed determines the load. */
   private static boolean isClosed(LoadProfile profile) {
     return profile instanceof Users users && users.pacing().isZero();
   }
 
   /**
-   * Users who wait for a late generator make less load, and nothing is dropped. A user is delayed
-   * at most as often as the generator is late at all, and by no more than each of his steps is.
+   * Reports drone lag that reduced the users' load without causing drops. The estimate is capped
+   * both by the share of late wake-ups and by the delay per step.
    */
   private static void addDelayed(
       List<String> reasons, String workload, MetricsAggregator whole, Distribution wakeUps) {
@@ -200,7 +201,7 @@ record ValidityCheck(Plan plan, Duration maxLag) {
     }
   }
 
-  /** Returns what a reader should know of a drone, whether its load counts or not. */
+  /** Returns the warnings about a drone, whether or not the run is valid. */
   static List<String> warnings(DroneAggregator sum) {
     List<String> warnings = new ArrayList<>();
     if (sum.worst().cpuShare() > BUSY_CPU) {

@@ -1,4 +1,4 @@
-/** What a drone has recorded in a second, its sums at the leader, and the thresholds on them. */
+/** The drones' metric snapshots, their aggregation at the leader, and threshold evaluation. */
 @NullMarked
 package io.orcastrike.core.metrics;
 

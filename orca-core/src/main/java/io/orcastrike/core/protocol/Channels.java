@@ -1,17 +1,17 @@
 package io.orcastrike.core.protocol;
 
-/** The names of the bus's channels, below a namespace. */
+/** The names of the transport's channels in a namespace. */
 public final class Channels {
   private static final String TO_LEADER = "leader";
 
   private final String prefix;
 
-  /** Makes the names of a namespace. */
+  /** Creates the names of a namespace. */
   public Channels(String namespace) {
     this.prefix = "orca:{" + namespace + "}:";
   }
 
-  /** Tells whether drones speak on a channel: their words are not signed. */
+  /** Tells whether drones publish on a channel. Their messages are not signed. */
   public static boolean isOfDrones(String channel) {
     return channel.endsWith(TO_LEADER);
   }

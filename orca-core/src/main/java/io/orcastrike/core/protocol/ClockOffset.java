@@ -6,7 +6,7 @@ package io.orcastrike.core.protocol;
  * trip takes over even if it was a little longer.
  */
 final class ClockOffset {
-  /** Clocks that nobody disciplines drift less, as a share of time. */
+  /** The maximum drift rate of unsynchronized clocks. */
   private static final double MAX_DRIFT = 100e-6;
 
   private long offset;
@@ -14,7 +14,7 @@ final class ClockOffset {
   private long measuredAt;
   private boolean known;
 
-  /** Takes an answer that arrived now to a message of ours. */
+  /** Adds a sample from a round trip that just ended. */
   void sample(long sentAt, long answeredAt, long now) {
     long trip = now - sentAt;
     if (trip >= 0 && (!known || trip / 2 <= bound(now))) {

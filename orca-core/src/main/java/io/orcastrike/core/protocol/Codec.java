@@ -32,16 +32,16 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages as bytes: JSON, distributions as base64 of their own encoding. Unknown fields are passed
- * over, so that a later version may add some.
+ * Encodes messages as JSON, with distributions in base64. Unknown fields are ignored, so that later
+ * versions can add fields.
  *
  * <p>Safe for use by many threads.
  */
 public final class Codec {
-  /** The largest message, in bytes; only the bundle of a test is larger, and none of these. */
+  /** The maximum message size in bytes. Bundles may be larger, but do not use this codec. */
   public static final int MAX_BYTES = 256 * 1024;
 
-  /** The memory of a message's distributions, of which one of a few bytes may need 442 KB. */
+  /** The memory limit for a message's distributions. A few encoded bytes can unpack to 442 KB. */
   static final long MAX_UNPACKED = 32 << 20;
 
   /** Several times deeper than any message is. */
@@ -77,7 +77,7 @@ public final class Codec {
   })
   private interface TypedEntry {}
 
-  /** In no other fields than these is null let in; Jackson looks at their annotations. */
+  /** These Jackson mix-ins mark the only fields that may be null. */
   @SuppressWarnings("UnusedVariable")
   private abstract static class NullableBeat {
     @JsonSetter(nulls = Nulls.SET)
@@ -93,7 +93,7 @@ public final class Codec {
     Message.@Nullable FinalReport last;
   }
 
-  /** Survivors as a set of bits: of a team of 1,000 a list may be longer than a message. */
+  /** Encodes survivors as a bit set, since lists for 1,000 drones may not fit in a message. */
   @SuppressWarnings({"UnusedVariable", "NullAway.Init"})
   private abstract static class PackedLoss {
     @JsonSerialize(using = PlacesSerializer.class)
@@ -150,7 +150,7 @@ public final class Codec {
   /**
    * Reads a message.
    *
-   * @throws CodecException if the bytes are no message of a known type and version
+   * @throws CodecException if the bytes are not a message of a known type and version
    */
   public Envelope decode(byte[] bytes) throws CodecException {
     if (bytes.length > MAX_BYTES) {
@@ -185,7 +185,7 @@ public final class Codec {
   /**
    * Reads an entry of a journal.
    *
-   * @throws CodecException if the bytes are no entry of a known type
+   * @throws CodecException if the bytes are not an entry of a known type
    */
   public JournalEntry decodeEntry(byte[] bytes) throws CodecException {
     try {
@@ -196,8 +196,8 @@ public final class Codec {
   }
 
   /**
-   * Returns the header of what cannot be read as a whole, to tell whose mistake it is; a type that
-   * a later version may have is none.
+   * Returns the header of an unreadable message, to identify the sender. Returns null for an
+   * unknown type, which a later version may use.
    */
   private static @Nullable Header header(byte[] bytes, Exception why) {
     if (why instanceof InvalidTypeIdException) {
@@ -213,7 +213,7 @@ public final class Codec {
     }
   }
 
-  /** Returns the rule that was broken, in one line: what a stranger sent stands in it. */
+  /** Returns the error as one sanitized line, since it can contain untrusted input. */
   private static String reason(Throwable thrown) {
     Throwable cause = thrown;
     while (cause.getCause() != null) {
@@ -244,7 +244,7 @@ public final class Codec {
   private static final class DistributionDeserializer extends StdDeserializer<Distribution> {
     private static final long serialVersionUID = 1L;
 
-    /** Under which the memory of a message's distributions is summed while it is read. */
+    /** The context key for the running total of a message's distribution memory. */
     private static final Object UNPACKED = "unpacked";
 
     DistributionDeserializer() {

@@ -3,7 +3,7 @@ package io.orcastrike.core.protocol;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Says that bytes are no message: the only exception that comes out of hostile bytes. */
+/** Thrown if bytes are not a valid message. Hostile input causes no other exception. */
 public final class CodecException extends Exception {
   private static final long serialVersionUID = 1L;
 
@@ -14,7 +14,7 @@ public final class CodecException extends Exception {
     this(message, null, null);
   }
 
-  /** Makes it for a message whose header could be read. */
+  /** Creates an exception with the message's header, if readable. */
   public CodecException(String message, @Nullable Header from, @Nullable Throwable cause) {
     super(message, cause);
     this.from = from;

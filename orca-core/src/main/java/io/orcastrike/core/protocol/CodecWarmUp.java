@@ -4,14 +4,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes and reads what leader and drones say to each other before a load begins, so that the codec
- * has learned it when it is said. To be called on a thread of its own, while a process still does
- * other things.
+ * Warms up the codec by encoding and decoding the messages exchanged before the load starts. Call
+ * it on a separate thread while the process does other work.
  */
 public final class CodecWarmUp {
   private CodecWarmUp() {}
 
-  /** Does so; what is learned is known to all codecs of the process. */
+  /** Runs the warm-up, which benefits all codecs in the process. */
   public static void run() {
     beginning().forEach(CodecWarmUp::sayToNobody);
   }

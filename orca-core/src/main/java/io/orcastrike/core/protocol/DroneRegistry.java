@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
  * <p>Used by one thread at a time.
  */
 final class DroneRegistry {
-  /** So that equal swarms make equal teams; a number behind a name counts as a number. */
+  /** Gives equal swarms equal teams. Numeric name suffixes sort numerically. */
   private static final Comparator<RegisteredDrone> BY_NAME =
       Comparator.comparingInt((RegisteredDrone peer) -> peer.name.length())
           .thenComparing(peer -> peer.name)
           .thenComparing(peer -> peer.process);
 
-  /** The most drones that are known, ready or not. */
+  /** The maximum number of known drones, ready or not. */
   private static final int MAX_DRONES = 2 * Team.MAX_DRONES;
 
-  /** The most that are named where a run finds no quorum. */
+  /** The maximum number of drones listed when a run has no quorum. */
   private static final int MAX_NAMED = 50;
 
   private final List<String> canonical;
@@ -43,7 +43,7 @@ final class DroneRegistry {
    * Makes a registry.
    *
    * @param canonical the plan, line by line, that every drone must have too
-   * @param joinCounts how long a sign of readiness counts
+   * @param joinCounts how long a join stays valid
    */
   DroneRegistry(List<String> canonical, Duration joinCounts) {
     this.canonical = canonical;
@@ -55,9 +55,9 @@ final class DroneRegistry {
   }
 
   /**
-   * Takes in what a drone says of itself, and returns what is known of it.
+   * Processes a drone's message and returns its entry, if any.
    *
-   * @param open whether there is no team, and who was not heard of for long can be forgotten
+   * @param open whether there is no team yet, so stale drones can be evicted
    */
   @Nullable RegisteredDrone hear(Envelope envelope, boolean open, ClockReading now) {
     String process = envelope.header().sender();
@@ -85,7 +85,7 @@ final class DroneRegistry {
     return now.nanos() - seenAt <= joinCounts.toNanos();
   }
 
-  /** Takes in a drone that is ready, or turns it away because its plan differs. */
+  /** Registers a ready drone, or refuses it if its plan differs. */
   void join(String process, Message.Join join, ClockReading now) {
     if (!peers.containsKey(process)) {
       String refusal = PlanDigest.refusal(canonical, join.planDigest()).orElse(null);
@@ -94,7 +94,7 @@ final class DroneRegistry {
     }
   }
 
-  /** Takes in a drone of a team that an earlier leader formed. */
+  /** Registers a team member read from the journal, for {@code orca report}. */
   RegisteredDrone restore(TeamMember member, ClockReading now) {
     return peers.computeIfAbsent(
         member.process(), process -> new RegisteredDrone(member, null, now.nanos()));
@@ -124,7 +124,7 @@ final class DroneRegistry {
   /**
    * Tells whether too many have refused for a quorum.
    *
-   * @param everyone how many drones there are at all; 0: unknown
+   * @param everyone how many drones exist; 0: unknown
    */
   boolean isHopeless(int everyone, int min) {
     long refused = peers.values().stream().filter(peer -> peer.refusal != null).count();
@@ -139,7 +139,7 @@ final class DroneRegistry {
     return prepareFailed;
   }
 
-  /** Says who is ready, who is not and why, and who would have been had there been more time. */
+  /** Describes which drones are ready, which refused and why, and which are still preparing. */
   String outOfTime(int min, ClockReading now) {
     List<String> late =
         preparing.values().stream()

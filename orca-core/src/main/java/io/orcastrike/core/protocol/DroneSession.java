@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What a drone has to do with one run, from hearing of it until nothing is left of it.
+ * A drone's protocol state for one run, from the announcement until no data is left to send.
  *
  * <p>Used by one thread at a time.
  */
@@ -28,13 +28,13 @@ final class DroneSession {
   /** A machine that was suspended, or whose clock was set, cannot tell how long it was away. */
   private static final long MAX_CLOCK_STEP = 5_000_000_000L;
 
-  /** Until then after T0 the start's skew is measured; later clocks have drifted. */
+  /** How long after T0 the start skew is measured. After that, clocks have drifted. */
   private static final long SKEW_WITHIN = 10_000_000_000L;
 
   /** A drone needs this much notice, in nanoseconds, to apply a change of the load on time. */
   private static final long IN_TIME = 200_000_000L;
 
-  /** A leader that did not answer for so many heartbeats was away, and is back. */
+  /** A leader that was silent for this many heartbeats counts as having been unreachable. */
   private static final int AWAY_BEATS = 3;
 
   private final String run;
@@ -107,7 +107,7 @@ final class DroneSession {
     return state == State.PREPARING || state == State.JOINED;
   }
 
-  /** Tells whether the drone must not join the run again: it had its part, or was turned away. */
+  /** Tells whether the drone must not rejoin, because it already ran or was turned away. */
   boolean isSpent() {
     return begun || turnedAway;
   }
@@ -124,7 +124,7 @@ final class DroneSession {
     return offset.nanos();
   }
 
-  /** Takes a message of the leader, in order; of nobody else. */
+  /** Handles the leader's messages in order. Ignores other senders. */
   void receive(Envelope envelope, ClockReading now) {
     Header from = envelope.header();
     if (!from.sender().equals(leader)) {
@@ -226,7 +226,7 @@ final class DroneSession {
     return Math.abs(now.wall() - now.nanos() - clockGap) > MAX_CLOCK_STEP;
   }
 
-  /** What was measured and promised by a clock that has stepped since is worth nothing. */
+  /** Discards the clock offset and the lease if the clock has jumped. */
   private void checkClocks(ClockReading now) {
     if ((state == State.JOINED || state == State.ARMED) && isClockStepped(now)) {
       state = State.JOINED;
@@ -255,7 +255,7 @@ final class DroneSession {
     }
   }
 
-  /** The drone's part is over: it never takes up load in this run again. */
+  /** Aborts the drone's load for the rest of this run. */
   void lapse(String why) {
     if (state == State.RUNNING && !lapsed) {
       lapsed = true;
@@ -319,7 +319,7 @@ final class DroneSession {
     }
   }
 
-  /** From when the leader said it, not from when it was heard. */
+  /** Renews the lease from the time the message was sent, not received. */
   private void renewLease(Header from, ClockReading now) {
     long until = now.nanos() + timing.lease().toNanos() - age(from, now);
     if (until > leaseUntil && !lapsed) {
@@ -386,7 +386,7 @@ final class DroneSession {
     }
   }
 
-  /** Takes in what the leader has decided since: its lists only grow. */
+  /** Applies new losses and load changes. The leader's lists are append-only. */
   private void learn(Message.LeaderHeartbeat heartbeat, ClockReading now) {
     if (heartbeat.losses().stream().anyMatch(loss -> loss.drone() == place)) {
       lapse("the leader gave it up as lost");
@@ -454,7 +454,7 @@ final class DroneSession {
     }
   }
 
-  /** Has what nobody acknowledged written to a file. */
+  /** Requests that unacknowledged batches be saved to a file. */
   void giveUpData(ClockReading now) {
     if (holdsData()) {
       effects.add(

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The drone's side of the protocol: what it does with each message and each passing moment. It
- * serves one run after another.
+ * The drone's side of the protocol, driven by messages and clock ticks. It serves one run after
+ * another.
  *
  * <p>Used by one thread at a time.
  */
@@ -44,7 +44,7 @@ public final class DroneStateMachine {
   private @Nullable DroneSession current;
   private @Nullable DroneSession past;
 
-  /** Makes a drone. */
+  /** Creates the state machine. */
   public DroneStateMachine(
       String process, String name, ProtocolTiming timing, Channels channels, Codec codec) {
     this.name = name;
@@ -54,12 +54,12 @@ public final class DroneStateMachine {
     this.codec = codec;
   }
 
-  /** Tells whether a snapshot may be cut: otherwise the one under way is to grow. */
+  /** Tells whether a snapshot may be taken. If not, the current one keeps growing. */
   public boolean hasRoom() {
     return current != null && current.hasRoom();
   }
 
-  /** Tells whether a run has load of this drone, or waits for its data. */
+  /** Tells whether the drone is generating load or a run is waiting for its data. */
   public boolean isBusy() {
     return current != null
         && (current.state() == DroneSession.State.RUNNING
@@ -71,7 +71,7 @@ public final class DroneStateMachine {
     return current == null ? 0 : current.offsetNanos();
   }
 
-  /** Returns the runs whose channels are to be heard. */
+  /** Returns the runs whose channels to subscribe to. */
   public Set<String> heard() {
     Set<String> heard = new HashSet<>();
     if (current != null) {
@@ -83,7 +83,7 @@ public final class DroneStateMachine {
     return Collections.unmodifiableSet(heard);
   }
 
-  /** Takes a message of a leader. */
+  /** Handles a message from a leader. */
   public List<Effect> receive(Envelope envelope, ClockReading now) {
     if (envelope.message() instanceof Message.Announcement announce) {
       announced(envelope.header(), announce, now);
@@ -117,7 +117,7 @@ public final class DroneStateMachine {
   /**
    * The test is loaded and prepared.
    *
-   * @param maxFactor by which its rate may be multiplied here; 0: any
+   * @param maxFactor the maximum factor for its rate; 0 for no limit
    */
   public List<Effect> prepared(List<String> canonical, double maxFactor, ClockReading now) {
     if (current != null) {
@@ -151,7 +151,7 @@ public final class DroneStateMachine {
     return taken(now);
   }
 
-  /** What was recorded is to be sent. */
+  /** Queues a snapshot for sending. */
   public List<Effect> recorded(MetricsSnapshot snapshot, ClockReading now) {
     if (current != null) {
       current.recorded(snapshot, now);
@@ -159,7 +159,7 @@ public final class DroneStateMachine {
     return tick(now);
   }
 
-  /** The last that was recorded is to be sent: the load has ended. */
+  /** Queues the last snapshot and the final report after the load has ended. */
   public List<Effect> ended(MetricsSnapshot snapshot, Message.FinalReport last, ClockReading now) {
     if (current != null) {
       current.ended(snapshot, last, now);
@@ -167,7 +167,7 @@ public final class DroneStateMachine {
     return tick(now);
   }
 
-  /** The load may not go on: a starter found the lease lapsed. */
+  /** Aborts the load, for example because the lease expired. */
   public List<Effect> lapsed(String why, ClockReading now) {
     if (current != null) {
       current.lapse(why);
@@ -175,7 +175,7 @@ public final class DroneStateMachine {
     return taken(now);
   }
 
-  /** The drone ends: what nobody has acknowledged is to be kept. */
+  /** Requests that unacknowledged batches be saved, as the drone exits. */
   public List<Effect> giveUpData(ClockReading now) {
     Stream.of(past, current)
         .filter(Objects::nonNull)
@@ -199,17 +199,17 @@ public final class DroneStateMachine {
     }
   }
 
-  /** Tells whether a run must not be joined; it may have shown only after the drone had left. */
+  /** Tells whether a run must not be joined. The drone may learn this only after leaving it. */
   private boolean isSpent(String run) {
     return spent.containsKey(run) || (past != null && past.run().equals(run) && past.isSpent());
   }
 
-  /** A younger run is left for an older one: else two leaders may keep half the drones each. */
+  /** Prefers the older run, so that two leaders cannot hold half the drones each. */
   private boolean isFreeFor(String run) {
     return current == null || (current.isUncommitted() && run.compareTo(current.run()) < 0);
   }
 
-  /** Puts a run that is over behind; of one before it, what nobody acknowledged is given up. */
+  /** Retires a finished run, and stops retransmitting the batches of the one before. */
   private void settle(ClockReading now) {
     if (current == null || !current.isOver()) {
       return;

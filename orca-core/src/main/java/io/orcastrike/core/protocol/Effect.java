@@ -3,10 +3,7 @@ package io.orcastrike.core.protocol;
 import io.orcastrike.core.load.LoadChange;
 import java.util.List;
 
-/**
- * What a state machine wants done, in this order: everything to be recorded is synced before
- * anything is sent.
- */
+/** An action that a state machine requests. Journal writes are synced before anything is sent. */
 public sealed interface Effect {
 
   /** What only a leader does. */
@@ -24,7 +21,7 @@ public sealed interface Effect {
   /** Leader: add a batch to the results. */
   record Merge(int drone, Message.Batch batch) implements OfLeader {}
 
-  /** Leader: the team is complete, and goes. */
+  /** Leader: the team is complete and starts. */
   record Go(List<TeamMember> team, long t0) implements OfLeader {}
 
   /** Leader: a drone of the team is lost. */
@@ -43,7 +40,7 @@ public sealed interface Effect {
    * Drone: begin at T0.
    *
    * @param t0 in monotonic nanoseconds of the drone
-   * @param leaseUntil iterations may be started until then, as it stands
+   * @param leaseUntil when the current lease expires
    */
   record Begin(int number, int of, long t0, long leaseUntil) implements OfDrone {}
 
@@ -51,9 +48,9 @@ public sealed interface Effect {
   record Stop() implements OfDrone {}
 
   /**
-   * Drone: start nothing more, interrupt what runs.
+   * Drone: stop starting iterations and interrupt running ones.
    *
-   * @param failure why the drone does so by itself; empty: on the leader's order
+   * @param failure the drone's own reason; empty if the leader ordered the abort
    */
   record Abort(String failure) implements OfDrone {}
 
@@ -70,7 +67,7 @@ public sealed interface Effect {
   /** Drone: the load changes. */
   record ChangeLoad(LoadChange change) implements OfDrone {}
 
-  /** Drone: nobody acknowledges this; write it to a file. */
+  /** Drone: save unacknowledged batches to a file. */
   record SaveUnsent(List<Envelope> held) implements OfDrone {
     /** Copies what is held. */
     public SaveUnsent {

@@ -7,12 +7,12 @@ package io.orcastrike.core.protocol;
  */
 public record Envelope(Header header, Message message) {
 
-  /** Returns what a drone says, as it says it to the leader: with the secret of its id. */
+  /** Returns a copy to send to the leader, with the drone's secret as the sender. */
   public Envelope from(Identity drone) {
     return new Envelope(header.withSender(drone.secret()), message);
   }
 
-  /** Returns what a drone said to the leader, with the id that its secret shows. */
+  /** Returns a copy with the sender's secret replaced by the id derived from it. */
   public Envelope identified() {
     return new Envelope(header.identified(), message);
   }

@@ -1,7 +1,7 @@
 package io.orcastrike.core.protocol;
 
 /**
- * Numbers and signs what a process says.
+ * Adds a header with sender and sequence number to outgoing messages.
  *
  * <p>Used by one thread at a time.
  */
@@ -17,7 +17,7 @@ final class EnvelopeFactory {
     return process;
   }
 
-  /** Puts a message about a run under the next number. */
+  /** Wraps a message with the next sequence number. */
   Envelope say(Message message, String run, String leader, ClockReading now) {
     return new Envelope(
         new Header(Header.VERSION, run, leader, process, ++number, now.wall()), message);

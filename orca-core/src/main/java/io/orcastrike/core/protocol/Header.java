@@ -31,12 +31,12 @@ public record Header(
             .allMatch(c -> c < 128 && (Character.isLetterOrDigit(c) || "._-".indexOf(c) >= 0));
   }
 
-  /** Returns the same of another sender. */
+  /** Returns a copy with another sender. */
   Header withSender(String other) {
     return new Header(version, run, leader, other, number, sentAt);
   }
 
-  /** Returns the header of what a drone said, with the id that its secret shows. */
+  /** Returns a copy with the sender's secret replaced by the id derived from it. */
   public Header identified() {
     return withSender(new Identity(sender).process());
   }

@@ -11,7 +11,7 @@ import java.util.Map;
  * <p>Immutable.
  */
 public sealed interface JournalEntry {
-  /** The first entry: what was chosen for the run. */
+  /** The first entry: the run's settings. */
   record RunStarted(
       String run,
       Map<String, String> tags,
@@ -36,10 +36,10 @@ public sealed interface JournalEntry {
   /**
    * What a drone recorded in an interval.
    *
-   * @param drone its place in the team
+   * @param drone its index in the team
    * @param number of the last batch in it
-   * @param part what, or a part of it
-   * @param closes whether it is the last part, which tells how the drone did
+   * @param part the snapshot, or a part of it
+   * @param closes whether it is the last part, which has the drone's stats
    */
   record DroneMetrics(
       TeamMember member, int drone, long number, MetricsSnapshot part, boolean closes)

@@ -68,9 +68,9 @@ public final class JournalFile implements AutoCloseable {
   }
 
   /**
-   * Finds out whether a leader writes the journal in a folder.
+   * Checks that no leader is writing the journal in a folder.
    *
-   * @throws IOException if one does
+   * @throws IOException if one is
    */
   public static void requireUnused(Path folder) throws IOException {
     Path file = folder.resolve(NAME);
@@ -80,14 +80,14 @@ public final class JournalFile implements AutoCloseable {
   }
 
   /**
-   * Returns the next entry of a journal that was opened; null at its end. What follows the first
-   * entry that is not whole was never made safe.
+   * Returns the next entry, or null at the end. An incomplete entry ends the journal, since nothing
+   * after it was synced.
    */
   public byte @Nullable [] next() throws IOException {
     return read(channel);
   }
 
-  /** Returns the next entry; null where there is none that is whole. */
+  /** Returns the next entry, or null if it is missing or damaged. */
   static byte @Nullable [] read(FileChannel channel) throws IOException {
     ByteBuffer prefix = ByteBuffer.allocate(PREFIX);
     if (!fill(channel, prefix)) {
@@ -127,7 +127,7 @@ public final class JournalFile implements AutoCloseable {
     }
   }
 
-  /** Adds an entry; it is safe after the next {@link #sync}. */
+  /** Appends an entry. It is durable after the next {@link #sync}. */
   public void append(byte[] entry) throws IOException {
     CRC32C checksum = new CRC32C();
     checksum.update(entry);
@@ -144,9 +144,9 @@ public final class JournalFile implements AutoCloseable {
   }
 
   /**
-   * Makes all entries safe.
+   * Forces all entries to disk.
    *
-   * @throws IOException if that is not sure; never to be tried again
+   * @throws IOException if they may not be durable; do not retry
    */
   public void sync() throws IOException {
     if (dirty) {
@@ -159,7 +159,7 @@ public final class JournalFile implements AutoCloseable {
     }
   }
 
-  /** Says where, which a full disk does not. */
+  /** Adds the folder to the error, since a disk-full error names no path. */
   private IOException unwritable(IOException e) {
     String folder = file.toAbsolutePath().resolveSibling("").toString();
     IOException said = new FileSystemException(folder, null, e.getMessage());
@@ -167,7 +167,7 @@ public final class JournalFile implements AutoCloseable {
     return said;
   }
 
-  /** Gives back the file and its lock. */
+  /** Closes the file and releases its lock. */
   @Override
   public void close() throws IOException {
     channel.close();

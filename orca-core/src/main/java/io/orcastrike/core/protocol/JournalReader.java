@@ -14,7 +14,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what a run records, interval by interval, from its folder; while the run goes on too.
+ * Reads the recorded intervals from a run's folder, even while the run is in progress.
  *
  * <p>Used by one thread at a time.
  */
@@ -31,13 +31,13 @@ public final class JournalReader implements AutoCloseable {
     this.channel = channel;
   }
 
-  /** Tells whether there is a record in a folder. */
+  /** Tells whether a folder contains an interval journal. */
   public static boolean isIn(Path folder) {
     return Files.exists(folder.resolve(NAME));
   }
 
   /**
-   * Opens the record in a run's folder, at its beginning.
+   * Opens the interval journal in a run's folder, at its beginning.
    *
    * @throws IOException if there is none
    */
@@ -47,9 +47,9 @@ public final class JournalReader implements AutoCloseable {
   }
 
   /**
-   * Returns the next interval; null: there is none yet.
+   * Returns the next interval, or null if there is none yet.
    *
-   * @throws IOException if it cannot be read, or is none
+   * @throws IOException if the entry is unreadable or not an interval
    */
   public @Nullable RecordedInterval next() throws IOException {
     long position = channel.position();
@@ -66,9 +66,9 @@ public final class JournalReader implements AutoCloseable {
   }
 
   /**
-   * Checks, of a run that has ended, that nothing follows what was read.
+   * Checks that no unread data remains. Call only for a finished run.
    *
-   * @throws IOException if something does
+   * @throws IOException if data remains
    */
   public void checkEnd() throws IOException {
     if (channel.position() < channel.size()) {

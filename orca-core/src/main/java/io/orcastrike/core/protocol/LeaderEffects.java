@@ -7,7 +7,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects what the leader's machine wants journalled, said and done.
+ * Collects the effects of the leader's state machine.
  *
  * <p>Used by one thread at a time.
  */
@@ -29,7 +29,7 @@ final class LeaderEffects {
     add(new Effect.Log(wrap(message, now)));
   }
 
-  /** Journals what was decided, and says it at once. */
+  /** Journals a decision and sends it to the team. */
   void decide(Message decision, ClockReading now) {
     log(decision, now);
     sayToTeam(decision, now);
@@ -50,8 +50,8 @@ final class LeaderEffects {
   /**
    * Answers a drone.
    *
-   * @param peer what is known of it; null: nothing
-   * @param isOutside whether the team goes without it
+   * @param peer its registry entry, or null
+   * @param isOutside whether the team started without it
    */
   void answer(Header to, @Nullable RegisteredDrone peer, boolean isOutside, ClockReading now) {
     Membership view = peer == null ? Membership.WELCOME : peer.view();
@@ -72,7 +72,7 @@ final class LeaderEffects {
     return voice.say(message, role.run(), role.process(), now);
   }
 
-  /** Returns what was collected, in order, and begins anew. */
+  /** Returns the collected effects in order and clears them. */
   List<Effect> taken() {
     List<Effect> taken = List.copyOf(effects);
     effects.clear();

@@ -6,7 +6,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /**
- * What a leader has to lead.
+ * The leader's settings for a run.
  *
  * <p>Immutable.
  *
@@ -14,8 +14,8 @@ import java.util.List;
  * @param process the leader's process id
  * @param announce what is announced
  * @param canonical the plan, line by line
- * @param everyone how many drones there are at all, so that the run is given up once too many have
- *     refused; 0: unknown
+ * @param everyone how many drones exist, so that the run is given up once too many have refused; 0:
+ *     unknown
  * @param losses what is done about lost drones
  */
 @RecordBuilder

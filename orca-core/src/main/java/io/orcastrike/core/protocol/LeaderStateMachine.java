@@ -8,26 +8,26 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The leader's side of the protocol: what it does with each message and each passing moment.
+ * The leader's side of the protocol, driven by messages and clock ticks.
  *
  * <p>Used by one thread at a time.
  */
 public final class LeaderStateMachine {
-  /** How far the run is. */
+  /** The state of the run. */
   public enum State {
     /** Waiting for a quorum. */
     ANNOUNCING,
     /** The team is chosen, not all have confirmed. */
     STARTING,
-    /** The team goes. */
+    /** The team is running. */
     RUNNING,
-    /** All there will be has arrived, or was given up. */
+    /** All data has arrived or been given up on. */
     RELEASING,
     /** Nothing more is to be done. */
     OVER
   }
 
-  /** A bundle may take some seconds on its way. */
+  /** The delay before resending a bundle, which can take seconds to arrive. */
   private static final long BUNDLE_AGAIN = 5_000_000_000L;
 
   private final LeaderSettings role;
@@ -53,7 +53,7 @@ public final class LeaderStateMachine {
   private long abortedAt;
   private long releaseBy;
 
-  /** Makes the leader of a run. */
+  /** Creates the leader of a run. */
   public LeaderStateMachine(LeaderSettings role, ClockReading now) {
     this.role = role;
     this.timing = role.timing();
@@ -66,10 +66,7 @@ public final class LeaderStateMachine {
     this.heartbeatAt = now.nanos();
   }
 
-  /**
-   * Takes in what the journal of a leader that died holds, in order: to report the run, not to lead
-   * it any further.
-   */
+  /** Replays a dead leader's journal entry for {@code orca report}. Call in journal order. */
   public List<Effect> restore(Envelope entry, ClockReading now) {
     takeUp(entry, now);
     return effects.taken();
@@ -106,7 +103,7 @@ public final class LeaderStateMachine {
     }
   }
 
-  /** Returns how far the run is. */
+  /** Returns the state of the run. */
   public State state() {
     return state;
   }
@@ -131,7 +128,7 @@ public final class LeaderStateMachine {
     return team.at(drone).finished && !team.at(drone).gap;
   }
 
-  /** Tells whether a drone's signs of life arrive. */
+  /** Tells whether a drone's heartbeats arrive. */
   public boolean isHeard(int drone) {
     return !team.at(drone).isSuspect(timing);
   }
@@ -159,7 +156,8 @@ public final class LeaderStateMachine {
    * Changes the load of the run.
    *
    * @throws IllegalArgumentException if too soon, before another, or more than a drone permits
-   * @throws IllegalStateException while the run does not go, or it is not sure who makes its load
+   * @throws IllegalStateException if the run is not running, a drone is suspect, or load is being
+   *     handed over
    */
   public List<Effect> steer(LoadChange change, ClockReading read) {
     ClockReading now = steady(read);
@@ -187,7 +185,7 @@ public final class LeaderStateMachine {
     return team.elapsed(now.wall() - t0, now);
   }
 
-  /** A wall clock that is set must not move T0, nor the leases of the drones. */
+  /** Ignores wall clock adjustments, which must not move T0 or the drones' leases. */
   private ClockReading steady(ClockReading now) {
     return new ClockReading(now.nanos(), now.nanos() + clockGap);
   }
@@ -211,7 +209,7 @@ public final class LeaderStateMachine {
     return effects.taken();
   }
 
-  /** Takes a message: of a drone, or a heartbeat of this leader that came back. */
+  /** Handles a drone's message or an echo of this leader's heartbeat. */
   public List<Effect> receive(Envelope envelope, ClockReading read) {
     ClockReading now = steady(read);
     Header from = envelope.header();
@@ -224,7 +222,7 @@ public final class LeaderStateMachine {
     return effects.taken();
   }
 
-  /** Puts a drone out that broke a rule, and takes nothing more of it. */
+  /** Expels a drone that violated the protocol and ignores its further data. */
   public List<Effect> putOut(Header from, String why, ClockReading read) {
     RegisteredDrone peer = from.run().equals(role.run()) ? registry.find(from.sender()) : null;
     if (peer != null && !peer.isDone()) {
@@ -273,7 +271,7 @@ public final class LeaderStateMachine {
     }
   }
 
-  /** Once for all drones that ask at about the same time, and not again at once. */
+  /** Schedules one send for all drones that ask at about the same time, and throttles repeats. */
   private void sendBundleSoon(ClockReading now) {
     long soonest = now.nanos() + timing.repeat().toNanos();
     long again = bundleSentAt == Long.MIN_VALUE ? soonest : bundleSentAt + BUNDLE_AGAIN;
@@ -349,8 +347,8 @@ public final class LeaderStateMachine {
   }
 
   /**
-   * A drone's silence is counted in own heartbeats that came back, not in seconds: while the bus is
-   * away nobody can be heard, and nobody is lost.
+   * Measures a drone's silence in echoed leader heartbeats, not seconds, so that a transport outage
+   * does not mark drones as lost.
    */
   private void hearOwnHeartbeat(Header from, ClockReading now) {
     boolean isNew = from.sender().equals(role.process()) && ownHeartbeats.hear(from, now);
@@ -365,8 +363,8 @@ public final class LeaderStateMachine {
   }
 
   /**
-   * Without the bus nothing is decided, but not for ever; nor must a drone that lives but does not
-   * come to an end keep an aborted run from ending.
+   * Gives up on the team if the transport is down too long, or if drones do not finish in time
+   * after an abort.
    */
   private void giveUpInTheEnd(ClockReading now) {
     long away = ownHeartbeats.away(now);
@@ -429,7 +427,7 @@ public final class LeaderStateMachine {
     merge.ifPresent(effects::add);
   }
 
-  /** A drone that stopped by itself before its time has told all, and makes no more load. */
+  /** Marks a drone as lost if its final report shows that it failed early. */
   private void loseTheBroken(RegisteredDrone peer, Message.Batch batch, ClockReading now) {
     Message.FinalReport last = batch.last();
     boolean goes = state == State.RUNNING && order == Order.RUN;
@@ -444,7 +442,7 @@ public final class LeaderStateMachine {
     }
   }
 
-  /** Frees the team: says so until all have confirmed it, but only so long. */
+  /** Releases the team. The order is repeated until all confirm or time runs out. */
   private void release(ClockReading now) {
     state = State.RELEASING;
     order = Order.RELEASE;
@@ -462,7 +460,7 @@ public final class LeaderStateMachine {
     }
   }
 
-  /** Ends a run that never went; who has joined is freed. */
+  /** Fails a run that never started and releases the drones that joined. */
   private void fail(String why, ClockReading now) {
     failures.add(why);
     reason = why;

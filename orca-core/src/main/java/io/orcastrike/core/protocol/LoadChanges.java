@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The changes of a run's load, in order; it only grows.
+ * An append-only list of a run's load changes.
  *
  * <p>Used by one thread at a time.
  */
 final class LoadChanges {
-  /** So that it fits a heartbeat beside the losses. */
+  /** Keeps the list small enough to fit in a heartbeat with the losses. */
   private static final int MAX_CHANGES = 500;
 
   private static final long SECOND = 1_000_000_000L;
@@ -23,7 +23,7 @@ final class LoadChanges {
   /**
    * Makes an empty list.
    *
-   * @param ahead how long before a change every drone is to know of it
+   * @param ahead how much notice drones must get of a change
    */
   LoadChanges(Duration ahead) {
     this.ahead = ahead.toNanos();
@@ -43,10 +43,10 @@ final class LoadChanges {
    * Adds a change. Of two at one instant the later counts.
    *
    * @param elapsed of the run, in nanoseconds
-   * @param goes whether the run goes on
+   * @param goes whether the run is in progress
    * @param unsure whether a drone is not heard, or load moves from a lost one to others
    * @throws IllegalArgumentException if it comes too soon, or before another
-   * @throws IllegalStateException if the load must not change now, or never again
+   * @throws IllegalStateException if the load cannot change now, or has changed too often
    */
   void add(LoadChange change, long elapsed, boolean goes, boolean unsure) {
     if (!goes) {
@@ -76,7 +76,7 @@ final class LoadChanges {
     changes.add(change);
   }
 
-  /** Takes up what an earlier leader wrote. */
+  /** Restores the changes read from the journal, for {@code orca report}. */
   void restore(List<LoadChange> written) {
     for (int i = changes.size(); i < written.size(); i++) {
       changes.add(written.get(i));

@@ -7,11 +7,11 @@ import java.util.List;
  *
  * <p>Immutable.
  *
- * @param drone its place in the team
- * @param instant nanoseconds from T0 from which on others make its load
- * @param steeringKnown how many changes of the load it surely knew of before they were due; none of
- *     the numbers that it can have begun with those, or any after them, are made again
- * @param survivors who does, by their places in the team, in order; empty: nobody
+ * @param drone its index in the team
+ * @param instant when others take over its load, in nanoseconds from T0
+ * @param steeringKnown how many load changes it is known to have received in time; no number that
+ *     it may have started under those or later changes is run again
+ * @param survivors the indexes of the drones that take over, in order; may be empty
  */
 public record Loss(int drone, long instant, int steeringKnown, List<Integer> survivors) {
   /** Copies the survivors. */

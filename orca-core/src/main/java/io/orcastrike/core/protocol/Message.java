@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What leader and drones say to each other. Instants are wall-clock nanoseconds of the leader.
+ * A message between leader and drones. Instants are nanoseconds on the leader's wall clock.
  *
  * <p>Immutable.
  */
@@ -26,9 +26,9 @@ public sealed interface Message {
    *
    * @param maxDurationMillis when every load ends at the latest; 0: when the plan says
    * @param steadyRate arrivals per second that are kept instead of the plan's curves; 0: as planned
-   * @param settleMillis in which that rate is reached
-   * @param holdMillis for which it is kept
-   * @param thresholds instead of the plan's own, as they print themselves; none: the plan's
+   * @param settleMillis the time to reach that rate
+   * @param holdMillis the time to hold it
+   * @param thresholds replacements for the plan's thresholds, as text; empty to keep them
    */
   @RecordBuilder
   record Announcement(
@@ -56,9 +56,9 @@ public sealed interface Message {
     }
 
     /**
-     * Returns what the run changes of its plan.
+     * Returns the run's plan overrides.
      *
-     * @throws IllegalArgumentException if it holds what no leader announces
+     * @throws IllegalArgumentException if the announced values are invalid
      */
     public PlanOverrides shape() {
       return new PlanOverrides(
@@ -76,12 +76,12 @@ public sealed interface Message {
     }
   }
 
-  /** Leader to one drone, in answer to each of its messages: how it stands with the run. */
+  /** Leader to one drone: acknowledges each message and reports the drone's membership. */
   record Acknowledgement(
       Membership view, String reason, long echoedNumber, long echoedSentAt, long nextBatch)
       implements Message {}
 
-  /** How a drone stands with a run. */
+  /** A drone's status in a run. */
   enum Membership {
     /** Joined, or in the team. */
     WELCOME,
@@ -93,7 +93,7 @@ public sealed interface Message {
     PUT_OUT
   }
 
-  /** Leader to team: be ready for T0. Only arms. */
+  /** Leader to team: get ready for T0. This does not start the load. */
   record Start(List<TeamMember> team, long t0) implements Message {
     /** Copies the team. */
     public Start {
@@ -102,10 +102,10 @@ public sealed interface Message {
   }
 
   /**
-   * Leader to team, again and again: what is to be done.
+   * Leader to team, periodically: the current order.
    *
-   * @param go for which T0 the run goes
-   * @param losses all there were, in order
+   * @param go the confirmed T0, or null if there is none yet
+   * @param losses all losses so far, in order
    * @param steering all changes of the load, in order
    */
   record LeaderHeartbeat(
@@ -122,18 +122,18 @@ public sealed interface Message {
   enum Order {
     /** Carry on. */
     RUN,
-    /** Start nothing more, let finish what runs. */
+    /** Stop starting iterations and let running ones finish. */
     STOP,
-    /** Start nothing more, interrupt what runs. */
+    /** Stop starting iterations and interrupt running ones. */
     ABORT,
-    /** All has arrived: be free. */
+    /** All data has arrived; leave the run. */
     RELEASE
   }
 
   /**
    * Drone to leader: ready, with this plan.
    *
-   * @param maxFactor by which the plan's rate may be multiplied there; 0: any
+   * @param maxFactor the drone's maximum factor for the plan's rate; 0 for no limit
    */
   record Join(String name, List<String> planDigest, double maxFactor) implements Message {
     /** Copies the digest. */
@@ -162,9 +162,9 @@ public sealed interface Message {
   /**
    * Drone to leader, each second: a sign of life.
    *
-   * @param lossesKnown how many losses it has taken in
-   * @param steeringKnown how many changes of the load
-   * @param steeringInTime how many of them, from the first on, before they were due
+   * @param lossesKnown how many losses it has received
+   * @param steeringKnown how many load changes it has received
+   * @param steeringInTime how many of those in a row, from the first, arrived in time
    * @param elapsedNanos since T0, by its own clock; 0 while it does not run
    */
   record DroneHeartbeat(
@@ -210,18 +210,18 @@ public sealed interface Message {
   }
 
   /**
-   * What a drone says at its end.
+   * A drone's report at the end of its load.
    *
-   * @param failure why the load ended before its time by itself; empty: it did not
+   * @param failure the failure that ended the load early, or empty
    * @param sums how much it recorded, for comparison
    * @param notReached its iterations that were never due, by workload
    * @param endless its iterations that did not end although interrupted, by workload
    * @param results free-form results of the test
    * @param warnings in plain words
    * @param asked the parameters its code has asked for
-   * @param startSkewMicros its load began that much after T0, by the leader's clock
-   * @param startSkewBoundMicros by which that may be wrong, either way
-   * @param loadMicros its last iteration ended that much after T0
+   * @param startSkewMicros how long after T0 its load began, by the leader's clock
+   * @param startSkewBoundMicros the skew's error bound, in either direction
+   * @param loadMicros how long after T0 its last iteration ended
    */
   @RecordBuilder
   record FinalReport(
@@ -245,10 +245,10 @@ public sealed interface Message {
     }
 
     /**
-     * Returns the same, told by the leader's clock.
+     * Returns a copy corrected to the leader's clock.
      *
-     * @param laterMicros the leader's clock says the load began so much later than the drone's
-     * @param boundMicros by which that may be wrong
+     * @param laterMicros how much later the load began by the leader's clock than by the drone's
+     * @param boundMicros the error bound
      */
     FinalReport skewed(long laterMicros, long boundMicros) {
       return FinalReportBuilder.builder(this)

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/** A canonical plan, line by line as short hashes, so that two can be compared over a bus. */
+/** Hashes each line of a canonical plan, so that plans can be compared over the transport. */
 public final class PlanDigest {
   private static final int BYTES = 8;
 
@@ -16,7 +16,7 @@ public final class PlanDigest {
     return canonical.stream().map(PlanDigest::hash).toList();
   }
 
-  /** Says why a drone cannot take part whose plan is another than the leader's, if it is. */
+  /** Returns the reason to refuse a drone if its plan differs from the leader's. */
   public static Optional<String> refusal(List<String> leaders, List<String> drones) {
     return firstDifference(leaders, drones)
         .map(line -> "its plan differs from the leader's, first at: " + line);

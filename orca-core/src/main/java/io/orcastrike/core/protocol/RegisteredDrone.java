@@ -40,13 +40,13 @@ final class RegisteredDrone {
     return news;
   }
 
-  /** Notes what a sign of life says. */
+  /** Records a heartbeat. */
   void heard(Message.DroneHeartbeat heartbeat, int steered) {
     elapsedNanos = heartbeat.elapsedNanos();
     steeringInTime = Math.min(steered, heartbeat.steeringInTime());
   }
 
-  /** From now on nothing of it counts: it broke a rule. */
+  /** Bars the drone after a protocol violation. */
   void bar(String why) {
     refusal = why;
     confirmed = 0;
@@ -59,12 +59,12 @@ final class RegisteredDrone {
     confirmed = refusal == null ? t0 : 0;
   }
 
-  /** Tells whether it was not heard for so long that it may be lost. */
+  /** Tells whether it has been silent long enough to be possibly lost. */
   boolean isSuspect(ProtocolTiming timing) {
     return beatsWithoutSign >= timing.suspectAfterHeartbeats();
   }
 
-  /** Returns how it stands with the run, by itself. */
+  /** Returns its membership, regardless of team selection. */
   Message.Membership view() {
     if (lost) {
       return Message.Membership.PUT_OUT;

@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The batches of a drone that are not acknowledged. The oldest is sent again first, less and less
- * often. While it is full no snapshot is to be cut: the one under way grows.
+ * A drone's unacknowledged batches, retransmitted oldest first with exponential backoff. While the
+ * queue is full, no snapshot may be taken and the current one grows.
  */
 final class RetransmissionQueue {
   private static final int MAX_BATCHES = 32;
@@ -76,10 +76,10 @@ final class RetransmissionQueue {
   }
 
   /**
-   * Forgets what the leader has: everything below the number it expects next. What is now the
-   * oldest was perhaps sent before its turn, and in vain: it does not wait long to be sent again.
+   * Removes all batches below the number that the leader expects next. Resets the backoff of the
+   * oldest remaining one, which may have been discarded as out of order.
    *
-   * @return whether there was such
+   * @return whether any were removed
    */
   boolean acknowledge(long next) {
     int before = held.size();
@@ -96,8 +96,8 @@ final class RetransmissionQueue {
   }
 
   /**
-   * The leader answered what was said after the oldest was last sent, and still expects it: it was
-   * lost on the way, and is not to wait as if the leader were away.
+   * Resets the oldest batch's backoff if it was lost in transit: the leader acknowledged a later
+   * message but still expects it.
    */
   void missed(long next, long saidAt) {
     Held first = held.peekFirst();
@@ -107,7 +107,7 @@ final class RetransmissionQueue {
     }
   }
 
-  /** Has everything that was sent in vain sent again at once. */
+  /** Makes all batches that are backing off due at once. */
   void hurry(long now) {
     for (Held item : held) {
       if (item.times > 1) {

@@ -16,12 +16,12 @@ public final class SnapshotSplitter {
 
   private final Codec codec;
 
-  /** Makes it for messages as a codec writes them. */
+  /** Creates a splitter that measures sizes with the given codec. */
   public SnapshotSplitter(Codec codec) {
     this.codec = codec;
   }
 
-  /** Returns snapshots of the same seconds whose sum a snapshot is, each small enough. */
+  /** Splits a snapshot into parts that cover the same seconds and each fit in a message. */
   public List<MetricsSnapshot> of(MetricsSnapshot snapshot) {
     boolean fits = snapshot.unpackedBytes() <= MAX_UNPACKED && size(snapshot) <= MAX_BYTES;
     return fits || !snapshot.isDivisible()

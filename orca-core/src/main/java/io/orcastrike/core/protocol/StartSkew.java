@@ -1,8 +1,8 @@
 package io.orcastrike.core.protocol;
 
 /**
- * How far from T0 a drone's load began, by the leader's clock: it began when the offset said so
- * that was known then, and better ones are measured in the seconds after.
+ * How far from T0 a drone's load began, by the leader's clock. It compares the clock offset used at
+ * the start with better measurements from the following seconds.
  *
  * <p>Used by one thread at a time.
  */
@@ -11,7 +11,7 @@ final class StartSkew {
   private long later;
   private long bound;
 
-  /** Makes it from the offset by which the load begins and the bound of that, in nanoseconds. */
+  /** Starts from the initial clock offset and its error bound, in nanoseconds. */
   StartSkew(long offsetAtStart, long bound) {
     this.offsetAtStart = offsetAtStart;
     this.bound = bound;
@@ -25,7 +25,7 @@ final class StartSkew {
     }
   }
 
-  /** Returns what a drone says at its end, told by the leader's clock. */
+  /** Returns the final report corrected to the leader's clock. */
   Message.FinalReport of(Message.FinalReport last) {
     return last.skewed(later / 1_000, (bound + 999) / 1_000);
   }

@@ -9,15 +9,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The drones chosen for a run, in order, and what has arrived of them.
+ * The drones chosen for a run, in order, and the state of their batches.
  *
  * <p>Used by one thread at a time.
  */
 final class Team {
-  /** The most drones. */
+  /** The maximum team size. */
   static final int MAX_DRONES = 1_000;
 
-  /** Nobody. */
+  /** The empty team. */
   static final Team NONE = new Team(List.of());
 
   private final List<RegisteredDrone> peers;
@@ -50,23 +50,23 @@ final class Team {
     return peers.indexOf(peer);
   }
 
-  /** Returns who has not confirmed a start. */
+  /** Returns the members that have not confirmed a start. */
   List<RegisteredDrone> unconfirmed(long t0) {
     return peers.stream().filter(peer -> peer.confirmed != t0).toList();
   }
 
-  /** Returns of whom more is expected. */
+  /** Returns the members that are neither finished nor lost. */
   List<RegisteredDrone> undone() {
     return peers.stream().filter(peer -> !peer.isDone()).toList();
   }
 
-  /** Tells whether one that more is expected of may be lost. */
+  /** Tells whether an unfinished member may be lost. */
   boolean hasSuspects(ProtocolTiming timing) {
     return peers.stream().anyMatch(peer -> !peer.isDone() && peer.isSuspect(timing));
   }
 
   /**
-   * Checks that each drone makes load at so many times the plan's rate.
+   * Checks that every drone permits this multiple of the plan's rate.
    *
    * @throws IllegalArgumentException naming the first that does not
    */
@@ -85,12 +85,14 @@ final class Team {
     }
   }
 
-  /** Tells whether nobody has to be waited for any more. */
+  /** Tells whether all members are released or lost. */
   boolean isReleased() {
     return peers.stream().allMatch(peer -> peer.released || peer.lost);
   }
 
-  /** Gives a drone up; from an instant on others make its load, where it is respread. */
+  /**
+   * Marks a drone as lost. If the policy respreads, others take over its load at the given instant.
+   */
   Loss lose(RegisteredDrone peer, long instant, LossPolicy policy) {
     peer.lost = true;
     boolean respreads = policy.kind() == LossPolicy.Kind.RESPREAD;
@@ -98,7 +100,7 @@ final class Team {
     return new Loss(placeOf(peer), instant, peer.steeringInTime, survivors);
   }
 
-  /** Returns the places of those who can make more load. */
+  /** Returns the indexes of the members that can take on load. */
   private List<Integer> survivors() {
     List<Integer> survivors = new ArrayList<>();
     for (int i = 0; i < peers.size(); i++) {
@@ -110,8 +112,8 @@ final class Team {
   }
 
   /**
-   * Returns how long the run has lasted. The drones know best: the leader's machine may have been
-   * suspended, or its clock set between two leaders.
+   * Returns how long the run has lasted. It also uses the drones' clocks, since the leader's
+   * machine may have been suspended.
    */
   long elapsed(long byLeader, ClockReading now) {
     long elapsed = byLeader;
@@ -123,7 +125,7 @@ final class Team {
     return elapsed;
   }
 
-  /** Takes a batch where it is the next of its drone: once each, in order. */
+  /** Accepts each drone's batches once each, in order. */
   Optional<Effect.Merge> take(@Nullable RegisteredDrone peer, Message.Batch batch) {
     int place = placeOf(peer);
     if (place < 0 || peer == null || peer.finished) {

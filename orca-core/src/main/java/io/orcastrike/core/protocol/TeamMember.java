@@ -6,7 +6,7 @@ package io.orcastrike.core.protocol;
  * <p>Immutable.
  *
  * @param process its identity
- * @param name for people
- * @param maxFactor by which the plan's rate may be multiplied there; 0: any
+ * @param name the display name
+ * @param maxFactor the drone's maximum factor for the plan's rate; 0 for no limit
  */
 public record TeamMember(String process, String name, double maxFactor) {}

@@ -1,7 +1,7 @@
 package io.orcastrike.core.protocol;
 
 /**
- * A leader's own heartbeats that came back to it: signs that the bus carries.
+ * Detects transport outages from the echoes of the leader's own heartbeats.
  *
  * <p>Used by one thread at a time.
  */
@@ -9,12 +9,12 @@ final class TransportMonitor {
   private long heard;
   private long heardAt;
 
-  /** From now on it counts how long none has come back. */
+  /** Starts timing the silence. */
   void begin(ClockReading now) {
     heardAt = now.nanos();
   }
 
-  /** Takes one in; false: it has come before. */
+  /** Records an echo. Returns false if it is stale or a duplicate. */
   boolean hear(Header heartbeat, ClockReading now) {
     if (heartbeat.number() <= heard) {
       return false;
@@ -24,7 +24,7 @@ final class TransportMonitor {
     return true;
   }
 
-  /** Returns how long none has come back, in nanoseconds. */
+  /** Returns the nanoseconds since the last echo. */
   long away(ClockReading now) {
     return now.nanos() - heardAt;
   }

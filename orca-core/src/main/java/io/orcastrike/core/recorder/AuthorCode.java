@@ -3,8 +3,8 @@ package io.orcastrike.core.recorder;
 import java.util.List;
 
 /**
- * Tells a test author's own code from that of libraries: it is in the test's own package or in one
- * that begins with the same two words, such as {@code com.acme}.
+ * Distinguishes the test author's code from libraries. Author code is in the test's package or
+ * shares its first two segments, such as {@code com.acme}.
  *
  * <p>Immutable.
  */
@@ -19,7 +19,7 @@ final class AuthorCode {
           "io.orcastrike.core.",
           "io.orcastrike.http.");
 
-  /** What the names of its classes begin with; empty: they are in no package. */
+  /** The prefix of the author's class names; empty for the default package. */
   private final String begin;
 
   AuthorCode(String testClass) {
@@ -29,10 +29,10 @@ final class AuthorCode {
   }
 
   /**
-   * Returns the line that exceptions come from, such as {@code ShopTest.java:42}; without one of
-   * the author's own, that of a library; empty: there is none.
+   * Returns an exception's source line, such as {@code ShopTest.java:42}. Falls back from the
+   * author's code to a library, then to an empty string.
    *
-   * @param causes an exception and its causes, the innermost last: it knows best
+   * @param causes an exception and its causes; the innermost is last and takes priority
    */
   String place(List<Throwable> causes) {
     String ofLibrary = "";

@@ -5,8 +5,8 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The errors of an iteration that were counted: one that a step threw leaves the steps around it as
- * well, and perhaps the iteration, as the cause of another one.
+ * Remembers an iteration's errors so that each is counted once. An error can propagate through
+ * enclosing steps and the iteration, possibly wrapped in another.
  *
  * <p>Safe for use by many threads.
  */
@@ -16,7 +16,7 @@ public final class CountedErrors {
 
   private @Nullable Deque<Throwable> last;
 
-  /** Tells whether an error is to be counted, which it is from now on. */
+  /** Tells whether an error has not been counted yet, and remembers it. */
   public synchronized boolean isNew(Throwable error) {
     if (last == null) {
       last = new ArrayDeque<>(1); // most iterations have none

@@ -14,23 +14,22 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what an exception tells. Whatever an author's exception throws when it is asked is no
- * reason not to count it.
+ * Extracts the details of an exception. It tolerates exceptions whose own methods throw.
  *
  * <p>Immutable.
  */
 public final class ErrorReader {
-  /** The most characters of a message, and of a response. */
+  /** The maximum number of characters of a message, and of a response. */
   static final int MAX_LENGTH = 1_000;
 
-  /** Secrets are taken out of so much of a text before it is clipped: half of one is not found. */
+  /** How much text is masked before clipping. A secret cut in half would not be found. */
   private static final int LOOKED_AT = 16 * MAX_LENGTH;
 
   private static final int MAX_CAUSES = 8;
 
   /**
-   * An error status in the message of a client that does not tell it apart: behind a word such as
-   * "HTTP", at the beginning, or what an assertion got instead of a 200.
+   * Finds an error status in a message, for clients that do not expose it: after a word such as
+   * "HTTP", at the start, or in an assertion that expected a 200.
    */
   private static final Pattern STATUS =
       Pattern.compile(
@@ -43,7 +42,7 @@ public final class ErrorReader {
   private final UnaryOperator<String> mask;
 
   /**
-   * Makes a reader.
+   * Creates a reader.
    *
    * @param testClass the name of the test's class
    * @param mask takes secrets out of a text
@@ -53,7 +52,7 @@ public final class ErrorReader {
     this.mask = mask;
   }
 
-  /** Returns what an error has in common with those that are counted with it. */
+  /** Returns the key by which an error is grouped. */
   public ErrorKey key(String scenario, String step, Throwable error) {
     List<Throwable> causes = causes(error);
     String type = causes.getLast().getClass().getName();
@@ -80,13 +79,13 @@ public final class ErrorReader {
     return details == null ? "" : clipped(asked(details::responseText, ""));
   }
 
-  /** Returns an error as a run tells it that had no other. */
+  /** Returns a group that contains only this error. */
   public ErrorGroup group(String scenario, String step, Throwable error) {
     ErrorKey key = key(scenario, step, error);
     return new ErrorGroup(key, 1, 0, 0, List.of(message(error)), response(error));
   }
 
-  /** Tells whether an error is another one, or was thrown because of it. */
+  /** Tells whether {@code error} is {@code other} or was caused by it. */
   static boolean isBecauseOf(Throwable other, Throwable error) {
     return causes(error).contains(other);
   }
@@ -132,7 +131,7 @@ public final class ErrorReader {
     return cause != null && message.equals(asked(cause::toString, ""));
   }
 
-  /** Requirements and responses say by themselves what they are. */
+  /** Prefixes the exception's name, except for self-explanatory requirement and response errors. */
   private static String named(Throwable error, String message) {
     boolean isPlain = error instanceof RequirementException || error instanceof ResponseDetails;
     return message.isEmpty() || !isPlain

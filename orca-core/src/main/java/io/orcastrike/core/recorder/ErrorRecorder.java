@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Counts the errors of a drone in groups, at most 100 in a run, the rest under "other". What a
- * group tells beside its count is in the snapshot in which it was new, and in no other.
+ * Counts a drone's errors in up to 100 groups per run; the rest go under "other". Each sample and
+ * response appears in only one snapshot.
  *
  * <p>Safe for use by many threads.
  */
 public final class ErrorRecorder {
-  /** The most groups of a drone, and of a run. */
+  /** The maximum number of groups of a drone, and of a run. */
   public static final int MAX_GROUPS = 100;
 
   private final ReentrantLock lock = new ReentrantLock();
@@ -26,7 +26,7 @@ public final class ErrorRecorder {
   private final Map<ErrorKey, Group> groups = new LinkedHashMap<>();
   private long others;
 
-  /** A group; of what it tells that which no snapshot has told. */
+  /** An error group, with the details not yet sent in a snapshot. */
   private static final class Group {
     private final List<String> samples = new ArrayList<>();
     private final List<String> newSamples = new ArrayList<>();
@@ -41,7 +41,7 @@ public final class ErrorRecorder {
   /**
    * Counts an error.
    *
-   * @param trace the id under which it is traced, or nothing
+   * @param trace the trace id, or an empty string
    */
   void add(String scenario, String step, Throwable error, String trace) {
     ErrorKey key = reader.key(scenario, step, error);

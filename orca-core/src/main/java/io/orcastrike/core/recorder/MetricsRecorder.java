@@ -21,12 +21,14 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.UnaryOperator;
 
 /**
- * Everything that one drone records in one run, until it is cut into snapshots.
+ * Records one drone's metrics for a run and produces snapshots.
  *
  * <p>Safe for use by many threads; {@link #cut} by one.
  */
 public final class MetricsRecorder {
-  /** Names of steps, checks, counters and distributions that a drone keeps apart, each. */
+  /**
+   * A drone's limit on distinct names, separately for steps, checks, counters and distributions.
+   */
   public static final int MAX_NAMES = 400;
 
   private static final long SECOND = 1_000_000_000L;
@@ -57,16 +59,16 @@ public final class MetricsRecorder {
   private record CheckCell(LongAdder passed, LongAdder failed) {}
 
   /**
-   * Makes a recorder for code that is no test in a file.
+   * Creates a recorder for code without a test class.
    *
-   * @param mask takes secrets out of what errors tell
+   * @param mask masks secrets in error details
    */
   public MetricsRecorder(long t0, Set<String> reserved, UnaryOperator<String> mask) {
     this(t0, reserved, new ErrorReader("", mask));
   }
 
   /**
-   * Makes a recorder.
+   * Creates a recorder.
    *
    * @param t0 the start of the run, in nanoseconds of its clock
    * @param reserved names that are always kept: those of thresholds
@@ -82,7 +84,7 @@ public final class MetricsRecorder {
     this.valueNames = new NameLimit(MAX_NAMES, reserved);
   }
 
-  /** Returns the second of a run in which an instant lies; before its start, the first. */
+  /** Returns the second of the run that contains an instant, or 0 before the start. */
   static int second(long t0, long nanos) {
     return (int) Math.max(0, (nanos - t0) / SECOND);
   }
@@ -91,12 +93,12 @@ public final class MetricsRecorder {
     return second(t0, nanos);
   }
 
-  /** Returns where iterations of a workload are counted. */
+  /** Returns the recorder for a workload. */
   public WorkloadRecorder workload(String name) {
     return workloads.computeIfAbsent(name, key -> new WorkloadRecorder(key, t0));
   }
 
-  /** Returns where iterations of a scenario are recorded; ask once and keep it. */
+  /** Returns a recorder for a scenario. Callers should cache it. */
   public ScenarioRecorder scenario(String workload, String scenario) {
     SlowIterationRecorder slowest =
         slow.computeIfAbsent(
@@ -104,7 +106,7 @@ public final class MetricsRecorder {
     return new ScenarioRecorder(this, workload, scenario, slowest);
   }
 
-  /** Records by how much an iteration started late for reasons of the drone. */
+  /** Records the start delay caused by the drone. */
   public void lag(long startNanos, long lagNanos) {
     lag.record(second(startNanos), 0, lagNanos / 1_000, 0);
   }
@@ -114,17 +116,17 @@ public final class MetricsRecorder {
     probe.record(second(nowNanos), 0, lateNanos / 1_000, 0);
   }
 
-  /** Records iterations that were begun before a change of the load had them due. */
+  /** Counts iterations that started early because a load change arrived late. */
   public void excess(long amount) {
     excess.add(amount);
   }
 
-  /** Records an iteration that failed for lack of something on this drone. */
+  /** Records an iteration that failed because of a resource shortage on this drone. */
   public void lacked(Shortage shortage) {
     lacked.computeIfAbsent(shortage, key -> new LongAdder()).increment();
   }
 
-  /** Adds to a counter of the author's own. */
+  /** Adds to a custom counter. */
   public void count(String name, long amount) {
     LongAdder counter = counters.get(name);
     if (counter == null) {
@@ -133,7 +135,7 @@ public final class MetricsRecorder {
     counter.add(amount);
   }
 
-  /** Records a value of a distribution of the author's own. */
+  /** Records a value in a custom distribution. */
   public void value(String name, long nowNanos, long value) {
     SeriesRecorder cell = values.get(name);
     if (cell == null) {
@@ -270,7 +272,7 @@ public final class MetricsRecorder {
     return result;
   }
 
-  /** A cell for something other than a series of the test. */
+  /** Creates a recorder for values that are not a series of the test. */
   private static SeriesRecorder ownCell(String name) {
     return new SeriesRecorder(
         new SeriesKey("", "", name, io.orcastrike.report.Outcome.SUCCEEDED, false));

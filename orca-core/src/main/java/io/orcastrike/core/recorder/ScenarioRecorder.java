@@ -25,7 +25,7 @@ public final class ScenarioRecorder {
   private final Cells iterations;
   private final Map<String, Cells> steps = new ConcurrentHashMap<>();
 
-  /** The cells of one name, by outcome and warm-up; made when first needed. */
+  /** The recorders of one name, by outcome and warm-up, created lazily. */
   private final class Cells {
     private final String step;
     private final SeriesRecorder[] cells = new SeriesRecorder[6];
@@ -91,7 +91,7 @@ public final class ScenarioRecorder {
     cells.of(outcome, warm).record(recorder.second(endNanos), 0, serviceNanos / 1_000, 0);
   }
 
-  /** Counts an assertion; during warm-up it is not judged, so not counted. */
+  /** Counts a check, except during warm-up. */
   public void check(String name, boolean passed, boolean warm) {
     if (!warm) {
       recorder.check(scenario, name, passed);
@@ -130,7 +130,7 @@ public final class ScenarioRecorder {
             .build());
   }
 
-  /** Logs what one of the first iterations sent and received, where somebody wants to read it. */
+  /** Logs what one of the first iterations sent and received, if trace logging is on. */
   public void exchange(long number, Supplier<String> text) {
     if (number < LOGGED_ITERATIONS && EXCHANGES.isTraceEnabled()) {
       String masked = recorder.withoutSecrets(text.get());
@@ -139,9 +139,9 @@ public final class ScenarioRecorder {
   }
 
   /**
-   * Records an error of a step, or with an empty name of the iteration.
+   * Records an error of a step, or of the iteration if the step name is empty.
    *
-   * @param trace the id under which it is traced, or nothing
+   * @param trace the trace id, or an empty string
    */
   public void error(String step, Throwable error, String trace) {
     recorder.error(scenario, step, error, trace);

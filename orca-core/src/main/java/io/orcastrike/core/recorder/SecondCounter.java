@@ -4,8 +4,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Counts events by the second they happened in, so that a snapshot gets its own. An event that
- * arrives after its second was cut stands in the next snapshot: nothing is lost.
+ * Counts events per second, so that each goes into the right snapshot. Late events go into the next
+ * snapshot, so none is lost.
  *
  * <p>Safe for use by many threads.
  */
@@ -15,7 +15,7 @@ final class SecondCounter {
   /** The seconds from newest − 3 to the newest. */
   private final LongAdder[] ring = new LongAdder[RING];
 
-  /** All before them. */
+  /** The sum of all earlier seconds. */
   private final LongAdder older = new LongAdder();
 
   private final ReentrantLock moving = new ReentrantLock();

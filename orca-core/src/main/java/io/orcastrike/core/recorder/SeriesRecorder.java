@@ -8,9 +8,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * Records one series. Each writer has a partition to try first, by its thread; writers that meet
- * all the same go on to another one, so that none waits. Stripes are made when writers first meet,
- * so that a quiet series stays small.
+ * Records one series, striped by thread. On contention a writer moves to another stripe instead of
+ * waiting. Stripes are created on contention, so a quiet series stays small.
  *
  * <p>Safe for use by many threads.
  */
@@ -42,7 +41,7 @@ final class SeriesRecorder {
     }
   }
 
-  /** Takes what was recorded before a second; of later ones all that lies between. */
+  /** Drains the values before a second, and those of later seconds that are already closed. */
   SeriesStats cut(int second) {
     Distribution response = Distribution.EMPTY;
     Distribution service = Distribution.EMPTY;
@@ -68,7 +67,7 @@ final class SeriesRecorder {
     return partition;
   }
 
-  /** What one writer at a time records: the second under way, and all before it. */
+  /** Holds the current second and the sum of earlier ones, for one writer at a time. */
   private static final class Stripe {
     private final AtomicBoolean locked = new AtomicBoolean();
     private final boolean withResponse;

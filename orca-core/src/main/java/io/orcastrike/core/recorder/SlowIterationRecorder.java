@@ -7,8 +7,8 @@ import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The slowest iterations of a scenario on one drone, up to now. Nearly all iterations cost it one
- * read: of the response time above which one is kept.
+ * Keeps a scenario's slowest iterations on one drone. Most iterations cost only one read of the
+ * cutoff response time.
  *
  * <p>Safe for use by many threads.
  */
@@ -42,7 +42,7 @@ final class SlowIterationRecorder {
     }
   }
 
-  /** Returns those among the slowest that are new since it was asked last. */
+  /** Returns the slowest iterations added since the last call. */
   List<SlowIteration> cut() {
     lock.lock();
     try {

@@ -16,12 +16,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an iteration did, step by step, kept until it is known whether the iteration was slow. Of
- * many steps it keeps the longest.
+ * Records an iteration's steps in case it turns out to be slow. If there are many, it keeps the
+ * longest.
  *
- * <p>Written by the iteration's thread without a lock, since nearly all of it is written for
- * nothing; what other threads do for it stands apart. Whoever cuts the iteration reads it
- * meanwhile, and sees at least what was there when the last step began or ended.
+ * <p>Written by the iteration's thread without a lock, since nearly all of it is discarded. Steps
+ * of other threads are stored separately. A thread that cuts off the iteration reads concurrently,
+ * and sees at least what was there when the last step began or ended.
  */
 public final class StepRecorder {
   private static final int FEW = 4;
@@ -67,13 +67,13 @@ public final class StepRecorder {
     }
   }
 
-  /** Of many steps the longest. */
+  /** Keeps the longest steps. */
   private static final class Longest {
     private @Nullable Mark[] marks = new Mark[FEW];
     private int kept;
     private long all;
 
-    /** When there are many, none that is kept is shorter: most need not be compared with each. */
+    /** A lower bound on the kept durations, which lets most steps skip the comparison. */
     private long floorNanos = -1;
 
     void add(Mark mark) {
@@ -88,7 +88,7 @@ public final class StepRecorder {
       marks[kept++] = mark;
     }
 
-    /** In the place of the shortest, unless that is longer. */
+    /** Replaces the shortest step if the new one is longer. */
     private void addInstead(Mark mark) {
       if (mark.tookNanos <= floorNanos) {
         return;
@@ -113,9 +113,9 @@ public final class StepRecorder {
     }
   }
 
-  /** What other threads do for the iteration. */
+  /** The steps that other threads run for the iteration. */
   private static final class Others {
-    /** Of each thread the last step that has not ended. */
+    /** Each thread's innermost open step. */
     private final Map<Thread, Mark> open = new HashMap<>();
 
     private final Longest ended = new Longest();
@@ -133,7 +133,7 @@ public final class StepRecorder {
     }
   }
 
-  /** Says that the calling thread runs the iteration. */
+  /** Marks the calling thread as the iteration's own. */
   public void own() {
     owner = Thread.currentThread();
   }
@@ -148,7 +148,7 @@ public final class StepRecorder {
   /**
    * Notes that a step ends, the one that the thread began last.
    *
-   * @return the id of its trace, or nothing
+   * @return the id of its trace, or an empty string
    */
   public String end(Mark mark, Outcome outcome, long nanos) {
     mark.tookNanos = nanos - mark.begin;
@@ -197,7 +197,7 @@ public final class StepRecorder {
     return others;
   }
 
-  /** Notes under which id the step is traced that the thread has open, or else the iteration. */
+  /** Sets the trace id of the thread's open step, or else of the iteration. */
   public void trace(String id) {
     Mark mark = open();
     if (mark == null) {
@@ -207,19 +207,19 @@ public final class StepRecorder {
     }
   }
 
-  /** Returns the id under which is traced what is being done, or nothing. */
+  /** Returns the current trace id, or an empty string. */
   public String trace() {
     Mark mark = (Mark) OPEN.getAcquire(this);
     return mark == null ? trace : mark.trace;
   }
 
-  /** Returns the name of the step that is being done, or nothing. */
+  /** Returns the current step's name, or an empty string. */
   public String step() {
     Mark mark = (Mark) OPEN.getAcquire(this);
     return mark == null ? "" : mark.name;
   }
 
-  /** Returns what the iteration did; a step that is open took until now. */
+  /** Returns the iteration's steps. Open steps are timed up to now. */
   Told told(Outcome outcome, long start, long now) {
     List<Mark> running = new ArrayList<>();
     for (Mark mark = (Mark) OPEN.getAcquire(this); mark != null; mark = mark.around) {
@@ -251,7 +251,7 @@ public final class StepRecorder {
    * What an iteration did.
    *
    * @param trace of the iteration, outside of steps
-   * @param more steps than these
+   * @param more how many steps were omitted
    */
   record Told(String trace, List<SlowIteration.Step> steps, long more) {}
 

@@ -11,10 +11,10 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A message with the channel it is for and a signature over both, each with its length: a mark, the
- * channel's length in four bytes, the channel, 64 bytes of signature, the message. The channel
- * names namespace, run and receiver, the message's header its number; so a copy fits nowhere else,
- * and no byte of one part can pass for one of another.
+ * A message with its channel and a signature over both, including their lengths. The format is a
+ * marker, the channel's length in four bytes, the channel, a 64-byte signature and the message. The
+ * channel identifies namespace, run and receiver, and the message header holds its number, so a
+ * copy is not valid elsewhere. The lengths keep the field boundaries unambiguous.
  *
  * <p>Immutable.
  */
@@ -60,7 +60,7 @@ final class SignedMessage {
     }
   }
 
-  /** Tells whether it was made with that key: the same key makes the same signature always. */
+  /** Tells whether this key signed the message. Relies on signatures being deterministic. */
   boolean isBy(PrivateKey key) {
     try {
       return MessageDigest.isEqual(signature, sign(key, channel, message).signature);
@@ -92,7 +92,7 @@ final class SignedMessage {
         .array();
   }
 
-  /** Reads a sealed message; empty: it is none. */
+  /** Decodes a signed message. Returns empty if the bytes have another format. */
   static Optional<SignedMessage> decode(byte[] bytes) {
     if (bytes.length < MARK.length || !Arrays.equals(bytes, 0, MARK.length, MARK, 0, MARK.length)) {
       return Optional.empty();

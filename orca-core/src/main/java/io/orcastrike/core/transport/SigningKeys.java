@@ -14,7 +14,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
 
-/** Ed25519 keys in PEM files, as OpenSSL writes them too. */
+/** Reads and writes Ed25519 keys in OpenSSL-compatible PEM format. */
 public final class SigningKeys {
   private static final String ALGORITHM = "Ed25519";
   private static final String PRIVATE = "PRIVATE KEY";

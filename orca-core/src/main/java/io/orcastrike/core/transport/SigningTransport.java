@@ -8,8 +8,8 @@ import java.security.PrivateKey;
 import java.util.List;
 
 /**
- * A leader's transport that signs everything it sends. What drones say on channels of theirs passes
- * as it is; on all others it hears only what was signed with its own key.
+ * A leader's transport that signs everything it sends. Messages on the drones' channels pass
+ * through unchanged. Other channels accept only messages signed with the leader's own key.
  *
  * <p>Safe for use by many threads.
  */
@@ -18,7 +18,7 @@ public final class SigningTransport implements Transport {
   private final PrivateKey key;
 
   /**
-   * Signs over a transport, which is closed with this.
+   * Wraps a transport. Closing the wrapper closes it too.
    *
    * @param key an Ed25519 key
    */

@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets through what was signed by somebody trusted for one of its channels; what is unsigned, only
- * where one of them takes that. What is refused counts as nothing that came in time.
+ * A subscription that accepts messages with a trusted signature for one of its channels. Unsigned
+ * messages pass only if one of the channels allows them. To the caller, a rejected message looks
+ * like a timeout.
  */
 final class VerifyingSubscription implements Transport.Subscription {
   private static final Logger LOG = LoggerFactory.getLogger(VerifyingSubscription.class);
@@ -24,9 +25,9 @@ final class VerifyingSubscription implements Transport.Subscription {
   private final Predicate<String> takesUnsigned;
 
   /**
-   * Filters a subscription, which is closed with this.
+   * Wraps a subscription. Closing the wrapper closes it too.
    *
-   * @param takesUnsigned tells it of a channel
+   * @param takesUnsigned whether a channel allows unsigned messages
    */
   VerifyingSubscription(
       Transport.Subscription subscription,

@@ -6,8 +6,8 @@ import java.security.PublicKey;
 import java.util.List;
 
 /**
- * A drone's transport that lets through only what a trusted leader has signed for the channel it
- * came on. What the drone sends is not signed.
+ * A drone's transport that accepts only messages that a trusted leader signed for a subscribed
+ * channel. Outgoing messages are not signed.
  *
  * <p>Safe for use by many threads.
  */
@@ -16,7 +16,7 @@ public final class VerifyingTransport implements Transport {
   private final List<PublicKey> trusted;
 
   /**
-   * Verifies over a transport, which is closed with this.
+   * Wraps a transport. Closing the wrapper closes it too.
    *
    * @param trusted Ed25519 keys of leaders
    */

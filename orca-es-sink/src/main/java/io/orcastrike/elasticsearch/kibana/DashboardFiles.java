@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
  * <p>Safe for use by many threads.
  */
 public final class DashboardFiles {
-  /** The id of the dashboard to begin with. */
+  /** The id of the overview dashboard. */
   static final String OVERVIEW = "2cdcb57a-02b4-30c2-9dc6-2b0a332ba6c9";
 
   private DashboardFiles() {}

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What came back for an import. That the status is 200 says only that the file was read.
+ * The response to an import. Status 200 means only that the file was read.
  *
  * @param location where a redirect leads; else empty
  */
@@ -146,7 +146,7 @@ record ImportResponse(URI where, int status, String location, String body) {
     return new IOException(ErrorMessage.of(what, where, cause, remedy));
   }
 
-  /** Returns the begin of a text from the network, in one line and without control characters. */
+  /** Returns the start of a text from the network, in one line and without control characters. */
   static String quoted(String text) {
     String line = text.replaceAll("[\\p{Cntrl}\\s]+", " ").strip();
     return line.length() > MAX_QUOTED ? line.substring(0, MAX_QUOTED) + "…" : line;
@@ -188,7 +188,7 @@ record ImportResponse(URI where, int status, String location, String body) {
       return quoted(object + ": " + reason);
     }
 
-    /** Returns whether the object is of a form that came after this Kibana. */
+    /** Returns whether the object needs a newer Kibana. */
     boolean isOfOlderKibana() {
       return isOfOlderKibana(reason);
     }

@@ -4,7 +4,7 @@ import java.net.URI;
 import java.util.regex.Pattern;
 
 /**
- * Where a Kibana is, and which of its spaces is meant.
+ * The URL of a Kibana server and one of its spaces.
  *
  * <p>Immutable.
  */

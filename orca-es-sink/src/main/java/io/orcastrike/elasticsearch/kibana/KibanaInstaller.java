@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * Brings the dashboards into a Kibana, or a newer form of them: what was imported before is
- * replaced, nothing else is touched.
+ * Installs or updates the dashboards in Kibana. It replaces earlier imports and touches nothing
+ * else.
  *
  * <p>Immutable; safe for use by many threads.
  */
@@ -29,10 +29,10 @@ public final class KibanaInstaller {
   private final Duration timeout;
 
   /**
-   * What came of it.
+   * The result of an import.
    *
    * @param objects how many data views, searches and dashboards there are now
-   * @param overview where to begin to look
+   * @param overview the URL of the overview dashboard
    */
   public record Installed(int objects, URI overview) {}
 
@@ -48,10 +48,10 @@ public final class KibanaInstaller {
   }
 
   /**
-   * Returns how dashboards come to a Kibana's default space, without credentials.
+   * Returns an installer for Kibana's default space, without credentials.
    *
    * @param kibana its address as in a browser, with the base path if it has one
-   * @throws IllegalArgumentException if it is no such address, or has a password in it
+   * @throws IllegalArgumentException if the address is invalid or contains a password
    */
   public static KibanaInstaller at(URI kibana) {
     return new KibanaInstaller(
@@ -62,10 +62,10 @@ public final class KibanaInstaller {
   }
 
   /**
-   * Returns this for a space.
+   * Returns a copy for another space.
    *
-   * @param space its id, as it is in addresses
-   * @throws IllegalArgumentException if it cannot be one
+   * @param space its id, as in URLs
+   * @throws IllegalArgumentException if the id is invalid
    */
   public KibanaInstaller inSpace(String space) {
     KibanaAddress other = new KibanaAddress(address.kibana(), space);
@@ -73,18 +73,18 @@ public final class KibanaInstaller {
   }
 
   /**
-   * Returns this for an API key.
+   * Returns a copy that authenticates with an API key.
    *
-   * @param encoded the key as Kibana shows it, in base64; asked for at each import
+   * @param encoded the key as Kibana shows it, in base64; called for each import
    */
   public KibanaInstaller withApiKey(Supplier<String> encoded) {
     return authorized(() -> "ApiKey " + encoded.get().strip());
   }
 
   /**
-   * Returns this for a user.
+   * Returns a copy that authenticates with user and password.
    *
-   * @param password asked for at each import
+   * @param password called for each import
    */
   public KibanaInstaller as(String user, Supplier<String> password) {
     return authorized(
@@ -98,12 +98,12 @@ public final class KibanaInstaller {
     return new KibanaInstaller(address, () -> Optional.of(header.get()), trust, timeout);
   }
 
-  /** Returns this with the certificates to trust instead of the JVM's own. */
+  /** Returns a copy that trusts the context's certificates instead of the JVM's own. */
   public KibanaInstaller trusting(SSLContext context) {
     return new KibanaInstaller(address, authorization, Optional.of(context), timeout);
   }
 
-  /** Returns this with the time after which an import is given up; without it, 60 s. */
+  /** Returns a copy with a different import timeout. The default is 60 s. */
   public KibanaInstaller within(Duration limit) {
     return new KibanaInstaller(address, authorization, trust, limit);
   }
@@ -111,7 +111,7 @@ public final class KibanaInstaller {
   /**
    * Imports the data views and dashboards of {@link DashboardFiles}.
    *
-   * @throws IOException if not all of it is in Kibana now; its message says why and what to do
+   * @throws IOException if any object was not imported; its message says why and what to do
    */
   public Installed install() throws IOException, InterruptedException {
     HttpRequest request = request();

@@ -24,8 +24,7 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request and its response, within a time that holds for the response's body, too, and without
- * keeping more of that than can be meant.
+ * A single request to Kibana. The timeout also covers the response body, whose size is limited.
  *
  * <p>Used by one thread at a time.
  */
@@ -40,7 +39,7 @@ final class KibanaRequest implements AutoCloseable {
   }
 
   /**
-   * Sends it.
+   * Sends the request.
    *
    * @throws IOException if no response came; it says why, and what to do
    */

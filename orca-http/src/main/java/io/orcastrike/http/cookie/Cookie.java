@@ -5,13 +5,13 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cookie as RFC 6265 has it.
+ * A cookie as defined by RFC 6265.
  *
  * <p>Immutable.
  *
  * @param domain in lower case
- * @param isHostOnly whether it is for that host and not for those below it
- * @param expiry when it ends; null: with the user
+ * @param isHostOnly whether subdomains are excluded
+ * @param expiry when it expires; null if it lasts as long as the user
  */
 record Cookie(
     String name,
@@ -31,7 +31,7 @@ record Cookie(
     return expiry != null && !expiry.isAfter(now);
   }
 
-  /** Tells whether it is sent there. */
+  /** Tells whether the cookie applies to this request. */
   boolean belongsTo(boolean secure, String host, String requestPath) {
     return (!isSecure || secure || isLoopback(host))
         && (isHostOnly ? host.equals(domain) : isWithin(host, domain))
@@ -45,7 +45,7 @@ record Cookie(
             || requestPath.charAt(path.length()) == '/');
   }
 
-  /** Tells whether a host is the domain or below it; an address is below nothing. */
+  /** Tells whether a host is the domain or a subdomain. IP addresses must match exactly. */
   static boolean isWithin(String host, String domain) {
     return host.equals(domain)
         || (host.endsWith("." + domain) && !host.matches("[\\d.]+") && !host.contains(":"));

@@ -25,7 +25,7 @@ final class CookieDate {
 
   private CookieDate() {}
 
-  /** Returns the instant that a text names; null: it names none. */
+  /** Parses a date; null if it is invalid. */
   static @Nullable Instant of(String text) {
     CookieDate date = new CookieDate();
     for (String token : DELIMITERS.split(text, -1)) {
@@ -34,7 +34,7 @@ final class CookieDate {
     return date.instant();
   }
 
-  /** Takes a token as the first part that it can be and that is still missing. */
+  /** Assigns a token to the first missing date part that it matches. */
   private void take(String token) {
     if (time == null && TIME.matcher(token).matches()) {
       time = matched(TIME, token);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by many threads.
  */
 public final class CookieJar {
-  /** Beyond, one is thrown away. */
+  /** Above this limit, a cookie is evicted. */
   static final int MAX_COOKIES = 200;
 
   /** Longer ones are not kept, as in browsers. */
@@ -32,7 +32,7 @@ public final class CookieJar {
     this.time = time;
   }
 
-  /** Keeps what a response sets. */
+  /** Stores the cookies that a response sets. */
   public synchronized void store(RequestAddress from, List<String> fields) {
     Origin origin = from.origin();
     String path = RequestAddress.withoutQuery(from.target());
@@ -46,7 +46,7 @@ public final class CookieJar {
     }
   }
 
-  /** What is to be sent with TLS only, only TLS may set. */
+  /** Tells whether the origin may set a secure cookie, which needs TLS or loopback. */
   private static boolean mayBeSecure(Cookie cookie, Origin origin) {
     return cookie.belongsTo(origin.secure(), Cookie.lower(origin.host()), cookie.path());
   }
@@ -85,7 +85,7 @@ public final class CookieJar {
     return header.isEmpty() ? null : header.toString();
   }
 
-  /** Returns the values by name; of two cookies with one name, that with the longer path. */
+  /** Returns the values by name. If two cookies share a name, the longer path wins. */
   public Map<String, String> values() {
     Map<String, String> values = new TreeMap<>();
     cookies.stream()

@@ -25,7 +25,7 @@ final class CookieParser {
     this.path = defaultPath();
   }
 
-  /** Returns the cookie; empty, if it is none or not for the host to set. */
+  /** Returns the cookie; empty if it is invalid or the host may not set it. */
   Optional<Cookie> read(String field) {
     String[] pieces = field.split(";", -1);
     int equals = pieces[0].indexOf('=');
@@ -65,12 +65,12 @@ final class CookieParser {
     }
   }
 
-  /** A host may set cookies for itself and for domains above it, but not for a whole top level. */
+  /** A host may set cookies for itself and its parent domains, but not for a top-level domain. */
   private boolean isAllowed() {
     return host.equals(domain) || (domain.indexOf('.') > 0 && Cookie.isWithin(host, domain));
   }
 
-  /** What is no number is as if it were not there. */
+  /** Parses {@code Max-Age}, ignoring non-numeric values. */
   private void maxAge(String value) {
     if (value.matches("-\\d+|0+")) {
       maxAge = Instant.EPOCH;

@@ -4,8 +4,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * Values that were made for keys, the first thousand of them; those of more keys are made each
- * time.
+ * Caches the values of the first thousand keys. Values for further keys are computed each time.
  *
  * <p>Safe for use by many threads.
  */

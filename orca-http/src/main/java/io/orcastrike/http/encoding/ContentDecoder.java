@@ -12,8 +12,8 @@ import java.util.zip.InflaterInputStream;
 import java.util.zip.ZipException;
 
 /**
- * Takes off what {@code Content-Encoding} says was put on a body, and reads the body to its end,
- * whatever stands behind the compressed data.
+ * Decodes a body according to its {@code Content-Encoding}, and drains any bytes after the
+ * compressed data.
  */
 public final class ContentDecoder {
   private static final int MAX_SKIPPED = 64 * 1024;
@@ -21,12 +21,12 @@ public final class ContentDecoder {
 
   private ContentDecoder() {}
 
-  /** Reads what nobody wants, as far as it is short: then its connection can be used again. */
+  /** Drains a short remainder so that the connection can be reused. */
   public static void skip(InputStream rest) throws IOException {
     rest.skip(MAX_SKIPPED);
   }
 
-  /** Returns the body as it was; one of another encoding as it is. */
+  /** Returns the decoded body, or the body unchanged if the encoding is unknown. */
   public static InputStream of(InputStream body, String encoding) throws IOException {
     return switch (encoding.strip().toLowerCase(Locale.ROOT)) {
       case "gzip", "x-gzip" -> decoded(body, "gzip");
@@ -59,7 +59,7 @@ public final class ContentDecoder {
     }
   }
 
-  /** With the frame of zlib, as the standard has it, or without, as some servers do. */
+  /** Inflates standard zlib data, or the raw deflate data that some servers send. */
   private static InputStream inflated(InputStream body, int first) {
     Inflater inflater = new Inflater((first & 0xf) != ZLIB_METHOD);
     return new InflaterInputStream(body, inflater) {
@@ -77,7 +77,7 @@ public final class ContentDecoder {
         cause);
   }
 
-  /** Says what is wrong in words. */
+  /** A stream that gives decoding errors a clear message. */
   private static final class Decoded extends FilterInputStream {
     private final InputStream body;
     private final String encoding;

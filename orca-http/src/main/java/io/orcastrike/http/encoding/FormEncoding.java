@@ -12,7 +12,7 @@ public final class FormEncoding {
 
   private FormEncoding() {}
 
-  /** Returns the form of names, each followed by its value. */
+  /** Encodes alternating names and values. */
   public static byte[] of(Object... namesAndValues) {
     if (namesAndValues.length % 2 != 0) {
       throw new IllegalArgumentException(
@@ -26,7 +26,7 @@ public final class FormEncoding {
     return form.toString().getBytes(UTF_8);
   }
 
-  /** Returns the form of a map, in its order. */
+  /** Encodes a map in its iteration order. */
   public static byte[] of(Map<String, ?> fields) {
     StringBuilder form = new StringBuilder();
     fields.forEach((name, value) -> append(form, name, value));
@@ -40,7 +40,7 @@ public final class FormEncoding {
         .append(URLEncoder.encode(text(value), UTF_8));
   }
 
-  /** Returns what is sent of a value: a secret as it is, which its own text hides. */
+  /** Returns the text to send for a value. Secrets are revealed. */
   public static String text(Object value) {
     return value instanceof Secret secret ? secret.reveal() : String.valueOf(value);
   }

@@ -3,7 +3,7 @@ package io.orcastrike.http.encoding;
 import java.util.List;
 import java.util.Locale;
 
-/** A header field that is safe to send: it can begin no other field and end no head. */
+/** A header field that is validated against header injection. */
 public record HeaderField(String name, String value) {
   private static final String SYMBOLS = "!#$%&'*+-.^_`|~";
   private static final List<String> HARMLESS =
@@ -38,7 +38,7 @@ public record HeaderField(String name, String value) {
     return name.equalsIgnoreCase(other);
   }
 
-  /** Tells whether any origin may see it. All others may hold a secret, and are for one only. */
+  /** Tells whether any origin may see this header. Other headers may hold secrets. */
   public boolean isHarmless() {
     return HARMLESS.stream().anyMatch(this::is);
   }
@@ -48,7 +48,7 @@ public record HeaderField(String name, String value) {
     return name.regionMatches(true, 0, "Content-", 0, "Content-".length());
   }
 
-  /** Refuses what is no token of HTTP. */
+  /** Rejects text that is not an HTTP token. */
   public static void requireToken(String what, String text) {
     if (text.isEmpty() || !text.chars().allMatch(HeaderField::isTokenCharacter)) {
       throw new IllegalArgumentException(
@@ -63,7 +63,7 @@ public record HeaderField(String name, String value) {
         || SYMBOLS.indexOf(c) >= 0;
   }
 
-  /** Returns a text for a message, on one line. */
+  /** Quotes text on one line, for a message. */
   public static String quoted(String text) {
     StringBuilder quoted = new StringBuilder("\"");
     text.chars()

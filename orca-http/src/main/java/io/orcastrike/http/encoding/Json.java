@@ -20,18 +20,18 @@ import java.math.BigInteger;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** JSON read and written token by token, so that there is no tree of it. */
+/** Reads and writes JSON as a token stream, without building a tree. */
 public final class Json {
   private static final JsonFactory FACTORY = new JsonFactory();
 
   private Json() {}
 
   /**
-   * Returns what a pointer (RFC 6901) names: a text as it is, anything else as JSON; null: nothing
-   * is there, or JSON's null.
+   * Returns the value at a pointer (RFC 6901), or null if it is missing or null. Strings are
+   * returned unquoted, anything else as JSON.
    *
-   * @throws IllegalArgumentException if it is no pointer
-   * @throws InvalidJsonException if the body is broken before the place, or in it
+   * @throws IllegalArgumentException if the pointer is invalid
+   * @throws InvalidJsonException if the body is malformed before or within the value
    */
   public static @Nullable String at(byte[] body, String pointer) {
     JsonPointer place = pointer(pointer);
@@ -88,7 +88,7 @@ public final class Json {
   }
 
   /**
-   * Returns JSON of maps, lists, texts, numbers, booleans and null.
+   * Returns JSON of maps, lists, strings, numbers, booleans and null.
    *
    * @throws IllegalArgumentException if it is made of anything else
    */

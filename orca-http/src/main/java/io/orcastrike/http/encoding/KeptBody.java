@@ -7,8 +7,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a response as it was received. It is decompressed when somebody first asks for it,
- * which the time of a step need not include.
+ * A response body as received. It is decompressed on first access, which can be outside the step's
+ * time.
  *
  * <p>Used by one thread until it is decompressed, then by many.
  */
@@ -20,10 +20,10 @@ public final class KeptBody {
   private byte @Nullable [] decoded;
 
   /**
-   * Takes a body.
+   * Wraps the received bytes.
    *
-   * @param encoding that was put on it; null: none
-   * @param maxBytes how long it may be once that is off
+   * @param encoding the content encoding, or null
+   * @param maxBytes the maximum decoded size
    * @param call method and path, for messages
    */
   public KeptBody(byte[] received, @Nullable String encoding, long maxBytes, String call) {

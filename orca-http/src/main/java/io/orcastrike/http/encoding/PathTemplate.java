@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A path with places for values, such as {@code /items/{item}?sort={order}}.
+ * A path with placeholders, such as {@code /items/{item}?sort={order}}.
  *
  * <p>Immutable.
  */
 public final class PathTemplate {
   private final String text;
 
-  /** What stands around the places: one more than there are places. */
+  /** The text around the placeholders; one more entry than there are placeholders. */
   private final List<String> literals;
 
   private PathTemplate(String text, List<String> literals) {
@@ -66,9 +66,9 @@ public final class PathTemplate {
   }
 
   /**
-   * Returns the path with a value in each place, percent-encoded.
+   * Returns the path with a value in each placeholder, percent-encoded.
    *
-   * @throws IllegalArgumentException if there are not as many values as places
+   * @throws IllegalArgumentException if there are not as many values as placeholders
    */
   public String with(Object... values) {
     if (values.length != literals.size() - 1) {

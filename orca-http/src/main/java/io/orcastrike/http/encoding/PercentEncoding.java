@@ -10,7 +10,7 @@ public final class PercentEncoding {
 
   private PercentEncoding() {}
 
-  /** Appends a value that is to be one piece of a path or a query, whatever is in it. */
+  /** Appends a value, encoded as a single path segment or query component. */
   public static void append(StringBuilder to, String value) {
     for (int i = 0; i < value.length(); i++) {
       if (!isUnreserved(value.charAt(i))) {
@@ -33,9 +33,9 @@ public final class PercentEncoding {
   }
 
   /**
-   * Returns a part of a URL with what no URL may have in it encoded, and the rest as it is.
+   * Encodes only the characters that are illegal in a URL.
    *
-   * @param charset in which it becomes bytes
+   * @param charset the charset to encode them in
    */
   public static String mend(String url, Charset charset) {
     if (url.chars().allMatch(PercentEncoding::isAllowed)) {

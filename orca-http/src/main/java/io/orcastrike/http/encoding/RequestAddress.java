@@ -13,8 +13,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a request goes. What a URL may not hold, and servers write all the same, is mended as
- * browsers do it.
+ * The URL of a request. Illegal characters, which some servers send, are repaired as in browsers.
  *
  * <p>Immutable.
  *
@@ -27,9 +26,9 @@ public record RequestAddress(Origin origin, String target) {
           "(?s)(?:([^:/\\\\?#]+):)?(?:[/\\\\]{2}([^/\\\\?#]*))?([^?#]*)((?:\\?[^#]*)?)(?:#.*)?");
 
   /**
-   * Reads a whole URL.
+   * Parses an absolute URL.
    *
-   * @throws IllegalArgumentException if it is none of http or https, or has a password in it
+   * @throws IllegalArgumentException if it is not http or https, or has a password in it
    */
   public static RequestAddress of(String url) {
     Matcher parts = parts(url);
@@ -37,9 +36,9 @@ public record RequestAddress(Origin origin, String target) {
   }
 
   /**
-   * Returns where a {@code Location} leads from here, by section 5.2.2 of RFC 3986.
+   * Resolves a {@code Location} against this URL (RFC 3986, 5.2.2).
    *
-   * @param location as a head has it: each character is a byte
+   * @param location the raw header value, one character per byte
    * @throws IllegalArgumentException as {@link #of}
    */
   public RequestAddress resolve(String location) {
@@ -81,7 +80,7 @@ public record RequestAddress(Origin origin, String target) {
     return PercentEncoding.mend(parts.group(3).replace('\\', '/'), charset);
   }
 
-  /** Takes {@code .} and {@code ..} out of a path; what leads above the root leads to it. */
+  /** Resolves {@code .} and {@code ..} in a path, never going above the root. */
   private static String withoutDots(String path) {
     Deque<String> kept = new ArrayDeque<>();
     String last = "";
@@ -97,7 +96,7 @@ public record RequestAddress(Origin origin, String target) {
     return "/" + String.join("/", kept) + (isFolder && !kept.isEmpty() ? "/" : "");
   }
 
-  /** Returns the address for a program; what a {@link URI} would refuse is percent-encoded. */
+  /** Converts to a {@link URI}, percent-encoding characters that it would reject. */
   public URI uri() {
     String path = withoutQuery(target);
     return URI.create(
@@ -113,7 +112,7 @@ public record RequestAddress(Origin origin, String target) {
     return query < 0 ? target : target.substring(0, query);
   }
 
-  /** Returns a URL, or a path, for a message: without what may be a secret in it. */
+  /** Returns a URL or path for messages, without the parts that may hold secrets. */
   public static String shown(String url) {
     String plain = url.replaceFirst("(?s)[?#].*", "");
     return HeaderField.quoted(plain.replaceFirst("(?s)^(?!/[^/])([^:/]*://|//)?.*@", "$1***@"));

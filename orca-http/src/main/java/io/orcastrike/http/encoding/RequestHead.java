@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** The lines of a request up to the empty one. */
+/** Builds the request line and headers. */
 public final class RequestHead {
   private final StringBuilder lines = new StringBuilder(256);
 
@@ -15,7 +15,7 @@ public final class RequestHead {
     lines.append(method).append(' ').append(target).append(" HTTP/1.1\r\n");
   }
 
-  /** Returns what the fields are as lines. */
+  /** Formats headers as lines. */
   public static String lines(List<HeaderField> fields) {
     StringBuilder lines = new StringBuilder();
     fields.forEach(field -> append(lines, field));
@@ -27,7 +27,7 @@ public final class RequestHead {
     return this;
   }
 
-  /** Adds lines that were made before. */
+  /** Adds preformatted lines. */
   public RequestHead lines(String made) {
     lines.append(made);
     return this;
@@ -52,7 +52,7 @@ public final class RequestHead {
     return this;
   }
 
-  /** Says how long the body is, or that it comes in chunks. */
+  /** Adds the header for the body's length or for chunked encoding. */
   public RequestHead framing(OptionalLong length) {
     if (length.isPresent()) {
       lines.append("Content-Length: ").append(length.getAsLong()).append("\r\n");

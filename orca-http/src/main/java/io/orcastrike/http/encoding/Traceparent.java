@@ -7,13 +7,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The field by which a request says in which trace it belongs, as W3C's Trace Context has it:
- * {@code 00-<trace id>-<id of the caller's span>-<flags>}.
+ * The W3C Trace Context header that links a request to a trace: {@code 00-<trace id>-<id of the
+ * caller's span>-<flags>}.
  *
  * <p>Immutable.
  *
- * @param value of the field
- * @param id of the trace
+ * @param value the header value
+ * @param id the trace id
  */
 public record Traceparent(String value, String id) {
   public static final String NAME = "traceparent";
@@ -21,7 +21,7 @@ public record Traceparent(String value, String id) {
   private static final Pattern FORM = Pattern.compile("[0-9a-f]{2}-([0-9a-f]{32})-.*");
 
   /**
-   * Returns one of a new trace.
+   * Returns a header for a new trace.
    *
    * @param sampled whether the target is asked to keep the trace
    */
@@ -33,7 +33,7 @@ public record Traceparent(String value, String id) {
     return new Traceparent("00-" + id + "-" + span + (sampled ? "-01" : "-00"), id);
   }
 
-  /** Returns what an author has written; of another form, all of it is the id. */
+  /** Parses a header set by the test. If it is malformed, the whole value is the id. */
   public static Traceparent of(String value) {
     Matcher form = FORM.matcher(value);
     return new Traceparent(value, form.matches() ? form.group(1) : value);

@@ -2,28 +2,28 @@ package io.orcastrike.http.socket;
 
 import java.io.IOException;
 
-/** Bytes to and from a target. Read and written by one thread; broken off by any. */
+/** A socket to a target. One thread reads and writes; any thread may abort it. */
 public interface ClientSocket {
   /** Waits for bytes and reads what there is; -1 at the end. */
   int read(byte[] into, int from, int length) throws IOException;
 
-  /** Reads what there is without waiting: 0 where that is nothing, or nobody can tell. */
+  /** Reads without blocking. Returns 0 if nothing is available or the socket cannot tell. */
   int readNow(byte[] into, int from, int length) throws IOException;
 
   /** Writes all of it. */
   void write(byte[] bytes, int from, int length) throws IOException;
 
   /**
-   * Tells whether nothing has come that was not read, not even the end; else it is of no use.
+   * Tells whether the socket is reusable: no unread data or end of stream has arrived.
    *
-   * @param looks whether to ask the system, or to believe what is known
+   * @param looks whether to ask the operating system instead of using the known state
    */
   boolean isQuiet(boolean looks) throws IOException;
 
-  /** Closes it as the target expects. Called while nobody reads or writes. */
+  /** Closes the socket gracefully. No read or write may be in progress. */
   void close() throws IOException;
 
-  /** Closes it at once; who reads or writes gets an exception. Called by any thread. */
+  /** Closes the socket at once, from any thread. Pending reads and writes throw. */
   default void breakOff() throws IOException {
     close();
   }

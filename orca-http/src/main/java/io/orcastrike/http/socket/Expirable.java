@@ -3,8 +3,8 @@ package io.orcastrike.http.socket;
 import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 
 /**
- * Something that blocks and may be due at some time. Setting the time costs a write to memory,
- * where a timed wait of a virtual thread costs microseconds.
+ * A blocking operation with an optional deadline. Setting the deadline costs one memory write,
+ * whereas a timed wait on a virtual thread costs microseconds.
  */
 public abstract class Expirable {
   private static final long NEVER = Long.MAX_VALUE;
@@ -14,15 +14,15 @@ public abstract class Expirable {
   private volatile long due = NEVER;
   private volatile boolean overdue;
 
-  /** Ends what blocks, since it is overdue. Called by the watcher, once for each time. */
+  /** Aborts the overdue operation. The watcher calls this once per deadline. */
   protected abstract void end();
 
-  /** Has it end at a time of {@link System#nanoTime}. */
+  /** Sets the deadline, as a {@link System#nanoTime} value. */
   public final void dueAt(long nanoTime) {
     due = nanoTime == NEVER ? NEVER - 1 : nanoTime;
   }
 
-  /** Has it not end. Whether it was too late says {@link #isOverdue}. */
+  /** Clears the deadline. {@link #isOverdue} tells whether it had already expired. */
   public final void notDue() {
     due = NEVER;
   }

@@ -6,7 +6,7 @@ import java.nio.channels.SocketChannel;
 
 /** A TCP connection. */
 public final class PlainSocket implements ClientSocket {
-  /** What is written at once: the JDK copies it to memory of its own, which it keeps. */
+  /** The maximum size of one write. The JDK copies the data to a buffer that it retains. */
   static final int MAX_BYTES = 64 * 1024;
 
   private final SocketChannel channel;

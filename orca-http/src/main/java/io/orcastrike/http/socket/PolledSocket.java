@@ -11,9 +11,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TCP connection that is used again and again. A thread that waits for an answer is parked, and a
- * {@link Poller} reads what comes: a system call for the request and one for the answer, besides a
- * share of the poller's.
+ * A reused TCP connection. The waiting thread parks while a {@link Poller} reads the response. That
+ * costs one system call for the request, one for the response, and a share of the poller's.
  */
 public final class PolledSocket implements ClientSocket {
   private static final int NOTHING = 0;
@@ -23,7 +22,7 @@ public final class PolledSocket implements ClientSocket {
   private final SocketChannel channel;
   private final SelectionKey key;
 
-  /** Set by who waits, and by the poller to nothing; hands over the fields that follow. */
+  /** Set by the waiting thread and cleared by the poller. Publishes the fields below. */
   private volatile int wanted = NOTHING;
 
   private @Nullable Thread waiting;
@@ -31,7 +30,7 @@ public final class PolledSocket implements ClientSocket {
   private int count;
   private @Nullable IOException failure;
 
-  /** Whether an answer is to come that takes its time, so that nothing is there yet. */
+  /** Whether a request was just sent, so no response is expected yet. */
   private boolean asked;
 
   /** Takes over a connection on which nobody reads or writes. */
@@ -80,7 +79,7 @@ public final class PolledSocket implements ClientSocket {
     asked = true;
   }
 
-  /** The poller tells, unless it was told to say no more. */
+  /** Relies on the poller, unless it has stopped watching for reads. */
   @Override
   public boolean isQuiet(boolean looks) throws IOException {
     try {
@@ -91,7 +90,7 @@ public final class PolledSocket implements ClientSocket {
     }
   }
 
-  /** The poller looks again at once, since only then the system frees the socket. */
+  /** Also wakes the poller, since the socket is only released on its next select. */
   @Override
   public void close() throws IOException {
     channel.close();
@@ -101,10 +100,7 @@ public final class PolledSocket implements ClientSocket {
     }
   }
 
-  /**
-   * Does for who waits what can be done now. Called by the poller, which may have the key before
-   * this has.
-   */
+  /** Serves the waiting thread. The poller may call this before the key field is assigned. */
   void serve(SelectionKey ready) {
     int operations = ready.readyOps();
     if ((operations & wanted) == 0) {
@@ -121,7 +117,7 @@ public final class PolledSocket implements ClientSocket {
     LockSupport.unpark(served);
   }
 
-  /** Has the system say no more of what nobody waits for, unless somebody has just begun to. */
+  /** Stops watching for these operations, unless a thread has just begun waiting for them. */
   private void leave(SelectionKey ready, int operations) {
     ready.interestOpsAnd(~operations);
     ready.interestOpsOr(operations & wanted);

@@ -8,15 +8,15 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 
 /**
- * A virtual thread that waits for what comes on many connections. They stay registered with the
- * system, where the JDK registers a socket anew whenever a virtual thread waits for it.
+ * A virtual thread that waits for data on many connections. They stay registered with the operating
+ * system, whereas the JDK registers a socket again for every wait.
  */
 public final class Poller implements AutoCloseable {
   private final Selector selector = Selector.open();
 
   private Poller() throws IOException {}
 
-  /** Starts one, which ends when it is closed. */
+  /** Starts a poller that runs until it is closed. */
   static Poller start() throws IOException {
     Poller poller = new Poller();
     Thread.ofVirtual().name("orca-http poller").start(poller::poll);
@@ -24,7 +24,7 @@ public final class Poller implements AutoCloseable {
   }
 
   /**
-   * Has it call a pipe when something has come on its channel.
+   * Registers a socket to be called when data arrives.
    *
    * @throws IOException if it has ended
    */

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pollers, as many as there are processors, started as connections come to be kept. There are none
- * where a virtual thread that polls would keep its carrier: before Java 25, and beside Linux.
+ * Up to one poller per processor, started on demand. Pollers are used only on Linux with Java 25 or
+ * later; elsewhere, polling would pin the carrier thread.
  *
  * <p>Safe for use by many threads.
  */
@@ -20,7 +20,7 @@ public final class PollerPool implements AutoCloseable {
   private int given;
   private boolean closed;
 
-  /** Returns the one whose turn it is; null where the JDK is to wait, and when they were closed. */
+  /** Returns the next poller in turn; null if polling is unsupported or the pool is closed. */
   synchronized @Nullable public Poller next() throws IOException {
     if (closed || !MAY_POLL) {
       return null;

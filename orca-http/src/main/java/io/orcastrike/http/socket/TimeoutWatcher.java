@@ -8,8 +8,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * A thread that looks every so often at all that may be overdue. A platform thread, so that
- * timeouts hold where test code keeps all carriers of virtual threads.
+ * A thread that periodically checks deadlines. It is a platform thread, so timeouts work even if
+ * test code occupies all carrier threads.
  */
 public final class TimeoutWatcher implements AutoCloseable {
   private static final int LOOKS = 20;
@@ -20,7 +20,7 @@ public final class TimeoutWatcher implements AutoCloseable {
   private final Thread thread;
   private volatile boolean closed;
 
-  /** Looks 20 times within the shortest timeout, 10 to 100 times a second. */
+  /** Checks 20 times per shortest timeout, limited to 10 to 100 times a second. */
   public TimeoutWatcher(Timeouts timeouts) {
     long every = Math.clamp(timeouts.shortest().toNanos() / LOOKS, OFTEN, SELDOM);
     thread = Thread.ofPlatform().daemon().name("orca-http watcher").start(() -> watch(every));

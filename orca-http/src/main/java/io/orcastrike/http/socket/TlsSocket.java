@@ -23,7 +23,7 @@ public final class TlsSocket implements ClientSocket {
   private final InputStream in;
   private final OutputStream out;
 
-  /** Shakes hands over a connection that is open. */
+  /** Performs the TLS handshake on an open connection. */
   public static TlsSocket over(SocketChannel channel, Origin origin, WireSettings settings)
       throws IOException {
     SSLSocket socket =
@@ -64,7 +64,7 @@ public final class TlsSocket implements ClientSocket {
     out.write(bytes, from, length);
   }
 
-  /** A ticket for the next session counts as noise too, which costs a new connection at worst. */
+  /** A session ticket also counts as unread data, which at worst costs a new connection. */
   @Override
   public boolean isQuiet(boolean looks) throws IOException {
     return !looks || PlainSocket.isQuiet(channel);
@@ -75,7 +75,7 @@ public final class TlsSocket implements ClientSocket {
     socket.close();
   }
 
-  /** Without a farewell, which would wait until the target takes it. */
+  /** Closes without a TLS close_notify, which could block on the target. */
   @Override
   public void breakOff() throws IOException {
     channel.close();

@@ -1,10 +1,10 @@
 package io.orcastrike.http.wire;
 
-/** Text in bytes. */
+/** Helpers for ASCII text in byte arrays. */
 final class Ascii {
   private Ascii() {}
 
-  /** Tells whether the bytes from there on begin with a text. */
+  /** Tells whether the text occurs at this offset. */
   static boolean equals(byte[] bytes, int from, String text) {
     for (int i = 0; i < text.length(); i++) {
       if (bytes[from + i] != text.charAt(i)) {
@@ -14,7 +14,7 @@ final class Ascii {
     return true;
   }
 
-  /** Tells whether the bytes spell a text, letters in any case. */
+  /** Tells whether the bytes equal the text, ignoring case. */
   static boolean equalsInAnyCase(byte[] bytes, int from, int to, String text) {
     if (text.length() != to - from) {
       return false;

@@ -4,8 +4,8 @@ import java.io.EOFException;
 import java.io.IOException;
 
 /**
- * A body in chunks, by section 7.1 of RFC 9112; extensions and trailers are passed over. As
- * browsers do, it takes a line feed alone for the end of a line.
+ * A chunked body (RFC 9112, 7.1). Extensions and trailers are skipped. As in browsers, a bare line
+ * feed ends a line.
  */
 final class ChunkedBody extends ResponseBody {
   private static final int MAX_DIGITS = 15;

@@ -5,7 +5,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import org.jspecify.annotations.Nullable;
 
-/** Opens a connection, to the first of a host's addresses that takes it. */
+/** Opens a connection, trying the host's addresses in order. */
 final class ConnectionOpener {
   private final ConnectionPool pool;
   private final PhaseTimings timings;
@@ -43,7 +43,7 @@ final class ConnectionOpener {
     }
   }
 
-  /** Returns where the connection leads first. */
+  /** Returns the first hop: the proxy or the origin. */
   private Origin next() {
     return proxy == null ? pool.origin() : proxy.address();
   }

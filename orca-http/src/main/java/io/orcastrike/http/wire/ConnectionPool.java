@@ -11,11 +11,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections to one origin. The one that was used last is used next; who finds none waits in
- * the order of coming, and gets what is given back before anybody else.
+ * The connection pool for one origin. The most recently used connection is reused first. If all are
+ * busy, callers wait in order and are served before new callers.
  */
 final class ConnectionPool {
-  /** For so many at rest there is room from the start: the first growth voids compiled code. */
+  /** The initial capacity for idle connections. The first resize would deoptimize compiled code. */
   private static final int ROOM = 256;
 
   private final Origin origin;
@@ -28,7 +28,7 @@ final class ConnectionPool {
   private final ArrayDeque<Waiter> waiting = new ArrayDeque<>();
   private final Set<HttpConnection> open = new HashSet<>();
 
-  /** How many there are or are being opened. */
+  /** The number of connections that are open or being opened. */
   private int used;
 
   private volatile boolean closed;
@@ -63,7 +63,7 @@ final class ConnectionPool {
     return closed;
   }
 
-  /** Returns a connection for a request, one that rests or a new one; waits where it must. */
+  /** Returns an idle or new connection, waiting if necessary. */
   HttpConnection take(WireRequest request, PhaseTimings timings)
       throws IOException, InterruptedException {
     @Nullable HttpConnection taken;
@@ -90,7 +90,7 @@ final class ConnectionPool {
     return taken.isAlive(!request.isRepeatable()) ? taken : reopen(taken, timings);
   }
 
-  /** Returns a new connection in place of one that is of no use. */
+  /** Replaces an unusable connection with a new one. */
   HttpConnection reopen(HttpConnection ended, PhaseTimings timings) throws IOException {
     forget(ended);
     return open(timings);
@@ -115,13 +115,13 @@ final class ConnectionPool {
     forget(connection);
   }
 
-  /** Ends a connection; who waits may open another in its place. */
+  /** Closes a connection and frees its slot. */
   void lose(HttpConnection connection) {
     forget(connection);
     makeRoom();
   }
 
-  /** Takes a waiter out; false where it was given something, or is about to be. */
+  /** Removes a waiter. Returns false if it has been served or is about to be. */
   boolean withdraw(Waiter waiter) {
     lock.lock();
     try {
@@ -131,7 +131,7 @@ final class ConnectionPool {
     }
   }
 
-  /** Closes all connections; who waits or reads gets an exception. */
+  /** Closes all connections. Waiting or reading threads get an exception. */
   void close() {
     List<HttpConnection> idle;
     List<HttpConnection> busy;
@@ -186,7 +186,7 @@ final class ConnectionPool {
     }
   }
 
-  /** Keeps an eye on a connection from now on. */
+  /** Starts tracking a connection. */
   void add(HttpConnection connection) throws IOException {
     lock.lock();
     try {
@@ -198,7 +198,7 @@ final class ConnectionPool {
     watcher.add(connection);
   }
 
-  /** Ends a connection and leaves it alone. */
+  /** Closes a connection and stops tracking it. */
   void forget(HttpConnection connection) {
     watcher.remove(connection);
     connection.end();
@@ -210,7 +210,7 @@ final class ConnectionPool {
     }
   }
 
-  /** Lets the next open a connection, be it one that waits. */
+  /** Frees a slot, passing it to the first waiter if there is one. */
   void makeRoom() {
     lock.lock();
     try {

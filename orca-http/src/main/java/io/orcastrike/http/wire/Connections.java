@@ -3,8 +3,7 @@ package io.orcastrike.http.wire;
 import java.io.IOException;
 
 /**
- * Connections to origins, at most so many to each: who finds none free waits for one, first come
- * first served.
+ * A limited pool of connections for each origin. If all are busy, callers wait in order.
  *
  * <p>Safe for use by many threads.
  */
@@ -12,15 +11,15 @@ public interface Connections extends AutoCloseable {
   /**
    * Sends a request and reads the head of its response.
    *
-   * @param timings filled with what the parts take, until the reply was read to its end
-   * @return to be closed, which gives the connection back
+   * @param timings receives the phase timings until the response is fully read
+   * @return the response; close it to release the connection
    * @throws IOException that says what failed, where, and after how long
    * @throws InterruptedException as soon as the thread is interrupted; the connection is closed
    */
   WireResponse exchange(Origin origin, WireRequest request, PhaseTimings timings)
       throws IOException, InterruptedException;
 
-  /** Closes all of them, those in use as well; who waits or reads gets an exception. */
+  /** Closes all connections, even busy ones. Waiting or reading threads get an exception. */
   @Override
   void close();
 }

@@ -2,7 +2,7 @@ package io.orcastrike.http.wire;
 
 import java.time.Duration;
 
-/** A part of an exchange that goes over a connection, as messages name it. */
+/** A phase of an HTTP exchange, with its name for error messages. */
 enum ExchangePhase {
   CONNECT("connecting to %s"),
   TLS("the TLS handshake with %s"),
@@ -29,7 +29,7 @@ enum ExchangePhase {
     };
   }
 
-  /** Returns what is said when it took too long. */
+  /** Returns the timeout exception for this phase. */
   HttpTimeoutException tookTooLong(Origin origin, Timeouts timeouts) {
     String how =
         switch (this) {
@@ -39,7 +39,7 @@ enum ExchangePhase {
     return new HttpTimeoutException("%s %s %s".formatted(at(origin), how, text(limit(timeouts))));
   }
 
-  /** Returns a time as messages say it. */
+  /** Formats a duration for messages. */
   static String text(Duration time) {
     return time.toMillis() % 1000 == 0 ? time.toSeconds() + " s" : time.toMillis() + " ms";
   }

@@ -3,7 +3,7 @@ package io.orcastrike.http.wire;
 import java.io.EOFException;
 import java.io.IOException;
 
-/** A body whose length its head says. */
+/** A body whose length is known from the headers. */
 final class FixedLengthBody extends ResponseBody {
   private final long length;
   private long left;

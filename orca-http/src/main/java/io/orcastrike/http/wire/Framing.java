@@ -7,7 +7,7 @@ import java.util.List;
  * Where a response's body ends, by section 6.3 of RFC 9112, and whether the connection can be used
  * again after it.
  *
- * @param length of the body; -1 where chunks or the connection's end tell it
+ * @param length the body's length; -1 if it is chunked or ends with the connection
  */
 record Framing(long length, boolean isChunked, boolean isPersistent) {
   static Framing of(String method, int status, int minor, ResponseHead head)
@@ -52,7 +52,7 @@ record Framing(long length, boolean isChunked, boolean isPersistent) {
     return new Framing(-1, true, persistent && length < 0 && minor > 0);
   }
 
-  /** Adds the codings that a field names, but for those that change nothing. */
+  /** Adds the codings listed in a header, except {@code identity}. */
   private static List<String> with(String field, List<String> before) {
     List<String> codings = new ArrayList<>(before);
     for (String coding : field.split(",", -1)) {
@@ -64,7 +64,7 @@ record Framing(long length, boolean isChunked, boolean isPersistent) {
     return codings;
   }
 
-  /** The length of a body as the head says it. */
+  /** Parses {@code Content-Length}. */
   private static final class ContentLength {
     private static final int MAX_DIGITS = 18;
     private static final int SHOWN = 60;
@@ -72,9 +72,9 @@ record Framing(long length, boolean isChunked, boolean isPersistent) {
     private ContentLength() {}
 
     /**
-     * Returns what a field says; more than one number is allowed where all are the same.
+     * Parses a header value. Several numbers are allowed if they are all equal.
      *
-     * @param before what a field before it said; -1 for none
+     * @param before the value of an earlier header; -1 for none
      */
     static long of(String value, long before) throws MalformedResponseException {
       long length = before;

@@ -5,10 +5,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.util.Arrays;
 
 /**
- * Parses the head of a response while it comes, looking at each byte once. As RFC 9112 allows a
- * client, it takes a line feed alone for the end of a line, a missing reason, folded fields, blanks
- * before a colon, and empty lines before all. As browsers do, it passes over lines that are no
- * fields.
+ * Parses a response head incrementally, reading each byte once. As RFC 9112 allows, it accepts bare
+ * line feeds, a missing reason phrase, folded fields, spaces before a colon and leading empty
+ * lines. Like browsers, it skips lines that are not fields.
  */
 final class HeadParser {
   private static final int MAX_FIELDS = 512;
@@ -29,17 +28,17 @@ final class HeadParser {
   private int scanned;
   private int emptyLines;
 
-  /** Whether the last line was a field, which a fold goes on with. */
+  /** Whether the last line was a field that a folded line can continue. */
   private boolean isField;
 
   private int status;
   private int minor;
 
   /**
-   * Takes in what has come of the head.
+   * Parses the bytes received so far.
    *
-   * @param bytes between from, where the head begins, and to; folds in them become blanks
-   * @return whether it is complete; else to be called again with the same and more
+   * @param bytes holds the head between from and to; line folds are overwritten with spaces
+   * @return whether the head is complete; if not, call again with more bytes appended
    */
   boolean take(byte[] bytes, int from, int to) throws MalformedResponseException {
     for (int at = from + scanned; at < to; at++) {

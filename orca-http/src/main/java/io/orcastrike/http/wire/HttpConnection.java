@@ -17,9 +17,9 @@ import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import javax.net.ssl.SSLException;
 
-/** A connection to an origin. Belongs to one thread, or rests in its pool. */
+/** A connection to an origin. It is either owned by one thread or idle in its pool. */
 final class HttpConnection extends Expirable {
-  /** After a rest that long it costs nothing to look whether a connection is still there. */
+  /** After this idle time, the cost of a liveness check is negligible. */
   private static final long REST = Duration.ofMillis(100).toNanos();
 
   private final ConnectionPool pool;
@@ -61,7 +61,7 @@ final class HttpConnection extends Expirable {
     channel.connect(new InetSocketAddress(address, port));
   }
 
-  /** Has a proxy connect to the origin. */
+  /** Opens a tunnel to the origin through a proxy. */
   void tunnel(HttpProxy proxy) throws IOException {
     byte[] request = proxy.tunnel(origin());
     pipe.write(request, 0, request.length);
@@ -86,20 +86,20 @@ final class HttpConnection extends Expirable {
     input = input(pipe);
   }
 
-  /** Has the part that begins then end in time. */
+  /** Sets the deadline for a phase that starts at the given time. */
   void dueIn(ExchangePhase part, long begin) {
     dueAt(begin + part.limit(settings().timeouts()).toNanos());
   }
 
-  /** Tells whether it is we who ended it. */
+  /** Tells whether the client aborted the connection. */
   boolean isBrokenOff() {
     return isOverdue() || Thread.currentThread().isInterrupted() || pool.isClosed();
   }
 
   /**
-   * Tells whether it can still be used, as far as one can see.
+   * Tells whether the connection still appears usable.
    *
-   * @param surely whether to look also at one that was used just now
+   * @param surely whether to check even if it was just used
    */
   boolean isAlive(boolean surely) {
     try {
@@ -125,7 +125,7 @@ final class HttpConnection extends Expirable {
     pool.lose(this);
   }
 
-  /** Says what failed, where, and who did it. */
+  /** Returns an exception that names the phase, the origin and the cause. */
   IOException failed(ExchangePhase part, IOException cause) {
     String what = part.at(origin());
     if (isOverdue()) {
@@ -152,7 +152,7 @@ final class HttpConnection extends Expirable {
     return failure;
   }
 
-  /** Closes it as the target expects. Called while it rests. */
+  /** Closes an idle connection gracefully. */
   void close() {
     try {
       pipe.close();
@@ -170,7 +170,7 @@ final class HttpConnection extends Expirable {
     }
   }
 
-  /** Has a poller wait for what comes from now on, where there is one; TLS has its own ways. */
+  /** Prepares for reuse. Hands a non-TLS connection to a poller, if one is available. */
   private void keep() throws IOException {
     input.rest();
     if (!fresh) {

@@ -15,7 +15,7 @@ import java.util.Base64;
  * <p>Immutable.
  *
  * @param address where it listens
- * @param login a whole field {@code Proxy-Authorization} with the end of its line; or empty
+ * @param login the complete {@code Proxy-Authorization} line with its line ending, or empty
  */
 public record HttpProxy(Origin address, String login) {
   /**
@@ -23,7 +23,7 @@ public record HttpProxy(Origin address, String login) {
    *
    * @param url such as {@code http://proxy.acme.com:3128} or {@code
    *     http://user:password@proxy:3128}
-   * @throws IllegalArgumentException if it is none; the message has no password in it
+   * @throws IllegalArgumentException if it is invalid; the message has no password in it
    */
   public static HttpProxy of(String url) {
     String rule = "a proxy must be like http://proxy:3128 or http://user:password@proxy:3128";

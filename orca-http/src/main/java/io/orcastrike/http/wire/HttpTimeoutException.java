@@ -3,7 +3,7 @@ package io.orcastrike.http.wire;
 import java.io.IOException;
 
 /**
- * A part of an exchange took longer than it may.
+ * Thrown when a phase of an exchange times out.
  *
  * <p>Immutable.
  */

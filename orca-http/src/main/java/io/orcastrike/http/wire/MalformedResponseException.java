@@ -3,7 +3,7 @@ package io.orcastrike.http.wire;
 import java.io.IOException;
 
 /**
- * A response is not as HTTP/1.1 wants it.
+ * Thrown when a response is not valid HTTP/1.1.
  *
  * <p>Immutable.
  */

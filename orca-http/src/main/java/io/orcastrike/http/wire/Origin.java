@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Immutable.
  *
- * @param secure whether TLS is spoken
- * @param host a name or an address in lower case, of IPv6 without brackets
+ * @param secure whether TLS is used
+ * @param host a name or an address in lower case; IPv6 without brackets
  * @param port 1 to 65,535
  */
 public record Origin(boolean secure, String host, int port) {
@@ -35,11 +35,11 @@ public record Origin(boolean secure, String host, int port) {
   }
 
   /**
-   * Returns where a URL leads.
+   * Returns the origin of a URL.
    *
-   * @param scheme in any case; null: there is none
-   * @param authority such as {@code shop.example:8080}, in the letters of any language
-   * @throws IllegalArgumentException if it leads to no HTTP
+   * @param scheme case-insensitive; null if missing
+   * @param authority such as {@code shop.example:8080}; may be internationalized
+   * @throws IllegalArgumentException if it is not a valid HTTP or HTTPS origin
    */
   public static Origin of(@Nullable String scheme, String authority) {
     boolean secure = "https".equalsIgnoreCase(scheme);
@@ -57,7 +57,7 @@ public record Origin(boolean secure, String host, int port) {
         secure, host, port.isEmpty() ? secure ? HTTPS : HTTP : Integer.parseInt(port));
   }
 
-  /** Returns a host as DNS knows it; empty: it is no name. */
+  /** Returns the host's ASCII form for DNS; empty if it is invalid. */
   private static String name(String host) {
     try {
       String name = IDN.toASCII(host);
@@ -67,7 +67,7 @@ public record Origin(boolean secure, String host, int port) {
     }
   }
 
-  /** Tells whether it is the same host with TLS, both at the ports that their schemes have. */
+  /** Tells whether this is the HTTPS version of the given origin, both on default ports. */
   public boolean isUpgradeOf(Origin plain) {
     return secure && port == HTTPS && plain.equals(new Origin(false, host, HTTP));
   }
@@ -82,12 +82,12 @@ public record Origin(boolean secure, String host, int port) {
     return secure ? "https" : "http";
   }
 
-  /** Returns what the field {@code Host} says: the port is left out where it is the scheme's. */
+  /** Returns the value of the {@code Host} header, which omits a default port. */
   public String authority() {
     return port == (secure ? HTTPS : HTTP) ? bracketed() : bracketed() + ":" + port;
   }
 
-  /** Returns host and port, as messages name it. */
+  /** Returns host and port, for messages. */
   @Override
   public String toString() {
     return bracketed() + ":" + port;

@@ -1,8 +1,8 @@
 package io.orcastrike.http.wire;
 
 /**
- * What the parts of an exchange took, in nanoseconds; -1 where there was no such part. Filled by
- * the wire while the exchange goes on, so that one that failed tells the parts that were done.
+ * The phase timings of an exchange in nanoseconds; -1 for a phase that did not occur. They are set
+ * as the exchange proceeds, so a failed exchange still has its completed phases.
  *
  * <p>Used by one thread.
  */
@@ -17,12 +17,12 @@ public final class PhaseTimings {
   private long body = NONE;
   private int retried;
 
-  /** Returns the time for which no connection was to be had; -1 where one was at once. */
+  /** Returns the time spent waiting for a free connection; -1 if there was no wait. */
   public long waited() {
     return waited;
   }
 
-  /** Returns the time to look up the host and connect; -1 on a connection that was kept. */
+  /** Returns the time to look up the host and connect; -1 on a reused connection. */
   public long connect() {
     return connect;
   }
@@ -42,7 +42,7 @@ public final class PhaseTimings {
     return firstByte;
   }
 
-  /** Returns the time from the response's head to its end; -1 until it was read to there. */
+  /** Returns the time from the response's head to its end; -1 until it is fully read. */
   public long body() {
     return body;
   }

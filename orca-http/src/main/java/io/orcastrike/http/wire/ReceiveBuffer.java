@@ -5,9 +5,9 @@ import io.orcastrike.http.socket.Expirable;
 import java.io.EOFException;
 import java.io.IOException;
 
-/** What came on a connection and was not read yet; grows with the head of a response. */
+/** Buffers a connection's unread bytes. It grows to fit a response head. */
 final class ReceiveBuffer {
-  /** Enough for a head and a small body: there may be tens of thousands of them. */
+  /** Fits a head and a small body. Kept small, as there may be tens of thousands of buffers. */
   private static final int SMALL = 2_048;
 
   private ClientSocket pipe;
@@ -26,7 +26,7 @@ final class ReceiveBuffer {
     this.bodyNanos = bodyNanos;
   }
 
-  /** Goes on with another pipe of the same connection. */
+  /** Switches to another socket wrapper for the same connection. */
   void readFrom(ClientSocket next) {
     pipe = next;
   }
@@ -47,17 +47,17 @@ final class ReceiveBuffer {
     return to - from;
   }
 
-  /** Returns when something came last. */
+  /** Returns when data last arrived. */
   long filledAt() {
     return filledAt;
   }
 
-  /** Tells whether the end has come. */
+  /** Tells whether the stream has ended. */
   boolean isAtEnd() {
     return atEnd;
   }
 
-  /** Leaves out bytes that are buffered. */
+  /** Skips buffered bytes. */
   void skip(int count) {
     from += count;
   }
@@ -71,7 +71,7 @@ final class ReceiveBuffer {
     return filled(pipe.read(bytes, to, bytes.length - to));
   }
 
-  /** Takes in what has come without waiting; tells whether something has, if only the end. */
+  /** Reads without blocking. Returns true if data or the end of the stream arrived. */
   boolean fillNow() throws IOException {
     makeRoom();
     int count = pipe.readNow(bytes, to, bytes.length - to);
@@ -100,12 +100,12 @@ final class ReceiveBuffer {
     return from < to || fillForBody() ? bytes[from++] & 0xFF : -1;
   }
 
-  /** Has it end where the buffer does. */
+  /** Restricts reads to the bytes already buffered. */
   void useBufferedOnly() {
     mayFill = false;
   }
 
-  /** Gives up a buffer that has grown. */
+  /** Shrinks the buffer if it has grown. */
   void rest() {
     mayFill = true;
     if (bytes.length > SMALL) {

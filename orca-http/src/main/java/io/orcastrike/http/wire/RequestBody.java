@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 
 /** What is sent after the head of a request. */
 public interface RequestBody {
-  /** Returns how many bytes it writes; empty where nobody knows, and it is sent in chunks. */
+  /** Returns the length in bytes. If it is unknown, returns empty, and the body is chunked. */
   OptionalLong length();
 
   /**

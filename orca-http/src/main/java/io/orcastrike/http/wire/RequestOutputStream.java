@@ -8,8 +8,8 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a request that has a body: the head and the first of it at once, what is long in pieces.
- * Between two pieces it looks whether the target has refused it already, and stops if so.
+ * Sends a request with a body. The head goes out with the first piece of the body. Between pieces,
+ * it stops if the target has already rejected the request.
  */
 final class RequestOutputStream extends OutputStream {
   private static final int PIECE = 16 * 1024;
@@ -43,7 +43,7 @@ final class RequestOutputStream extends OutputStream {
     beginPiece();
   }
 
-  /** Tells whether the target wants no more of it: it has refused it, or closed the connection. */
+  /** Tells whether the target has rejected the request or closed the connection. */
   boolean isStopped() {
     return stopped != null;
   }

@@ -30,7 +30,7 @@ abstract sealed class ResponseBody extends InputStream
   /** Reads some bytes, at least one; -1 at the end. */
   abstract int readSome(ReceiveBuffer input, byte[] into, int at, int length) throws IOException;
 
-  /** Returns how many bytes are left; -1 where nobody knows. */
+  /** Returns how many bytes are left; -1 if unknown. */
   abstract long left();
 
   final boolean isEnded() {

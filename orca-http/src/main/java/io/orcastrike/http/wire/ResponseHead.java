@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a response's head, as they came. Strings are made of them when they are asked for.
+ * The raw headers of a response. Strings are created on demand.
  *
  * <p>Immutable.
  */
@@ -19,13 +19,13 @@ public final class ResponseHead {
   private final byte[] bytes;
   private final int[] bounds;
 
-  /** Makes a head of bytes and the bounds of fields in them; both must not change. */
+  /** Wraps the bytes and field offsets. Neither array may change afterwards. */
   ResponseHead(byte[] bytes, int[] bounds) {
     this.bytes = bytes;
     this.bounds = bounds;
   }
 
-  /** Returns the value of the first field of that name, in any case; null without one. */
+  /** Returns the value of the first field with this name, ignoring case; null without one. */
   public @Nullable String first(String name) {
     for (int field = 0; field < size(); field++) {
       if (isNamed(name, field)) {
@@ -35,7 +35,7 @@ public final class ResponseHead {
     return null;
   }
 
-  /** Returns the values of all fields of that name, in any case, in their order. */
+  /** Returns the values of all fields with this name, ignoring case, in their order. */
   public List<String> all(String name) {
     List<String> values = new ArrayList<>();
     for (int field = 0; field < size(); field++) {
@@ -74,7 +74,7 @@ public final class ResponseHead {
     return Ascii.equalsInAnyCase(bytes, bounds[field * BOUNDS], bounds[field * BOUNDS + 1], name);
   }
 
-  /** Tells whether the field is a list, by commas, with that in it, in any case. */
+  /** Tells whether the field's comma-separated list contains the option, ignoring case. */
   boolean hasOption(String option, int field) {
     int end = bounds[field * BOUNDS + 3];
     for (int from = bounds[field * BOUNDS + 2]; from < end; ) {

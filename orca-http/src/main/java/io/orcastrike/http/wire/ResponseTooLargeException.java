@@ -3,7 +3,7 @@ package io.orcastrike.http.wire;
 import java.io.IOException;
 
 /**
- * A body is longer than its reader wanted to keep.
+ * Thrown when a body exceeds the size limit.
  *
  * <p>Immutable.
  */

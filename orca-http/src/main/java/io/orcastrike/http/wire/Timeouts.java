@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 /**
- * The longest that each part of an exchange may take.
+ * The timeouts for the phases of an exchange.
  *
  * <p>Immutable.
  *

@@ -34,7 +34,7 @@ final class Waiter extends Expirable {
     become(State.SERVED);
   }
 
-  /** Says that there will be none. */
+  /** Tells the waiter that it will get no connection. */
   void refuse() {
     become(State.REFUSED);
   }
@@ -46,7 +46,7 @@ final class Waiter extends Expirable {
     }
   }
 
-  /** Waits; returns null where a connection may be opened. */
+  /** Waits for a connection. Returns null if the caller may open a new one. */
   @Nullable HttpConnection await() throws IOException, InterruptedException {
     while (state == State.WAITING) {
       LockSupport.park(pool);
@@ -70,7 +70,7 @@ final class Waiter extends Expirable {
     };
   }
 
-  /** Passes on what it was given in the meantime. */
+  /** Leaves the queue, returning any connection or slot received meanwhile. */
   private void leave() {
     if (pool.withdraw(this)) {
       return;

@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Blocking HTTP/1.1 over sockets, for one drone: owns all open connections, the thread that watches
- * how long they take, and those that poll them.
+ * A blocking HTTP/1.1 client for one drone. It owns all open connections, the timeout watcher and
+ * the pollers.
  *
  * <p>Safe for use by many threads.
  */
@@ -20,15 +20,15 @@ public final class WireClient implements AutoCloseable {
   private final Set<Connections> owners = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
-  /** Makes a wire without connections, which may lead anywhere. */
+  /** Creates a client that may connect to any origin. */
   public WireClient(WireSettings settings) {
     this(settings, origin -> {});
   }
 
   /**
-   * Makes a wire without connections; its threads end when it is closed.
+   * Creates a client. Its threads end when it is closed.
    *
-   * @param permission throws where a connection may not lead, before a name is looked up
+   * @param permission throws for a forbidden origin; called before the DNS lookup
    */
   public WireClient(WireSettings settings, Consumer<Origin> permission) {
     this.settings = settings;
@@ -37,9 +37,9 @@ public final class WireClient implements AutoCloseable {
   }
 
   /**
-   * Returns new connections, for many threads to share or for one user alone, who closes them.
+   * Returns a new pool, for shared use or for one user. The caller closes it.
    *
-   * @param limit how many there may be to each origin, at least 1
+   * @param limit the maximum connections per origin, at least 1
    */
   public Connections connections(int limit) {
     if (limit < 1) {
@@ -58,7 +58,7 @@ public final class WireClient implements AutoCloseable {
     return (int) watcher.all().filter(HttpConnection.class::isInstance).count();
   }
 
-  /** Closes all connections and ends the threads; who waits or reads gets an exception. */
+  /** Closes all connections and ends the threads. Waiting or reading threads get an exception. */
   @Override
   public void close() {
     closed = true;

@@ -24,7 +24,7 @@ final class WireExchange {
   /**
    * Sends the request and reads the head.
    *
-   * @throws UnansweredException where it should be sent again, on another connection
+   * @throws UnansweredException if it should be sent again, on another connection
    */
   WireResponse run() throws IOException {
     boolean kept = false;
@@ -46,8 +46,8 @@ final class WireExchange {
   }
 
   /**
-   * Tells without waiting whether the target wants no more of the request: it has refused it, or
-   * closed the connection. Many begin a good answer before they have all of it.
+   * Tells, without blocking, whether the target has rejected the request or closed the connection.
+   * Many servers start a successful response early, so that does not count.
    */
   boolean isRefused() throws IOException {
     ReceiveBuffer input = connection.input();
@@ -123,7 +123,7 @@ final class WireExchange {
         parser.status(), head, framing.isPersistent() && !stopped, body, connection);
   }
 
-  /** Tells whether a head has come; those before it, which only say that it will, are left out. */
+  /** Tells whether the final head has arrived, skipping interim responses. */
   private boolean isComplete() throws IOException {
     ReceiveBuffer input = connection.input();
     while (!complete && parser.take(input.bytes(), input.from(), input.to())) {
@@ -151,7 +151,10 @@ final class WireExchange {
     }
   }
 
-  /** A connection that was kept may have been closed by the target while the request came. */
+  /**
+   * Tells whether to retry. The target may have closed a reused connection while the request was in
+   * transit.
+   */
   private boolean shouldBeSentAgain() {
     return !connection.isFresh()
         && connection.input().buffered() == 0
@@ -160,7 +163,7 @@ final class WireExchange {
         && !connection.isBrokenOff();
   }
 
-  /** A connection that was kept has ended before any byte of a response. */
+  /** Thrown when a reused connection ends before the first byte of a response. */
   static final class UnansweredException extends IOException {
     private static final long serialVersionUID = 1;
 

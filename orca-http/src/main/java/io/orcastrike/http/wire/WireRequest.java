@@ -5,16 +5,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request: its complete head, and what follows it.
  *
- * <p>Used by one exchange at a time where the body is; else it can be sent by many threads.
+ * <p>Safe for use by many threads only if its body is.
  *
- * @param method as it stands in the head
- * @param head all bytes up to and with the empty line, {@code Content-Length} or {@code
- *     Transfer-Encoding: chunked} in it where there is a body; not copied, must not change
- * @param body null where there is none
+ * @param method as it appears in the head
+ * @param head all bytes up to and including the empty line, with {@code Content-Length} or {@code
+ *     Transfer-Encoding: chunked} if there is a body; not copied, must not change
+ * @param body null if there is none
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared; a copy for each request costs time
 public record WireRequest(String method, byte[] head, @Nullable RequestBody body) {
-  /** Tells whether sending it twice comes to the same as once. */
+  /** Tells whether the request is idempotent and can be resent. */
   boolean isRepeatable() {
     return switch (method) {
       case "GET", "HEAD", "OPTIONS", "TRACE", "PUT", "DELETE" ->

@@ -5,8 +5,8 @@ import java.io.InputStream;
 import java.util.Arrays;
 
 /**
- * A response whose head was read. Its body is read from here; must be closed, which gives the
- * connection back, or closes it where the body was not read.
+ * A response whose head has been read. It must be closed. That releases the connection, or closes
+ * it if the body was not read.
  *
  * <p>Used by one thread.
  */
@@ -45,7 +45,7 @@ public final class WireResponse implements AutoCloseable {
     return head;
   }
 
-  /** Has the connection closed after this response, as the request has said. */
+  /** Marks the connection to be closed after this response, as the request asked. */
   public void last() {
     persistent = false;
   }
@@ -58,7 +58,7 @@ public final class WireResponse implements AutoCloseable {
   /**
    * Reads the rest of the body.
    *
-   * @throws ResponseTooLargeException where it is longer; the rest of it cannot be read then
+   * @throws ResponseTooLargeException if it exceeds the limit; the rest can then no longer be read
    */
   public byte[] readAll(long maxBytes) throws IOException {
     long max = Math.min(maxBytes, MAX_ARRAY);
@@ -82,7 +82,7 @@ public final class WireResponse implements AutoCloseable {
     return size == all.length ? all : Arrays.copyOf(all, size);
   }
 
-  /** Reads the rest of the body for nothing, and returns how long it was. */
+  /** Discards the rest of the body and returns the number of bytes discarded. */
   public long discard() throws IOException {
     byte[] some = new byte[Math.clamp(body.left(), FIRST_BYTES, 16 * FIRST_BYTES)];
     long sum = 0;
@@ -101,7 +101,7 @@ public final class WireResponse implements AutoCloseable {
     connection.done(persistent && isReadToItsEnd());
   }
 
-  /** What has come already is read; what has not is not waited for. */
+  /** Drains the buffered bytes without blocking, and tells whether the body ended. */
   private boolean isReadToItsEnd() {
     if (body.isEnded() || body.isBroken()) {
       return body.isEnded();
@@ -115,7 +115,7 @@ public final class WireResponse implements AutoCloseable {
     }
   }
 
-  /** At least one byte more than the limit, to see whether there is one. */
+  /** Doubles the length, up to one byte over the limit to detect an oversized body. */
   private static int longer(int length, long maxBytes) {
     return (int) Math.min(2L * length, maxBytes + 1);
   }

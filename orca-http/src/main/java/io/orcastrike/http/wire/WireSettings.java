@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Immutable.
  *
- * @param timeouts of the parts of an exchange
- * @param tls who is trusted, and with which key; null for the JDK's own
- * @param verifyHosts whether a certificate must be one of the host that was asked for
+ * @param timeouts for the phases of an exchange
+ * @param tls the trusted certificates and client keys; null for the JDK's own
+ * @param verifyHosts whether a certificate must match the requested host
  * @param keepAlive whether a connection is used for more than one request
  * @param proxy that all connections go to; null: none
  * @param maxHeadBytes how long the head of a response, or its trailers, may be

@@ -1,7 +1,6 @@
 /**
- * HTTP/1.1 on sockets, for blocking code on virtual threads: connections that are kept and limited,
- * requests as bytes, responses as they come. Not for authors of tests, who have {@code
- * io.orcastrike.http}.
+ * Low-level blocking HTTP/1.1 for virtual threads: limited connection pools, raw requests and
+ * streamed responses. Test authors use {@code io.orcastrike.http} instead.
  */
 @NullMarked
 package io.orcastrike.http.wire;

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.OptionalDouble;
 
 /**
- * The highest rate at which a test kept its thresholds, and how it was found.
+ * The highest rate at which a test met its thresholds, and how it was found.
  *
  * <p>Immutable.
  *
- * @param thresholds that were to be kept
- * @param low the highest rate per second that was kept; empty: none was
- * @param high the lowest rate per second above it that was not; empty: none was tried
+ * @param thresholds the thresholds to meet
+ * @param low the highest rate per second that passed; empty if none did
+ * @param high the lowest rate per second above it that failed; empty if there is none
  * @param trials in the order in which they were run
  * @param conclusion in plain words
  */
@@ -28,13 +28,13 @@ public record Capacity(
     trials = List.copyOf(trials);
   }
 
-  /** What a trial came to. */
+  /** The outcome of a trial. */
   public enum Outcome {
-    /** Every threshold was kept, and the numbers can be believed. */
+    /** Every threshold was met, and the results are valid. */
     KEPT,
     /** A threshold was broken. */
     BROKEN,
-    /** The numbers cannot be believed: the drones were at their limit, not the target. */
+    /** The results are invalid: the drones, not the target, were at their limit. */
     INVALID
   }
 
@@ -47,8 +47,8 @@ public record Capacity(
    * @param p95Micros of all successful iterations
    * @param p99Micros of all successful iterations
    * @param errorRate share of iterations that failed, 0 to 1
-   * @param outcome what it came to
-   * @param reason in plain words, where it was not kept; may be empty
+   * @param outcome the trial's outcome
+   * @param reason why it did not pass; may be empty
    * @param runId of its run
    */
   @RecordBuilder

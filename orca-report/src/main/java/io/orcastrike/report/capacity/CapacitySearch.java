@@ -11,18 +11,17 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Says at which rate to try next, from what the trials so far came to: a pure function.
+ * Chooses the next rate to try, as a pure function of the trials so far.
  *
- * <p>It doubles the rate until a trial breaks a threshold (or halves it until one keeps them), then
- * halves the ratio between the highest rate mostly kept and the lowest mostly broken until they are
- * as close as wanted. A trial may go the wrong way, so neither end is left to one of them: the low
- * end of the range is a rate that was kept each of several times, and below which nothing broke;
- * the high end was broken each of several times, and above it nothing was kept. What one contrary
- * trial at an end does is to widen the range, and to have the gap that it leaves searched. This is
- * noisy binary search by repetition and going back (U. Feige, P. Raghavan, D. Peleg, E. Upfal,
- * "Computing with noisy information", SIAM J. Comput. 23, 1994), kept simple.
+ * <p>It doubles the rate until a trial fails, or halves it until one passes. It then bisects
+ * geometrically between the highest rate that mostly passed and the lowest that mostly failed, down
+ * to the requested precision. Trials are noisy, so both ends are repeated. The low end passed every
+ * time, and no lower rate failed. The high end failed every time, and no higher rate passed. A
+ * contradicting trial at either end widens the range, and the new gap is searched. This is a simple
+ * noisy binary search with repetition and backtracking (U. Feige, P. Raghavan, D. Peleg, E. Upfal,
+ * "Computing with noisy information", SIAM J. Comput. 23, 1994).
  *
- * <p>A rate that the drones do not reach bounds the search, and never the range.
+ * <p>A rate that the drones cannot reach limits the search, but is never an end of the range.
  *
  * <p>Immutable.
  *
@@ -30,14 +29,14 @@ import java.util.stream.Stream;
  * @param min the lowest rate to try
  * @param max the highest rate to try
  * @param precision how far apart the ends of the range may be, as a share: 0.05
- * @param repeats how often an end of the range must have gone its way
- * @param maxTrials to run in all
+ * @param repeats how many trials must confirm each end of the range
+ * @param maxTrials the maximum number of trials
  */
 public record CapacitySearch(
     double from, double min, double max, double precision, int repeats, int maxTrials) {
   private static final double STEP = 2;
 
-  /** Rates as people write them; half a unit of the third digit is less than any precision. */
+  /** Rounds rates to three digits. The rounding error is below any allowed precision. */
   private static final MathContext DIGITS = new MathContext(3);
 
   /** Checks the values. */
@@ -57,12 +56,12 @@ public record CapacitySearch(
     }
   }
 
-  /** Returns the rate of the next trial; empty: the search is at its end. */
+  /** Returns the rate of the next trial, or empty if the search is over. */
   public OptionalDouble next(List<Trial> trials) {
     return trials.size() >= maxTrials ? OptionalDouble.empty() : wanted(new TrialsByRate(trials));
   }
 
-  /** Returns what a search came to that went as far as these trials. */
+  /** Returns the outcome of a search that ended after these trials. */
   public SearchOutcome ending(List<Trial> trials) {
     TrialsByRate tried = new TrialsByRate(trials);
     if (wanted(tried).isPresent()) {
@@ -78,15 +77,15 @@ public record CapacitySearch(
   }
 
   /**
-   * Returns what these trials say of the capacity.
+   * Returns the capacity that these trials show.
    *
-   * @param thresholds that were to be kept
+   * @param thresholds the thresholds to meet
    */
   public Capacity conclude(List<String> thresholds, List<Trial> trials) {
     return new CapacitySummary(ending(trials), trials).capacity(thresholds);
   }
 
-  /** What the first rule wants that wants something; however many trials there were. */
+  /** Returns the rate from the first rule that proposes one, ignoring the limit on trials. */
   private OptionalDouble wanted(TrialsByRate tried) {
     double reach = orElseInfinite(tried.outOfReach());
     double top = Math.min(reach, orElseInfinite(tried.mostlyBroken()));
@@ -113,7 +112,9 @@ public record CapacitySearch(
         .orElse(none());
   }
 
-  /** A rate between two that are too far apart; above the lower one where there is no higher. */
+  /**
+   * Returns a rate between two that are too far apart, or a higher one if there is no upper bound.
+   */
   private OptionalDouble between(double lower, double upper) {
     if (Double.isInfinite(upper)) {
       return lower < max ? OptionalDouble.of(Math.min(max, rounded(lower * STEP))) : none();

@@ -3,16 +3,16 @@ package io.orcastrike.report.capacity;
 import java.time.Duration;
 
 /**
- * What a search was, and what came of it.
+ * The settings and result of a capacity search.
  *
  * <p>Immutable.
  *
  * @param plan the plan's name
  * @param test where the test came from
  * @param search how the rates were chosen
- * @param settle the time of each trial before its rate was judged
- * @param hold the time for which it was kept
- * @param outcome what it came to
+ * @param settle the time in each trial before evaluation starts
+ * @param hold how long each rate was held
+ * @param outcome how the search ended
  * @param capacity what was found
  */
 public record CapacitySearchResult(

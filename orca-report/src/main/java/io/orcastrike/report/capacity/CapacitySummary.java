@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 
-/** What trials come to, in plain words. */
+/** Summarizes the trials in plain words. */
 final class CapacitySummary {
   private final SearchOutcome ending;
   private final List<Trial> trials;

@@ -4,7 +4,7 @@ import io.orcastrike.report.capacity.Capacity.Outcome;
 
 /** How the trials at one rate went. */
 record RateOutcomes(int kept, int broken, int untrusted) {
-  /** One run that cannot be believed may be a neighbour's fault; a second one is the drones'. */
+  /** One invalid run may be due to a noisy neighbour; two point to the drones. */
   private static final int UNTRUSTED_FOR_GOOD = 2;
 
   static final RateOutcomes NONE = new RateOutcomes(0, 0, 0);
@@ -22,7 +22,7 @@ record RateOutcomes(int kept, int broken, int untrusted) {
     return untrusted >= UNTRUSTED_FOR_GOOD && untrusted > kept + broken;
   }
 
-  /** Tells whether another trial must say which way this goes. */
+  /** Tells whether another trial is needed to break a tie. */
   boolean isOpen() {
     return kept == broken && !isOutOfReach();
   }

@@ -1,15 +1,15 @@
 package io.orcastrike.report.capacity;
 
-/** What a search came to. */
+/** The outcome of a capacity search. */
 public enum SearchOutcome {
-  /** A rate that is kept and one that is not, as close together as was wanted. */
+  /** A passing and a failing rate were found, within the requested precision. */
   FOUND,
-  /** Every rate was kept, up to the highest that was allowed. */
+  /** Every rate passed, up to the maximum. */
   NEVER_BROKEN,
-  /** No rate was kept, down to the lowest that was allowed. */
+  /** No rate passed, down to the minimum. */
   NEVER_KEPT,
   /** The drones did not reach a rate at which a threshold breaks. */
   OUT_OF_REACH,
-  /** It ended before: trials were used up, or it was stopped. */
+  /** The search ended early: it ran out of trials or was stopped. */
   UNFINISHED
 }

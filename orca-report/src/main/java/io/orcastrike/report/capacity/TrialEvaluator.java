@@ -14,17 +14,17 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Reads what a run at a steady rate came to.
+ * Evaluates a run at a steady rate as a trial.
  *
  * <p>Immutable.
  *
- * @param arrivals the names of the loads whose rate is searched
- * @param settle the time before the rate is judged
+ * @param arrivals the names of the workloads whose rate is searched
+ * @param settle the time before evaluation starts
  */
 public record TrialEvaluator(Set<String> arrivals, Duration settle) {
   /**
-   * With more of its arrivals dropped because too many iterations were in flight, a rate was not
-   * made, however well the others went; as many as a generator may drop by itself.
+   * A trial fails if a larger share of its arrivals is dropped at the in-flight limit. This is the
+   * same share that a drone itself may drop.
    */
   private static final double MAX_AT_LIMIT = 0.001;
 
@@ -34,9 +34,9 @@ public record TrialEvaluator(Set<String> arrivals, Duration settle) {
   }
 
   /**
-   * Returns the trial; empty: the run did not take place as planned, and says nothing of the rate.
+   * Returns the trial, or empty if the run did not take place as planned.
    *
-   * @param rate that was asked for, per second
+   * @param rate the requested rate per second
    */
   public Optional<Trial> of(double rate, RunReport report) {
     double atLimit = shareAtLimit(report);

@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.stream.DoubleStream;
 
 /**
- * What a trial of some length can tell.
+ * The limits of what a trial of a given length can measure.
  *
  * <p>Immutable.
  *
- * @param hold how long its rate is kept
- * @param thresholds by which it is judged
+ * @param hold how long the rate is held
+ * @param thresholds the thresholds to evaluate
  */
 public record TrialLength(Duration hold, List<Threshold> thresholds) {
   /** Copies the thresholds. */
@@ -28,9 +28,8 @@ public record TrialLength(Duration hold, List<Threshold> thresholds) {
   }
 
   /**
-   * Returns the lowest rate, of all arrivals of a plan, at which each percentile has as many
-   * samples as it needs; 0 where none needs any. A percentile q of n samples is their largest
-   * unless n >= 1 / (1 - q).
+   * Returns the lowest total arrival rate that gives each percentile enough samples, or 0 if none
+   * needs any. Percentile q of n samples is just their maximum unless {@code n >= 1 / (1 - q)}.
    */
   public double minRate(Plan plan) {
     return thresholds.stream()
@@ -72,10 +71,9 @@ public record TrialLength(Duration hold, List<Threshold> thresholds) {
   }
 
   /**
-   * Returns by which share a rate may be above what the target can keep for ever, and still keep
-   * the thresholds for so long; infinite where no time is judged. At a share x above it, the target
-   * is behind by x t after a time t, so that percentile q of the response times is at least about x
-   * q hold.
+   * Returns the fraction by which a rate can exceed the target's sustainable rate and still pass
+   * the trial. It is infinite without latency thresholds. With an excess of x, the target is x t
+   * behind after time t, so percentile q of the response time is at least about x q hold.
    */
   public double overshoot() {
     return thresholds.stream()

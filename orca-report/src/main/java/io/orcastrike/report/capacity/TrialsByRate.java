@@ -8,7 +8,7 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** What the trials say together, by rate. */
+/** The outcomes of the trials, grouped by rate. */
 final class TrialsByRate {
   private final NavigableMap<Double, RateOutcomes> rates = new TreeMap<>();
 
@@ -29,7 +29,7 @@ final class TrialsByRate {
     return rates.getOrDefault(rate, RateOutcomes.NONE);
   }
 
-  /** The lowest rate that must be tried again to say which way it goes. */
+  /** The lowest rate that needs another trial to break a tie. */
   OptionalDouble open() {
     return lowest(RateOutcomes::isOpen);
   }
@@ -39,33 +39,33 @@ final class TrialsByRate {
     return lowest(RateOutcomes::isOutOfReach);
   }
 
-  /** The lowest rate that was broken more often than kept. */
+  /** The lowest rate that failed more often than it passed. */
   OptionalDouble mostlyBroken() {
     return lowest(RateOutcomes::leansBroken);
   }
 
-  /** The highest rate below a limit that was kept more often than broken. */
+  /** The highest rate below a limit that passed more often than it failed. */
   OptionalDouble mostlyKept(double below) {
     return highest(rates.headMap(below, false), RateOutcomes::leansKept);
   }
 
-  /** The lowest rate that was ever broken. */
+  /** The lowest rate that ever failed. */
   OptionalDouble everBroken() {
     return lowest(votes -> votes.broken() > 0);
   }
 
-  /** The highest rate that was ever kept. */
+  /** The highest rate that ever passed. */
   OptionalDouble everKept() {
     return highest(rates, votes -> votes.kept() > 0);
   }
 
-  /** The highest rate that was kept each time, as was every rate below it. */
+  /** The highest rate that always passed, as did every rate below it. */
   OptionalDouble low() {
     double below = Math.min(orElseInfinite(everBroken()), orElseInfinite(outOfReach()));
     return highest(rates.headMap(below, false), votes -> votes.kept() > 0);
   }
 
-  /** The lowest rate that was broken each time, as was every rate above it. */
+  /** The lowest rate that always failed, as did every rate above it. */
   OptionalDouble high() {
     double above = everKept().orElse(0);
     return lowest(

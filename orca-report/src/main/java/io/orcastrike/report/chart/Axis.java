@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.function.DoubleFunction;
 
 /**
- * What a side of a chart shows.
+ * An axis of a chart.
  *
  * @param min the value at its beginning
  * @param max the value at its end
  * @param isLogarithmic whether equal distances are equal ratios
- * @param label names a value
+ * @param label formats a value
  */
 public record Axis(double min, double max, boolean isLogarithmic, DoubleFunction<String> label) {
   private static final int MAX_TICKS = 7;
 
-  /** Returns an axis of times of a run. */
+  /** Returns an axis for the elapsed time of a run. */
   static Axis time(double from, double to) {
     return new Axis(
         from, Math.max(from + 1, to), false, second -> NumberFormatter.clock((long) second));
@@ -28,26 +28,26 @@ public record Axis(double min, double max, boolean isLogarithmic, DoubleFunction
     return new Axis(0, Math.ceil(Math.max(largest, step) / step) * step, false, Axis::plain);
   }
 
-  /** Returns an axis of latencies that holds these; both in milliseconds. */
+  /** Returns a latency axis that covers the given range, in milliseconds. */
   public static Axis latency(double smallest, double largest) {
     double low = smallest > 0 ? smallest : 0.1;
     double high = Math.max(largest, low * 2);
     return new Axis(round(low, false), round(high, true), true, Axis::plain);
   }
 
-  /** Returns the same with other ends. */
+  /** Returns a copy with a different range. */
   Axis within(double from, double to) {
     return new Axis(from, Math.max(to, from * 1.01), isLogarithmic, label);
   }
 
-  /** Returns where a value stands, from 0 to 1. */
+  /** Returns the position of a value, from 0 to 1. */
   double place(double value) {
     double place =
         isLogarithmic ? Math.log(value / min) / Math.log(max / min) : (value - min) / (max - min);
     return Math.max(0, Math.min(1, place));
   }
 
-  /** Returns the values to name. */
+  /** Returns the tick values. */
   List<Double> ticks() {
     return isLogarithmic ? decades() : steps();
   }

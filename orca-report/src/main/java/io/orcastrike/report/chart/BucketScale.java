@@ -1,17 +1,17 @@
 package io.orcastrike.report.chart;
 
 /**
- * Numbered buckets that get wider as values rise, so that each is narrow for its values: a coarser
- * scale of the kind that distributions have, so that each of their buckets lies within one of
- * these. scripts/histogram.js has the same.
+ * A scale of numbered buckets whose width grows with their values. It is a coarser form of the
+ * scale that distributions use, so each of their buckets fits in one of these. scripts/histogram.js
+ * uses the same scale.
  *
- * @param bits 2 to this power buckets up to each doubling
+ * @param bits log2 of the number of buckets per doubling
  */
 public record BucketScale(int bits) {
-  /** Buckets at most 1.6 % wide: what is told as their middle is right to 0.8 %. */
+  /** Buckets at most 1.6 % wide, so their midpoint is accurate to 0.8 %. */
   public static final BucketScale FINE = new BucketScale(6);
 
-  /** Buckets at most 12.5 % wide, for the eye. */
+  /** Buckets at most 12.5 % wide, for display. */
   static final BucketScale COARSE = new BucketScale(3);
 
   /** Returns the bucket that holds a value. */

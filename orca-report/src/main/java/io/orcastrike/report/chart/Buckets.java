@@ -49,7 +49,7 @@ public final class Buckets {
     return indexes.length;
   }
 
-  /** Returns where the i-th bucket stands on the scale. */
+  /** Returns the index of the i-th bucket on the scale. */
   int index(int i) {
     return indexes[i];
   }
@@ -81,8 +81,8 @@ public final class Buckets {
   }
 
   /**
-   * Writes how many buckets there are, and of each the distance to the one before and its count:
-   * both in one byte where they are small, as they mostly are.
+   * Writes the number of buckets, then each bucket's index delta and count. Both share one byte if
+   * they are small, as they usually are.
    */
   public void write(ByteArrayOutputStream to) {
     writeNumber(to, indexes.length);
@@ -100,7 +100,7 @@ public final class Buckets {
     }
   }
 
-  /** Writes a number >= 0, seven bits a byte, the lowest first. */
+  /** Writes a non-negative varint: seven bits per byte, lowest first. */
   static void writeNumber(ByteArrayOutputStream to, long number) {
     long rest = number;
     while (rest >= 0x80) {

@@ -2,7 +2,7 @@ package io.orcastrike.report.chart;
 
 import java.util.Locale;
 
-/** A chart of the page; the scripts know it by the same word. */
+/** A chart on the page. The scripts use the same names. */
 public enum Chart {
   LOAD("Load", "Iterations a second, and how many are in flight."),
   LATENCY(

@@ -3,8 +3,8 @@ package io.orcastrike.report.chart;
 import java.util.Locale;
 
 /**
- * A colour of the charts, from a palette that people with any kind of colour vision can tell apart
- * (Okabe and Ito); the style sheet has one of the same name for each theme.
+ * A chart colour from a colour-blind-safe palette (Okabe and Ito). The style sheet has a colour of
+ * the same name for each theme.
  */
 public enum ChartColor {
   BLUE("#0072b2"),

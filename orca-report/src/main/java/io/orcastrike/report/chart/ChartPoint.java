@@ -4,15 +4,15 @@ import io.orcastrike.report.Distribution;
 import io.orcastrike.report.Interval;
 
 /**
- * What the charts of the scripts show of an interval, computed once.
+ * The precomputed values of an interval for the scripted charts.
  *
  * @param interval its counts
- * @param percentiles of the response time in microseconds; below 0: nothing ended
- * @param service99 of the service time in microseconds; below 0: nothing ended
+ * @param percentiles of the response time in microseconds; negative if nothing ended
+ * @param service99 of the service time in microseconds; negative if nothing ended
  * @param heat its response times for the heatmap
  */
 public record ChartPoint(Interval interval, Percentiles percentiles, long service99, Buckets heat) {
-  /** Of the response time. */
+  /** Percentiles of the response time. */
   public record Percentiles(long p50, long p95, long p99, long max) {
     static Percentiles of(Distribution times) {
       return new Percentiles(at(times, 50), at(times, 95), at(times, 99), at(times, 100));

@@ -12,7 +12,7 @@ import java.util.function.ToDoubleFunction;
 
 /** How a run went over time, as charts show it. */
 public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
-  /** An instant that explains what is seen around it. */
+  /** An event that is marked in the charts. */
   public record Mark(long second, ChartColor ink, String text) {}
 
   public static ChartTimeline of(RunReport report) {
@@ -43,7 +43,7 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
     return marks;
   }
 
-  /** Returns the same with neighbours joined until there are at most so many. */
+  /** Returns a timeline of at most {@code max} intervals, merging neighbours as needed. */
   ChartTimeline atMost(int max) {
     int each = (intervals.size() + max - 1) / max;
     if (each <= 1) {
@@ -83,7 +83,7 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
     return each(interval -> count.applyAsDouble(interval) / Math.max(1, interval.seconds()));
   }
 
-  /** Returns a percentile of each interval in milliseconds; none where nothing ended. */
+  /** Returns a percentile of each interval in milliseconds; NaN where nothing ended. */
   double[] millis(double percent, boolean isResponse) {
     return each(
         interval -> {

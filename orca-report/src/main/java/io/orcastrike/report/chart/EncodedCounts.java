@@ -6,8 +6,8 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
 /**
- * Walks over the buckets of a distribution in its encoded form. Decoding it to ask for them would
- * take ten times as long, and a page asks for tens of thousands.
+ * Iterates over the buckets of an encoded distribution. Full decoding would take ten times as long,
+ * and a page needs tens of thousands of them.
  *
  * <p>Used by one thread at a time.
  */
@@ -56,7 +56,7 @@ final class EncodedCounts {
     return false;
   }
 
-  /** Returns the bucket's place on the scale of distributions. */
+  /** Returns the bucket's index on the scale of distributions. */
   int index() {
     return index;
   }
@@ -65,7 +65,7 @@ final class EncodedCounts {
     return count;
   }
 
-  /** Reads a number as HdrHistogram writes it: ZigZag, seven bits a byte, the ninth whole. */
+  /** Reads HdrHistogram's ZigZag varint: seven bits per byte, eight in the ninth. */
   private long number() {
     long value = 0;
     for (int shift = 0; ; shift += 7) {

@@ -4,17 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How many iterations took how long, over time.
+ * A heat map of response times over the run.
  *
- * @param columns pieces of the run, each with its buckets
+ * @param columns time spans of the run, each with its buckets
  * @param lowest the lower edge of the lowest bucket, above 0
  * @param highest the upper edge of the highest bucket
- * @param max how many the fullest bucket of a column holds; 0: there are no values
+ * @param max the count of the fullest bucket; 0 if there are no values
  */
 public record HeatMap(List<Column> columns, long lowest, long highest, long max) {
   private static final int MAX_COLUMNS = 120;
 
-  /** A piece of the run. */
+  /** A time span of the run. */
   public record Column(int fromSecond, int toSecond, Buckets buckets) {}
 
   public static HeatMap of(List<ChartPoint> moments) {
@@ -45,7 +45,7 @@ public record HeatMap(List<Column> columns, long lowest, long highest, long max)
     return max == 0;
   }
 
-  /** Returns how dark a bucket is: by the logarithm, so that a single iteration is seen too. */
+  /** Returns the darkness of a bucket. It is logarithmic, so that a single iteration is visible. */
   double darkness(long count) {
     return 0.15 + 0.85 * Math.log((double) count) / Math.log((double) Math.max(2, max));
   }

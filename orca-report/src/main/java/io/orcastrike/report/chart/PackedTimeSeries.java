@@ -16,27 +16,26 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The time series of a run's series as the page holds them, so that it can compute the percentiles
- * of any part of the run. Where there are so many series that they would outgrow the page,
- * neighbouring blocks are joined.
+ * A run's time series, packed so that the page can compute percentiles for any part of the run.
+ * Neighbouring points are merged if the page would grow too large.
  *
- * @param grid the pieces of the run for which there are figures
+ * @param grid the time spans that have data
  * @param series what was measured in them
  */
 public record PackedTimeSeries(List<Piece> grid, List<Packed> series) {
-  /** What the time series of a page may take, by how many series there are; and in all. */
+  /** The size budget for a page's time series: a base, an amount per series, and a cap. */
   private static final int CHARACTERS = 80_000;
 
   private static final int CHARACTERS_EACH = 4_000;
   private static final int MAX_CHARACTERS = 500_000;
 
-  /** Seconds of the run, the last one not included. */
+  /** A time span in seconds of the run, end exclusive. */
   public record Piece(int fromSecond, int toSecond) {}
 
   /**
-   * A series: for each block in which something ended the distance to the one before in the grid;
-   * then, of those that succeeded, the buckets of their response time (iterations only) and service
-   * time, and of others how many there were.
+   * A packed series. Each non-empty point starts with its grid distance from the previous one.
+   * Successes then have the buckets of response time (iterations only) and service time. Other
+   * outcomes have only a count.
    */
   public record Packed(int row, Outcome outcome, String blocks) {}
 
@@ -57,7 +56,7 @@ public record PackedTimeSeries(List<Piece> grid, List<Packed> series) {
     return of(report.timeSeries(), rows, Math.min(MAX_CHARACTERS, wanted));
   }
 
-  /** Returns the time series as if they had one block. */
+  /** Returns time series with a single point for the whole run. */
   public static PackedTimeSeries whole(
       List<SeriesStats> all, List<StepSummary> rows, double seconds) {
     int end = (int) Math.max(1, Math.ceil(seconds));

@@ -4,10 +4,7 @@ import io.orcastrike.report.Distribution;
 import io.orcastrike.report.format.HtmlWriter;
 import java.util.List;
 
-/**
- * A chart of what share of values is at most how long, with more room the nearer to all of them:
- * each step to the right leaves out a tenth of what was left out before.
- */
+/** A chart of latency by percentile. Each step to the right adds a nine: 90 %, 99 %, 99.9 %. */
 public final class PercentileCurve {
   /** A line of the chart. */
   public record Line(String name, ChartColor ink, boolean isDashed, Distribution times) {}
@@ -50,7 +47,7 @@ public final class PercentileCurve {
     plot.line(line.name(), line.ink(), line.isDashed(), xs, ys);
   }
 
-  /** Names a place on the axis: 0, 90, 99, 99.9 … percent. */
+  /** Labels a position on the axis: 0, 90, 99, 99.9 … percent. */
   static String percent(double nines) {
     int whole = (int) nines;
     if (whole != nines) {

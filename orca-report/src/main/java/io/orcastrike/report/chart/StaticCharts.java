@@ -4,9 +4,9 @@ import io.orcastrike.report.Interval;
 import io.orcastrike.report.format.HtmlWriter;
 import java.util.Arrays;
 
-/** The charts of a run without scripts; the scripts put theirs in the same places. */
+/** A run's charts as static SVG. The scripts replace them with their own. */
 public final class StaticCharts {
-  /** As many as can be told apart, and no more: a page has a size to keep. */
+  /** More points would be indistinguishable and only enlarge the page. */
   private static final int MAX_POINTS = 150;
 
   private static final int SHADES = 8;

@@ -24,7 +24,7 @@ public final class SvgChart {
   /**
    * Begins a chart.
    *
-   * @param title what it shows, for those who cannot see it
+   * @param title a description for screen readers
    */
   public SvgChart(String title, Axis x, Axis y) {
     this.x = x;
@@ -59,7 +59,7 @@ public final class SvgChart {
     }
   }
 
-  /** Draws a line through points; one that is not a number interrupts it. */
+  /** Draws a line through points. A NaN leaves a gap. */
   public SvgChart line(String name, ChartColor ink, boolean isDashed, double[] xs, double[] ys) {
     legend(name, ink);
     StringBuilder path = new StringBuilder();
@@ -141,7 +141,7 @@ public final class SvgChart {
     return this;
   }
 
-  /** Marks a place, with a text for those who point at it. */
+  /** Adds a vertical marker with a tooltip. */
   SvgChart mark(ChartColor ink, double atX, String text) {
     double at = across(atX);
     html.begin("g").element("title", text);
@@ -150,7 +150,7 @@ public final class SvgChart {
     return this;
   }
 
-  /** Names a colour; what is drawn beyond the edge is left to the title. */
+  /** Adds a legend entry, unless the legend is full. */
   SvgChart legend(String name, ChartColor ink) {
     if (name.isEmpty() || legendAt > RIGHT - 60) {
       return this;

@@ -9,25 +9,25 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.DoublePredicate;
 
-/** The few figures that decide: those of the scenarios that two runs have in common, then steps. */
+/** Detects changes in the key figures of the scenarios and steps that two runs share. */
 final class ChangeDetector {
   static final String ERRORS = "errors";
   static final String THROUGHPUT = "throughput";
   static final String GROWTH = "growth";
 
-  /** How often chance may be taken for a change, all figures of two equal runs together. */
+  /** The false-positive rate for two equal runs, over all figures together. */
   private static final double FALSE_ALARMS = 0.05;
 
   private static final List<Integer> OF_SCENARIO = List.of(50, 95, 99);
   private static final List<Integer> OF_STEP = List.of(50, 95);
 
-  /** Where all is well there are no errors, so that few are enough: 5 of 40, after none. */
+  /** A healthy run has no errors, so a few are significant: 5 of 40, up from none. */
   private static final double DEVIATIONS_OF_ERRORS = 2.1;
 
-  /** A smaller share of errors matters to nobody. */
+  /** The smallest change in error rate that matters. */
   private static final double MIN_ERRORS = 0.001;
 
-  /** From its first third to its last, latency must grow by so much more than in the run before. */
+  /** The factor by which latency growth from first to last third must exceed the earlier run's. */
   private static final double MIN_GROWTH = 1.25;
 
   private final RunSamples before;
@@ -41,7 +41,7 @@ final class ChangeDetector {
     this.settings = settings;
   }
 
-  /** Returns them scenario by scenario, each followed by its steps. */
+  /** Returns the changes scenario by scenario, each followed by its steps. */
   List<Change> of(Set<SeriesKey> scenarios) {
     int figures = scenarios.size() * (OF_SCENARIO.size() + 1);
     double deviations = deviations(figures);
@@ -73,7 +73,10 @@ final class ChangeDetector {
         .anyMatch(change -> change.outcome() == Outcome.WORSE && !change.unit().equals("ms"));
   }
 
-  /** A failure may be fast, and those that still succeed are not like for like. */
+  /**
+   * Downgrades an improvement to noise: failures may be fast, and the remaining successes are not
+   * comparable.
+   */
   private static Change unpraised(Change change) {
     return change.outcome() == Outcome.BETTER
         ? new Change(
@@ -88,9 +91,8 @@ final class ChangeDetector {
   }
 
   /**
-   * Returns how sure a change must be, in standard deviations. Chance alone goes beyond x of them,
-   * if they are 2.4 or more, in less than e^(−x²/2) / 3 of all cases, and for one of m figures in
-   * less than m times as many.
+   * Returns the significance threshold in standard deviations. For x ≥ 2.4, noise exceeds x with a
+   * probability below e^(−x²/2) / 3. For any of m figures, the bound is m times that.
    */
   private static double deviations(int figures) {
     return Math.sqrt(2 * Math.log(figures / (3 * FALSE_ALARMS)));
@@ -183,7 +185,7 @@ final class ChangeDetector {
     return times.areLonger(than, percent, min, deviations);
   }
 
-  /** A target that leaks or is overloaded gets slower all the time: the longer, the worse. */
+  /** Detects latency that grows during the run, as with a leaking or overloaded target. */
   private void addGrowth(SeriesKey scenario, double deviations) {
     LatencySample first = after.atFirst(scenario);
     LatencySample last = after.atLast(scenario);
@@ -205,7 +207,7 @@ final class ChangeDetector {
     return better ? Outcome.BETTER : Outcome.NOISE;
   }
 
-  /** Returns the smallest change that is seen; infinite: not even a hundredfold one. */
+  /** Returns the smallest detectable change, or infinity if it is a hundredfold or more. */
   private static double smallest(double from, DoublePredicate isSeen) {
     for (double change = Math.max(0.001, from); change < 100; change *= 1.05) {
       if (isSeen.test(change)) {

@@ -15,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Says in plain words what changed. */
+/** Describes the changes in plain words. */
 final class ChangeSummary {
   private static final int MAX_SENTENCES = 10;
 
@@ -87,7 +87,7 @@ final class ChangeSummary {
     };
   }
 
-  /** Says that a run broke a threshold that the one before had kept. */
+  /** Describes a threshold that passed in the earlier run and is now broken. */
   static String ofBroken(ThresholdResult was, ThresholdResult is) {
     return "threshold %s is broken: from %s to %s"
         .formatted(is.expression(), was.observedText(), is.observedText());
@@ -110,7 +110,7 @@ final class ChangeSummary {
         .collect(joining(", "));
   }
 
-  /** Returns the name of a scenario or a step as people say it. */
+  /** Returns the display name of a scenario or step. */
   static String name(SeriesKey key) {
     return key.isIteration() ? key.scenario() : key.scenario() + " / " + key.step();
   }

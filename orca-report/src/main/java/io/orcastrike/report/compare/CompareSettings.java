@@ -3,7 +3,7 @@ package io.orcastrike.report.compare;
 import java.time.Duration;
 
 /**
- * From where on a change matters, however sure it is.
+ * The minimum size of a change that matters, regardless of statistical significance.
  *
  * <p>Immutable.
  *

@@ -10,9 +10,9 @@ import java.util.List;
  *
  * @param outcome of all figures together
  * @param reasons for the outcome, in plain words, the most important first
- * @param smallest the smallest changes that would have been seen, in plain words; may be empty
+ * @param smallest the smallest detectable changes, as text; may be empty
  * @param changes figure by figure, each scenario followed by its steps
- * @param setUp what differs in what was run
+ * @param setUp the differences in setup
  */
 public record Comparison(
     Outcome outcome,
@@ -28,15 +28,15 @@ public record Comparison(
     setUp = List.copyOf(setUp);
   }
 
-  /** What a change amounts to; with the exit code of a command that compared. */
+  /** The outcome of a comparison, with the command's exit code. */
   public enum Outcome {
-    /** Better, by more than chance and by what matters. */
+    /** Significantly better, and by enough to matter. */
     BETTER(0),
-    /** Worse, by more than chance and by what matters. */
+    /** Significantly worse, and by enough to matter. */
     WORSE(99),
-    /** No change that matters could be told from chance. */
+    /** No relevant change can be distinguished from noise. */
     NOISE(0),
-    /** Not worse as far as it goes, but too little is known to say that it is not. */
+    /** No regression was found, but the data cannot rule one out. */
     NOT_COMPARABLE(98);
 
     private final int exitCode;
@@ -57,11 +57,11 @@ public record Comparison(
    * @param key which series
    * @param figure such as {@code p95} or {@code errors}
    * @param unit {@code ms}, {@code /s}, {@code %} for shares from 0 to 1, or {@code times}
-   * @param before as it was
-   * @param after as it is
-   * @param smallest the smallest change that would have been seen: of a share its difference, of
-   *     all else a share of what was; infinite or not a number where there is no telling
-   * @param outcome what it amounts to
+   * @param before the earlier value
+   * @param after the later value
+   * @param smallest the smallest detectable change: absolute for shares, otherwise relative to the
+   *     earlier value; infinite or NaN if unknown
+   * @param outcome how the change is rated
    */
   public record Change(
       SeriesKey key,
@@ -73,11 +73,11 @@ public record Comparison(
       Outcome outcome) {}
 
   /**
-   * What differs in what was run.
+   * A difference in the setup of two runs.
    *
    * @param what such as {@code test} or {@code parameter rate}
-   * @param before as it was; empty: it was not there
-   * @param after as it is; empty: it is not there
+   * @param before the earlier value; empty if absent
+   * @param after the later value; empty if absent
    */
   public record Difference(String what, String before, String after) {}
 }

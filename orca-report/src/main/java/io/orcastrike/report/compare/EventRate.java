@@ -1,6 +1,6 @@
 package io.orcastrike.report.compare;
 
-/** How many events there were in a time. */
+/** A number of events in a period of time. */
 record EventRate(double events, double seconds) {
 
   double value() {
@@ -8,8 +8,8 @@ record EventRate(double events, double seconds) {
   }
 
   /**
-   * Tells whether this is larger by more than so many standard deviations of the difference, if
-   * events come at random.
+   * Tells whether this rate exceeds the other by more than the given standard deviations of the
+   * difference, assuming random events.
    */
   boolean isAbove(EventRate other, double deviations) {
     double variance = events / (seconds * seconds) + other.events / (other.seconds * other.seconds);

@@ -1,10 +1,10 @@
 package io.orcastrike.report.compare;
 
 /**
- * Which share of all events were of a kind.
+ * The share of events that are of one kind.
  *
- * @param of how many were
- * @param all how many events there were
+ * @param of the number of that kind
+ * @param all the total number
  */
 record EventShare(double of, double all) {
 
@@ -12,7 +12,7 @@ record EventShare(double of, double all) {
     return of / all;
   }
 
-  /** Tells whether this is larger by more than so many standard deviations of the difference. */
+  /** Tells whether this is larger by more than the given standard deviations of the difference. */
   boolean isAbove(EventShare other, double deviations) {
     double both = (of + other.of) / (all + other.all);
     double variance = both * (1 - both) * (1 / all + 1 / other.all);

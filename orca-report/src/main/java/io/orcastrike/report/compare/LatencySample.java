@@ -4,23 +4,25 @@ import io.orcastrike.report.Distribution;
 import java.util.List;
 
 /**
- * How long something took, in microseconds.
+ * A sample of latencies, in microseconds.
  *
- * @param values of those that succeeded
- * @param pieces the same, piece by piece of the run
- * @param failed how many others there were: they might have been the fastest or the slowest
- * @param delay how much of each value may be the machine's
- * @param factor by which all of it is longer than the values say
+ * @param values the latencies of successes
+ * @param pieces the same values, split by time span
+ * @param failed the number of failures, which might have been the fastest or the slowest
+ * @param delay how much of each value may be due to the machine
+ * @param factor a multiplier for all values
  */
 record LatencySample(
     Distribution values, List<Distribution> pieces, long failed, double delay, double factor) {
-  /** From fewer pieces nothing is learned of how much they differ. */
+  /** The minimum number of time spans for estimating the variance. */
   private static final int MIN_PIECES = 5;
 
-  /** A percentile that is so many times as long is no chance, even if it comes of one moment. */
+  /** A percentile that grows by this factor is not noise, even if a single spike causes it. */
   private static final double HUGE = 5;
 
-  /** Unless that moment is short: any target pauses at times, for example to collect garbage. */
+  /**
+   * The share of values that such a spike must exceed. Any target pauses briefly, such as for GC.
+   */
   private static final double PAUSES = 0.02;
 
   LatencySample times(double more) {
@@ -33,12 +35,11 @@ record LatencySample(
   }
 
   /**
-   * Tells whether a percentile is longer than before. Halfway between the two lies a time that few
-   * took longer than before, and more do now. How many do is what chance is asked about: that holds
-   * for any distribution.
+   * Tells whether a percentile is higher than before. It tests whether significantly more values
+   * now exceed the geometric mean of the two percentiles. This works for any distribution.
    *
-   * @param min how much longer it must be
-   * @param deviations how sure it must be
+   * @param min the minimum increase
+   * @param deviations the required significance, in standard deviations
    */
   boolean areLonger(LatencySample before, double percent, double min, double deviations) {
     double was = before.ranked(percent, 0);
@@ -60,7 +61,7 @@ record LatencySample(
     return values.count() + failed;
   }
 
-  /** Returns the percentile of all, if so many of those that failed were the fastest. */
+  /** Returns the percentile including failures, ranking the given number of them as the fastest. */
   private double ranked(double percent, long fastest) {
     double rank = Math.max(1, Math.ceil(percent / 100 * all())) - fastest;
     if (rank > values.count()) {
@@ -74,9 +75,9 @@ record LatencySample(
   }
 
   /**
-   * Returns the variance of the share above a time. What is slow comes together: in a queue, in a
-   * busy moment. So it is taken from how much each piece of the run differs from the next. Growth
-   * all through the run is no chance, and hardly shows in that.
+   * Returns the variance of the share above a latency. Slow values cluster, for example in a queue,
+   * so it is estimated from the differences between consecutive time spans. A steady trend is not
+   * noise and barely affects the estimate.
    */
   private double variance(double micros) {
     if (pieces.size() < MIN_PIECES) {

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 /**
  * Tells whether a run is worse than another.
  *
- * <p>Bad news holds whatever else is wrong with a run. That a run is no worse is only said when
- * both can be believed.
+ * <p>A regression is reported even if a run has other problems. "No worse" is reported only if both
+ * runs are valid.
  *
  * <p>Safe for use by many threads.
  */
@@ -26,8 +26,8 @@ public final class RunComparer {
   /**
    * Returns what changed.
    *
-   * @param before the earlier run, or the one to be measured by
-   * @param after the run that is judged
+   * @param before the baseline run
+   * @param after the run to evaluate
    */
   public static Comparison runs(RunReport before, RunReport after, CompareSettings settings) {
     if (!before.info().plan().equals(after.info().plan())) {
@@ -79,7 +79,7 @@ public final class RunComparer {
         SetupDifferences.differences(before, after));
   }
 
-  /** Says which thresholds the earlier run kept, and the later one did not. */
+  /** Lists the thresholds that passed in the earlier run but not in the later one. */
   private static List<String> broken(RunReport before, RunReport after) {
     List<String> broken = new ArrayList<>();
     for (ThresholdResult was : before.thresholds()) {
@@ -98,7 +98,7 @@ public final class RunComparer {
     return changes.stream().anyMatch(change -> change.outcome() == outcome);
   }
 
-  /** Says what of a run cannot be believed. */
+  /** Returns the reasons to doubt a run's results. */
   private static Stream<String> doubts(RunReport run) {
     String name = "run " + run.info().runId();
     Verdict verdict = run.verdict();

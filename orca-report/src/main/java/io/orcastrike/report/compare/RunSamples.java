@@ -18,14 +18,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What was measured of a run, warm-up left out. */
+/** The measurements of a run, excluding warm-up. */
 final class RunSamples {
   private static final double SECOND = 1e9;
 
-  /** Into which a run is cut, to see how much they differ. */
+  /** The maximum number of time spans for estimating the variance. */
   private static final int MAX_PIECES = 21;
 
-  /** In standard deviations. */
+  /** The significance threshold, in standard deviations. */
   private static final double SURE = 3;
 
   private final RunReport report;
@@ -53,7 +53,7 @@ final class RunSamples {
     return scenarios;
   }
 
-  /** Returns the steps of a scenario; parts of them explain, and never decide. */
+  /** Returns the steps of a scenario, without sub-steps: those never affect the outcome. */
   Set<SeriesKey> steps(SeriesKey scenario) {
     Set<SeriesKey> steps = new LinkedHashSet<>();
     for (SeriesStats each : report.series()) {
@@ -103,19 +103,19 @@ final class RunSamples {
         .orElse(new EventShare(0, 0));
   }
 
-  /** Returns how long it took, for a percentile of it to be judged. */
+  /** Returns the latencies for evaluating a percentile. */
   LatencySample times(SeriesKey key, double percent) {
     return new LatencySample(
         series(key).judged(), pieces(key), failed(key), delay(key, percent), 1);
   }
 
-  /** Returns how long it took in the first third of the run, for p50 to be judged. */
+  /** Returns the latencies of the first third of the run, for evaluating p50. */
   LatencySample atFirst(SeriesKey key) {
     List<Distribution> pieces = pieces(key);
     return part(key, pieces.subList(0, pieces.size() / 3));
   }
 
-  /** Returns how long it took in the last third of the run, for p50 to be judged. */
+  /** Returns the latencies of the last third of the run, for evaluating p50. */
   LatencySample atLast(SeriesKey key) {
     List<Distribution> pieces = pieces(key);
     return part(key, pieces.subList(pieces.size() - pieces.size() / 3, pieces.size()));
@@ -127,14 +127,14 @@ final class RunSamples {
   }
 
   /**
-   * Returns how many microseconds of a percentile may be the machine's: twice what the generator
-   * waited for a processor, since a target on the same machine waits as well.
+   * Returns how many microseconds of a percentile may be due to the machine. This is twice the
+   * drone's wait for a CPU, since a target on the same machine waits as well.
    */
   private double delay(SeriesKey key, double percent) {
     return 2.0 * delay.micros(series(key), percent, report.series());
   }
 
-  /** Returns how long it took piece by piece of the run, where anything ended. */
+  /** Returns the latencies of each time span that has data. */
   private List<Distribution> pieces(SeriesKey key) {
     return piecesByKey.computeIfAbsent(key, this::cut);
   }
@@ -160,8 +160,8 @@ final class RunSamples {
   }
 
   /**
-   * Returns how many iterations succeeded in the time planned for the load, or until the run was
-   * ended. What a target answers later, since it is too slow, does not count; warm-up does.
+   * Returns the rate of successful iterations within the planned duration, or until the run ended
+   * if that was earlier. Later responses do not count; warm-up does.
    */
   EventRate throughput(SeriesKey scenario) {
     Duration planned = report.info().planned();
@@ -186,8 +186,8 @@ final class RunSamples {
   }
 
   /**
-   * Tells whether another run was to have the same load: as many iterations due in a second or,
-   * with users, whose iterations are not due at any time, the same orders.
+   * Tells whether another run planned the same load: the same arrival rate or, for workloads with
+   * users, the same settings.
    */
   boolean hasLoadOf(RunSamples other, SeriesKey scenario) {
     if (!hasDueTimes(scenario) && !other.hasDueTimes(scenario)) {
@@ -198,7 +198,7 @@ final class RunSamples {
     return !due.isAbove(others, SURE) && !others.isAbove(due, SURE);
   }
 
-  /** With users nothing waits for its start, so that response and service time are the same. */
+  /** Tells whether iterations have due times. With users, response and service time are equal. */
   private boolean hasDueTimes(SeriesKey scenario) {
     return !series(scenario).response().equals(series(scenario).service());
   }

@@ -16,14 +16,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What differs in what was run. */
+/** Finds the differences in the setup of two runs. */
 final class SetupDifferences {
   private static final int MAX_FILES = 20;
   private static final int DIGITS = 12;
 
   private SetupDifferences() {}
 
-  /** Tells whether both runs were given the same orders, and none while they ran. */
+  /** Tells whether both runs had the same scale, duration and parameters, and no steering. */
   static boolean sameOrders(RunReport before, RunReport after) {
     return before.info().scale() == after.info().scale()
         && before.info().planned().equals(after.info().planned())
@@ -77,7 +77,7 @@ final class SetupDifferences {
     }
   }
 
-  /** Two files of a name, as a class path may have them, stand together. */
+  /** Returns the digests by file name, joining those of files with the same name. */
   private static Map<String, String> digests(List<LockedFile> lock) {
     Map<String, String> digests = new LinkedHashMap<>();
     for (LockedFile file : lock) {
@@ -98,7 +98,7 @@ final class SetupDifferences {
         .forEach(name -> add(to, "series", "", name));
   }
 
-  /** Returns what has succeeded. */
+  /** Returns the names of the successful series. */
   private static Set<String> series(RunReport report) {
     return report.series().stream()
         .map(SeriesStats::key)

@@ -1,7 +1,4 @@
-/**
- * Tells what changed from one run to another, and what may be chance. How, and why so, is in
- * docs/compare.md.
- */
+/** Compares two runs and separates real changes from noise. See docs/compare.md for the method. */
 @NullMarked
 package io.orcastrike.report.compare;
 

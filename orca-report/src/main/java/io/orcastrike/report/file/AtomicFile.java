@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Writes files that are there whole or not at all. */
+/** Writes files atomically. */
 final class AtomicFile {
   private AtomicFile() {}
 
-  /** Writes a file in UTF-8, making its folder when needed; a reader never sees a part of it. */
+  /** Writes a file in UTF-8, creating its folder if needed. Readers never see a partial file. */
   static void write(Path file, String text) throws IOException {
     Path folder = file.toAbsolutePath().getParent();
     if (folder == null) {

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Writes {@code capacity.json}, what a search for the highest rate came to: the record {@link
+ * Writes {@code capacity.json}, the result of a capacity search: the record {@link
  * CapacitySearchResult}. docs/capacity.md describes it.
  */
 public final class CapacityJson {
@@ -18,7 +18,7 @@ public final class CapacityJson {
 
   private CapacityJson() {}
 
-  /** Writes the document into a folder, which is made when needed. */
+  /** Writes the document into a folder, which is created if needed. */
   public static void write(Path folder, CapacitySearchResult result) throws IOException {
     AtomicFile.write(folder.resolve(NAME), text(result));
   }

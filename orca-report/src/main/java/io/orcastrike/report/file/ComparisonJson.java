@@ -19,7 +19,7 @@ public final class ComparisonJson {
 
   private ComparisonJson() {}
 
-  /** Writes the document into a folder, which is made when needed. */
+  /** Writes the document into a folder, which is created if needed. */
   public static void write(Path folder, RunReport before, RunReport after, Comparison comparison)
       throws IOException {
     AtomicFile.write(folder.resolve(NAME), text(before, after, comparison));

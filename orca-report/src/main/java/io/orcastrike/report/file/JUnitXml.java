@@ -13,7 +13,7 @@ import java.util.Locale;
 public final class JUnitXml implements ResultSink {
   private final Path folder;
 
-  /** Makes a sink that writes into a folder, which is made when needed. */
+  /** Creates a sink that writes into a folder, creating the folder if needed. */
   public JUnitXml(Path folder) {
     this.folder = folder;
   }
@@ -62,7 +62,9 @@ public final class JUnitXml implements ResultSink {
             cases);
   }
 
-  /** Only the verdict's case has the run's time: servers add up those of a suite. */
+  /**
+   * Adds a test case. Only the verdict has the run's duration, since build servers sum the times.
+   */
   private static void addCase(
       StringBuilder to, RunReport report, String name, String seconds, String problem) {
     to.append(
@@ -107,7 +109,7 @@ public final class JUnitXml implements ResultSink {
     };
   }
 
-  /** What some servers want as attributes, and others do not allow there. */
+  /** Returns run details as properties, since some build servers reject them as attributes. */
   private static String properties(RunReport report) {
     RunInfo info = report.info();
     return """

@@ -18,7 +18,7 @@ import io.orcastrike.report.Totals;
 import java.util.List;
 import java.util.Locale;
 
-/** The tables of {@code summary.md}; empty where there is nothing to tell. */
+/** The tables of {@code summary.md}. A table without data is an empty string. */
 record MarkdownTables(RunReport report) {
   private static final int MAX_ERRORS = 10;
   private static final int MAX_SLOWEST = 5;

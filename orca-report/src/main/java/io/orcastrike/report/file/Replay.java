@@ -11,8 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A run that has ended, to be told again from its folder: to a sink that was out of reach then, or
- * that was not there yet.
+ * Replays a finished run from its folder, for a sink that was unreachable or not yet configured.
  *
  * <p>Safe for use by many threads.
  */
@@ -28,8 +27,9 @@ public final class Replay {
   /**
    * Reads the result of a run.
    *
-   * @param folder of the run, with its {@code result.json} and its record
-   * @throws IOException if either is missing or the result cannot be read, saying what to do
+   * @param folder of the run, with its {@code result.json} and its journal
+   * @throws IOException if either is missing or the result cannot be read; the message says what to
+   *     do
    */
   public static Replay of(Path folder) throws IOException {
     Path result = folder.resolve(ResultJson.NAME);
@@ -50,13 +50,13 @@ public final class Replay {
   }
 
   /**
-   * Tells a sink the run, as if it took place now but for its progress, on the calling thread, and
-   * closes the sink in any case.
+   * Sends the run to a sink on the calling thread, without progress updates. Always closes the
+   * sink.
    *
-   * @return what the sink says that it has delivered
-   * @throws IOException if the record cannot be read to its end; what comes before it was handed
-   *     over, the report was not
-   * @throws Exception what the sink throws
+   * @return the sink's delivery status
+   * @throws IOException if the journal cannot be read to its end; the sink has then received the
+   *     earlier intervals, but not the report
+   * @throws Exception if the sink throws it
    */
   public Delivery into(IntervalSink sink) throws Exception {
     try (sink;

@@ -125,7 +125,7 @@ final class ReportMapper {
     }
   }
 
-  /** Half a surrogate pair, which no reader takes in a key, becomes a question mark there. */
+  /** Replaces unpaired surrogates in keys with question marks, since parsers reject them. */
   private static final class KeySerializer extends StdSerializer<String> {
     private static final long serialVersionUID = 1L;
 
@@ -140,7 +140,9 @@ final class ReportMapper {
     }
   }
 
-  /** Figures to read, and the histogram to compute with, which has microseconds for times. */
+  /**
+   * Writes summary statistics and the encoded histogram. Times in the histogram are microseconds.
+   */
   private static final class DistributionSerializer extends StdSerializer<Distribution>
       implements ContextualSerializer {
     private static final long serialVersionUID = 1L;
@@ -155,7 +157,7 @@ final class ReportMapper {
       this.hasFigures = hasFigures;
     }
 
-    /** A distribution that a record names is one of times; those in a map are the author's own. */
+    /** Treats record components as times. Distributions in a map are the test's custom metrics. */
     @Override
     public JsonSerializer<?> createContextual(
         SerializerProvider provider, @Nullable BeanProperty property) {

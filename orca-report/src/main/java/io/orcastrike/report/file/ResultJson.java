@@ -28,12 +28,12 @@ public final class ResultJson implements ResultSink {
   /** The file's name. */
   public static final String NAME = "result.json";
 
-  /** Some ten times the largest result there is. */
+  /** About ten times the largest result. */
   static final long MAX_BYTES = 256L << 20;
 
   private final Path folder;
 
-  /** Makes a sink that writes into a folder, which is made when needed. */
+  /** Creates a sink that writes into a folder, creating the folder if needed. */
   public ResultJson(Path folder) {
     this.folder = folder;
   }
@@ -46,17 +46,17 @@ public final class ResultJson implements ResultSink {
     return ReportMapper.text(document);
   }
 
-  /** Writes the document to a file, which is there whole or not at all. */
+  /** Writes the document to a file atomically. */
   public static void write(Path file, RunReport report) throws IOException {
     AtomicFile.write(file, text(report));
   }
 
   /**
-   * Reads a result: the same report as was written, but that half a surrogate pair in a name has
-   * become a question mark.
+   * Reads a result. It equals the written report, except that unpaired surrogates in names become
+   * question marks.
    *
    * @throws IOException if there is no such file, it is larger than 256 MB, or holds no result of
-   *     the version {@link #SCHEMA}; saying what is wrong, and where
+   *     the version {@link #SCHEMA}; the message says what is wrong, and where
    */
   public static RunReport read(Path file) throws IOException {
     byte[] bytes;

@@ -21,8 +21,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Writes {@code summary.md}: the result for people, where Markdown is shown. What decides comes
- * first; what is looked up is folded away.
+ * Writes {@code summary.md}, a readable summary of the result. Key results come first; details are
+ * collapsed.
  */
 public final class SummaryMarkdown implements ResultSink {
   private static final int MAX_TEXTS = 10;
@@ -30,7 +30,7 @@ public final class SummaryMarkdown implements ResultSink {
 
   private final Path folder;
 
-  /** Makes a sink that writes into a folder, which is made when needed. */
+  /** Creates a sink that writes into a folder, creating the folder if needed. */
   public SummaryMarkdown(Path folder) {
     this.folder = folder;
   }
@@ -78,7 +78,7 @@ public final class SummaryMarkdown implements ResultSink {
         .formatted(plain(report.info().plan()), report.verdict().name().replace('_', ' '));
   }
 
-  /** Colours are told apart by their shapes too. */
+  /** Returns the verdict's icon. Icons differ in shape as well as colour. */
   private static String mark(Verdict verdict) {
     return switch (verdict) {
       case PASSED -> "✅";
@@ -87,7 +87,7 @@ public final class SummaryMarkdown implements ResultSink {
     };
   }
 
-  /** One line: good or not, how well the load was made, how much. */
+  /** Returns one line with thresholds, validity and totals. */
   private static String facts(RunReport report) {
     Totals totals = report.totals();
     long judged = totals.succeeded() + totals.failed();

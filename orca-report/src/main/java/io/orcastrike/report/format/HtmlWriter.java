@@ -4,13 +4,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * HTML, or SVG in it, as it is written: whatever stands in a text or an attribute is escaped, and
- * too long a text is cut.
+ * Builds HTML and inline SVG. Text and attributes are escaped, and long text is truncated.
  *
  * <p>Used by one thread at a time.
  */
 public final class HtmlWriter {
-  /** Longer texts say nothing more to a person, and a page has a size to keep. */
+  /** Longer text is truncated to limit the page size. */
   static final int MAX_CHARACTERS = 1_000;
 
   private final StringBuilder written = new StringBuilder();
@@ -52,20 +51,23 @@ public final class HtmlWriter {
     return begin(tag, attributes).text(text).end();
   }
 
-  /** Writes an element that has no end, such as {@code meta}. */
+  /** Writes an element that has no end tag, such as {@code meta}. */
   public HtmlWriter single(String tag, String... attributes) {
     begin(tag, attributes);
     open.pop();
     return this;
   }
 
-  /** Writes what is HTML already. */
+  /** Appends the HTML of another writer. */
   public HtmlWriter add(HtmlWriter other) {
     written.append(other.written);
     return this;
   }
 
-  /** Writes what is neither a text nor influenced by a test: a script, a style, safe JSON. */
+  /**
+   * Writes trusted content without escaping: a script, a style or safe JSON. Never pass text from a
+   * test.
+   */
   public HtmlWriter verbatim(String own) {
     written.append(own);
     return this;
@@ -100,7 +102,7 @@ public final class HtmlWriter {
             });
   }
 
-  /** Characters that no document may hold get a sign that can be seen. */
+  /** Replaces a character that HTML forbids with a visible symbol. */
   private static int shown(int character) {
     if (character < 0x20) {
       return 0x2400 + character;

@@ -1,11 +1,10 @@
 package io.orcastrike.report.format;
 
-
-/** Words Markdown as GitHub shows it. */
+/** Formats text as GitHub Flavored Markdown. */
 public final class MarkdownFormatter {
   private MarkdownFormatter() {}
 
-  /** Makes a text safe where Markdown, a table or HTML would read more into it. */
+  /** Escapes characters that are special in Markdown, tables or HTML. */
   public static String plain(String text) {
     StringBuilder safe = new StringBuilder();
     for (int i = 0; i < text.length(); i++) {
@@ -25,12 +24,12 @@ public final class MarkdownFormatter {
     return safe.toString();
   }
 
-  /** Returns text for between backticks. */
+  /** Returns text that is safe between backticks. */
   public static String code(String text) {
     return text.replaceAll("[`\\p{Cntrl}|]", " ");
   }
 
-  /** Returns where in a test something is. */
+  /** Returns the display name of a scenario or step. */
   public static String place(String scenario, String step) {
     return step.isEmpty() ? plain(scenario) : plain(scenario) + " / " + plain(step);
   }

@@ -3,9 +3,9 @@ package io.orcastrike.report.format;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Numbers as people read them; scripts/figures.js writes the same. */
+/** Formats numbers for display, the same way as scripts/figures.js. */
 public final class NumberFormatter {
-  /** Stands between thousands, and before a unit. */
+  /** The thin space between thousands and before a unit. */
   public static final char THIN = '\u2009';
 
   private NumberFormatter() {}
@@ -30,7 +30,7 @@ public final class NumberFormatter {
         Locale.ROOT, size >= 9.995 ? "%.1f" : size >= 0.01 ? "%.2f" : "%.1g", value);
   }
 
-  /** Returns a whole number with a thin blank between thousands. */
+  /** Returns a whole number with a thin space between thousands. */
   public static String count(long value) {
     return String.format(Locale.ROOT, "%,d", value).replace(',', THIN);
   }
@@ -70,7 +70,7 @@ public final class NumberFormatter {
             Locale.ROOT, "%s:%02d:%02d", seconds / 3600, seconds / 60 % 60, seconds % 60);
   }
 
-  /** Returns a number of things in words. */
+  /** Returns a count with its noun, in singular or plural. */
   public static String plural(long count, String one) {
     return count(count) + " " + one + (count == 1 ? "" : "s");
   }

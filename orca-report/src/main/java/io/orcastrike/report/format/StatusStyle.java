@@ -2,7 +2,7 @@ package io.orcastrike.report.format;
 
 import io.orcastrike.report.Verdict;
 
-/** How good something is: told by a sign and a colour, never by the colour alone. */
+/** The icon and colour of a status. Colour is never the only cue. */
 public enum StatusStyle {
   GOOD("good", "#009e73", "M4 10l4 4 8-9"),
   BAD("bad", "#d55e00", "M5 5l10 10M15 5L5 15"),
@@ -31,7 +31,7 @@ public enum StatusStyle {
     return name;
   }
 
-  /** Writes its sign, which needs no style. */
+  /** Writes the icon, which needs no style sheet. */
   public void write(HtmlWriter html, int size) {
     String side = Integer.toString(size);
     html.begin(

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the page tells of a scenario or a step, its outcomes together, warm-up apart.
+ * The statistics of a scenario or step across all outcomes, excluding warm-up.
  *
  * @param scenario its name
- * @param step its name; empty: whole iterations
- * @param count how many ended, in whatever way
+ * @param step its name; empty for whole iterations
+ * @param count how many ended, with any outcome
  * @param failed how many of them failed
  * @param response of those that succeeded; empty for steps
  * @param service of those that succeeded
@@ -34,7 +34,7 @@ public record StepSummary(
     double totalResponseMicros,
     double totalServiceMicros) {
 
-  /** Of which series a row tells. */
+  /** Identifies the scenario or step of a row. */
   public record Key(String workload, String scenario, String step) {
     public static Key of(SeriesKey key) {
       return new Key(key.workload(), key.scenario(), key.step());
@@ -49,7 +49,7 @@ public record StepSummary(
     return step.isEmpty();
   }
 
-  /** Tells whether its time is in that of another step already. */
+  /** Tells whether this is a sub-step, whose time is included in another step. */
   public boolean isPart() {
     return SeriesKey.isPart(step);
   }

@@ -2,7 +2,7 @@ package io.orcastrike.report.format;
 
 import io.orcastrike.report.ThresholdResult;
 
-/** A threshold's figures with the unit that its expression has. */
+/** Formats a threshold's values in the unit of its expression. */
 public record ThresholdFormatter(ThresholdResult result) {
   public String observed() {
     return thin(result.observedText());
@@ -34,7 +34,7 @@ public record ThresholdFormatter(ThresholdResult result) {
     };
   }
 
-  /** Returns a text whose numbers are written as all others of the page. */
+  /** Puts thin spaces into numbers, as elsewhere on the page. */
   private static String thin(String text) {
     return text.replaceAll("(?<=[0-9]) (?=[0-9%])", String.valueOf(NumberFormatter.THIN));
   }

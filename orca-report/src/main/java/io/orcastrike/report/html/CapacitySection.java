@@ -10,7 +10,7 @@ import io.orcastrike.report.format.StatusStyle;
 import java.util.Comparator;
 import java.util.List;
 
-/** The highest rate that kept the thresholds, and the runs by which it was found. */
+/** The highest rate that met the thresholds, and the runs by which it was found. */
 final class CapacitySection {
   private CapacitySection() {}
 

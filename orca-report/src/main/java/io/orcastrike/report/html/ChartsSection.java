@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The charts: drawn by the scripts, and as SVG where there are none. */
+/** The charts section. Scripts draw the charts, with SVG as the fallback. */
 final class ChartsSection {
   private final HtmlWriter html;
 
@@ -53,7 +53,7 @@ final class ChartsSection {
     html.end();
   }
 
-  /** Writes the places of the charts, for scripts that draw them while the run goes on. */
+  /** Writes placeholders for the charts that scripts draw during the run. */
   static void writePlaces(HtmlWriter html) {
     ChartsSection places = new ChartsSection(html);
     html.begin("section", "id", "charts").element("h2", "Over time");
@@ -104,7 +104,7 @@ final class ChartsSection {
     html.end();
   }
 
-  /** The scripts show it; without them there is nothing to do. */
+  /** Writes the toolbar, which is hidden until the scripts show it. */
   private void toolbar(int from, int to) {
     html.begin("div", "id", "zoom", "class", "toolbar scripted", "hidden", "hidden");
     html.element("span", "", "id", "range", "aria-live", "polite");

@@ -5,7 +5,7 @@ import io.orcastrike.report.Distribution;
 import io.orcastrike.report.RunReport;
 import io.orcastrike.report.format.HtmlWriter;
 
-/** What the test counted and measured for itself. */
+/** The section for the test's checks and custom metrics. */
 final class CustomMetricsSection {
   private static final int MAX_ROWS = 200;
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 
-/** The machines that made the load, and whether they did it well. */
+/** The section on the drones and their health. */
 final class DronesSection {
   private static final int MAX_DRONES = 200;
 

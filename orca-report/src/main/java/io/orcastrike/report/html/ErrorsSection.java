@@ -14,7 +14,7 @@ final class ErrorsSection {
   /**
    * Writes the table.
    *
-   * @param ended how many iterations did, in whatever way
+   * @param ended the number of iterations that ended, with any outcome
    */
   static void write(HtmlWriter html, List<ErrorGroup> errors, long ended) {
     html.begin("section", "id", "errors").element("h2", "Errors");

@@ -13,9 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * The top of the page: good or not, to be trusted or not, where the time went; and what was run.
- */
+/** The top of the page: verdict, validity, time breakdown and run details. */
 final class HeaderSection {
 
   private final HtmlWriter html;

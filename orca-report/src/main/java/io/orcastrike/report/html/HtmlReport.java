@@ -13,7 +13,7 @@ import java.nio.file.Path;
 public final class HtmlReport implements ResultSink {
   private final Path folder;
 
-  /** Makes a sink that writes into a folder, which is made when needed. */
+  /** Creates a sink that writes into a folder, creating the folder if needed. */
   public HtmlReport(Path folder) {
     this.folder = folder;
   }

@@ -5,7 +5,7 @@ import io.orcastrike.report.format.NumberFormatter;
 import java.util.List;
 
 /**
- * A table with its units in the headers and its numbers to the right, with or without a style
+ * A table with its units in the headers and its numbers right-aligned, with or without a style
  * sheet.
  *
  * <p>Used by one thread at a time.
@@ -34,7 +34,7 @@ final class HtmlTable {
   /**
    * Begins a table that a reader can sort.
    *
-   * @param caption what it holds, for those who cannot see it
+   * @param caption a description for screen readers
    */
   static HtmlTable begin(HtmlWriter html, String id, String caption, Column... columns) {
     html.begin("div", "class", "wide", "tabindex", "0", "role", "region", "aria-label", caption);
@@ -54,7 +54,7 @@ final class HtmlTable {
     return this;
   }
 
-  /** Adds a cell that is sorted as it is read. */
+  /** Adds a cell that is sorted by its text. */
   HtmlTable cell(String text) {
     return cell(text, "");
   }
@@ -62,7 +62,7 @@ final class HtmlTable {
   /**
    * Adds a cell.
    *
-   * @param sortedAs the number by which it is sorted; empty: its text
+   * @param sortedAs the numeric sort key; empty to sort by text
    */
   HtmlTable cell(String text, String sortedAs) {
     Column its = columns.get(column++);
@@ -72,19 +72,19 @@ final class HtmlTable {
   }
 
   /**
-   * Adds a text with others that can be unfolded below it.
+   * Adds a text cell with a collapsible list below it.
    *
-   * @param kind what one of the others is
+   * @param kind the noun for one list item
    */
   HtmlTable told(String text, String kind, List<String> others) {
     return told(text, "", kind, others);
   }
 
   /**
-   * Adds a text with others that can be unfolded below it.
+   * Adds a text cell with a collapsible list below it.
    *
-   * @param quoted what somebody else said, as it was, below the text; may be empty
-   * @param kind what one of the others is
+   * @param quoted a verbatim quote below the text; may be empty
+   * @param kind the noun for one list item
    */
   HtmlTable told(String text, String quoted, String kind, List<String> others) {
     Column its = columns.get(column++);

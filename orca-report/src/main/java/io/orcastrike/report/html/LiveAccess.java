@@ -10,9 +10,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guards a live page and its steering: a request needs the token, and must come by the page's own
- * address. A foreign page in the same browser knows no token; one whose name was made to lead here
- * has another host.
+ * Access control for a live page and its steering. A request needs the token and must use the
+ * page's own address. The token keeps out other pages in the same browser; the host check stops DNS
+ * rebinding.
  *
  * <p>Immutable.
  */
@@ -40,7 +40,7 @@ final class LiveAccess {
     return token;
   }
 
-  /** Returns why a request is none of ours; empty: it is. */
+  /** Returns why a request's host or origin is rejected, or empty if both are valid. */
   Optional<String> refusedAddress(Headers headers) {
     String host = headers.getFirst("Host");
     if (host == null || !hosts.contains(host)) {
@@ -53,7 +53,7 @@ final class LiveAccess {
     return Optional.empty();
   }
 
-  /** Returns why a request may not look or steer; empty: it may. */
+  /** Returns why a request's token is rejected, or empty if it is valid. */
   Optional<String> refusedToken(Headers headers) {
     String given = headers.getFirst(HEADER);
     byte[] bytes = (given == null ? "" : given).getBytes(StandardCharsets.UTF_8);

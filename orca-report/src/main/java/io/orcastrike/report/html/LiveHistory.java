@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The intervals of a run up to now, at most so many: when there are more, neighbours are joined.
+ * A bounded history of a run's intervals. Neighbours are merged when it overflows.
  *
  * <p>Used by one thread at a time.
  */
@@ -48,7 +48,7 @@ final class LiveHistory {
     return moment(one.interval().join(next.interval()));
   }
 
-  /** Small to keep: the distributions are needed again only when neighbours are joined. */
+  /** Returns a point with packed distributions, which are needed again only for merging. */
   private static ChartPoint moment(Interval whole) {
     ChartPoint moment = ChartPoint.of(whole);
     Interval packed =

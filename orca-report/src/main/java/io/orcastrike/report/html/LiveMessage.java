@@ -9,11 +9,11 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 
 /**
- * What a live page is told: everything, each time, so that a page that was cut off lacks nothing.
+ * An update for a live page. Each has the full state, so a page that reconnects misses nothing.
  *
- * @param version rises with each one
+ * @param version increases with each message
  * @param json the text, in one line
- * @param isLast whether nothing more comes
+ * @param isLast whether this is the final message
  */
 record LiveMessage(long version, String json, boolean isLast) {
   private static final JsonFactory JSON =
@@ -33,11 +33,11 @@ record LiveMessage(long version, String json, boolean isLast) {
   }
 
   /**
-   * Makes a message.
+   * Creates a message.
    *
    * @param factor by which the load is steered
    * @param main the sections of the page
-   * @param data for the scripts, as JSON; empty: none yet
+   * @param data for the scripts, as JSON; empty if there is none yet
    */
   static LiveMessage of(long version, Kind kind, double factor, HtmlWriter main, String data) {
     StringWriter text = new StringWriter();

@@ -7,8 +7,8 @@ import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 
 /**
- * Shows a run while it goes on, as a page in a browser on this machine, and lets who has the page's
- * address steer it. At the end the page becomes the run's report, and the server is gone.
+ * Shows a run live in a browser on this machine. Anyone with the page's address can steer the run.
+ * When the run ends, the page becomes its report and the server stops.
  *
  * <p>Safe for use by many threads.
  */
@@ -21,7 +21,7 @@ public final class LivePage implements ResultSink {
   }
 
   /**
-   * What carries out commands. Called on threads of the page's server, by several at once.
+   * Executes steering commands. Called concurrently on the threads of the page's server.
    *
    * <p>Safe for use by many threads.
    */
@@ -30,17 +30,17 @@ public final class LivePage implements ResultSink {
      * Steers the run.
      *
      * @param command {@code pause}, {@code resume}, {@code rate 1.5}, {@code stop}, {@code abort};
-     *     or whatever else somebody has sent, which is to be refused
+     *     any other input must be rejected
      */
     Answer steer(String command) throws InterruptedException;
   }
 
   /**
-   * What becomes of a command.
+   * The response to a command.
    *
    * <p>Immutable.
    *
-   * @param accepted whether the run obeys
+   * @param accepted whether the run accepted it
    * @param text when it takes effect, or why not, in plain words
    */
   public record Answer(boolean accepted, String text) {}
@@ -48,14 +48,14 @@ public final class LivePage implements ResultSink {
   /**
    * Opens the page.
    *
-   * @param port on which it is served to this machine; 0: any that is free
+   * @param port the local port, or 0 for any free port
    * @throws IOException if the port is not free
    */
   public static LivePage open(int port, Steering steering) throws IOException {
     return new LivePage(port, steering);
   }
 
-  /** Returns the address for a browser, with the token that lets its reader look and steer. */
+  /** Returns the URL of the page, including the token for viewing and steering. */
   public String address() {
     return server.address();
   }

@@ -9,7 +9,7 @@ import io.orcastrike.report.format.StatusStyle;
 import io.orcastrike.report.format.StepSummary;
 import java.util.List;
 
-/** How a run stands, in the sections that its report will have. */
+/** Renders a run's current state, in the same sections as its report. */
 final class LiveSections {
   private final HtmlWriter html;
   private final RunInfo info;
@@ -25,7 +25,7 @@ final class LiveSections {
     new LiveSections(html, info, progress).write(rows);
   }
 
-  /** Writes what stands there while nothing is known yet. */
+  /** Writes the placeholder shown before the load begins. */
   static void writeWaiting(HtmlWriter html) {
     html.begin("header").element("h1", "Waiting for the load to begin").end();
   }

@@ -17,8 +17,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Serves a live page to this machine alone: the page itself, what it shows as server-sent events,
- * and commands that steer.
+ * Serves a live page on the loopback interface: the page, its updates as server-sent events, and
+ * steering commands.
  *
  * <p>Safe for use by many threads.
  */
@@ -48,7 +48,7 @@ final class LiveServer implements AutoCloseable {
     CompletableFuture.runAsync(server::start, threads).join();
   }
 
-  /** Returns the address with the token, which no browser sends to a server or writes to a log. */
+  /** Returns the URL. The token is in the fragment, which browsers do not send to servers. */
   String address() {
     return "http://127.0.0.1:%s/#%s".formatted(server.getAddress().getPort(), access.token());
   }
@@ -99,7 +99,7 @@ final class LiveServer implements AutoCloseable {
     send(exchange, 200, PageFrame.html());
   }
 
-  /** A page that is slow misses what was between, since each message has everything. */
+  /** Streams updates. A slow page skips some, since each message has the full state. */
   private void events(HttpExchange exchange) throws IOException, InterruptedException {
     if (!pages.tryAcquire()) {
       answer(exchange, 503, "%s pages are open already: close one".formatted(MAX_PAGES));
@@ -148,7 +148,7 @@ final class LiveServer implements AutoCloseable {
     exchange.getResponseBody().write(bytes);
   }
 
-  /** Hands over what there is to pages that take it at once, and is gone. */
+  /** Waits briefly for open pages to receive the last update, then stops the server. */
   @Override
   public void close() throws InterruptedException {
     state.close();

@@ -15,15 +15,15 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a run stands, for whoever looks: the sink tells it, pages wait for what is new. What is told
- * is written only when a page asks for it, so that a run at which nobody looks pays nothing.
+ * The current state of a run. The sink updates it, and pages wait for changes. It is rendered only
+ * on request, so an unwatched run pays no rendering cost.
  *
  * <p>Safe for use by many threads.
  */
 final class LiveState {
   private static final int MAX_MOMENTS = 600;
 
-  /** What a page may cost a run: its process may be the one that makes the load. */
+  /** The CPU budget for rendering. The same process may be generating the load. */
   static final double SHARE_OF_A_PROCESSOR = 0.05;
 
   private final ReentrantLock lock = new ReentrantLock();
@@ -39,9 +39,9 @@ final class LiveState {
   private boolean isClosed;
 
   /**
-   * Makes a state.
+   * Creates the state.
    *
-   * @param share of a processor that may be spent on writing it down
+   * @param share of a processor that may be spent on rendering
    */
   LiveState(double share) {
     this.share = share;
@@ -63,7 +63,7 @@ final class LiveState {
     change(() -> report = whole);
   }
 
-  /** Lets go of all who wait. */
+  /** Wakes all waiting threads. */
   void close() {
     change(() -> isClosed = true);
   }
@@ -89,10 +89,10 @@ final class LiveState {
   }
 
   /**
-   * Waits for something newer.
+   * Waits for a newer message.
    *
-   * @param seen the version last seen; below 0: none
-   * @return the newest; empty when there was nothing new in time, or comes no more
+   * @param seen the version last seen; negative if none
+   * @return the newest message; empty on timeout or if no more will come
    */
   Optional<LiveMessage> next(long seen, Duration atMost) throws InterruptedException {
     lock.lockInterruptibly();
@@ -109,7 +109,7 @@ final class LiveState {
     }
   }
 
-  /** Waits until writing again would not cost too much; the report is written at once. */
+  /** Waits until the CPU budget allows rendering again. The final report is not delayed. */
   private void rest() throws InterruptedException {
     for (long left = 1; report == null && !isClosed && !isWritten() && left > 0; ) {
       left = notBefore - System.nanoTime();

@@ -7,11 +7,11 @@ import io.orcastrike.report.format.NumberFormatter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Whether the load was made: what was planned, and what became of it. */
+/** Describes the planned and the achieved load. */
 final class LoadSection {
   private LoadSection() {}
 
-  /** Returns the sums of a run, in words. */
+  /** Returns the totals of a run as text. */
   static String sums(Totals totals) {
     List<String> sums = new ArrayList<>();
     sums.add("planned " + NumberFormatter.count(totals.planned()));
@@ -28,7 +28,7 @@ final class LoadSection {
     return String.join(" · ", sums);
   }
 
-  /** Returns the rates of a run on average, in words. */
+  /** Returns the average rates of a run as text. */
   static String rates(RunReport report) {
     long due = report.timeline().stream().mapToLong(Interval::target).sum();
     // After the load nothing is due any more: waiting for the last to end is no part of it.

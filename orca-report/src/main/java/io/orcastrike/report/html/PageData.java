@@ -23,11 +23,11 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the scripts of the page work with, as JSON that may stand in HTML: nothing in it can end a
- * script element or begin a comment.
+ * The data for the page's scripts, as JSON that is safe to embed in HTML. It cannot close a script
+ * element or open a comment.
  */
 final class PageData {
-  /** The version of the data, by which a page knows another's. */
+  /** The schema version, by which a page recognizes another page's data. */
   static final String SCHEMA = "orca.page/1";
 
   private static final JsonFactory JSON =
@@ -40,7 +40,7 @@ final class PageData {
     this.json = JSON.createGenerator(text).setCharacterEscapes(new InHtml());
   }
 
-  /** Returns all that is known of a run. */
+  /** Returns the full data of a run. */
   static String of(RunReport report) {
     List<StepSummary> rows = StepSummary.of(report.series());
     ChartTimeline timeline = ChartTimeline.of(report);
@@ -54,7 +54,7 @@ final class PageData {
         timeline.marks());
   }
 
-  /** Returns what another run's page lays over its own: nothing over time. */
+  /** Returns the data to overlay on another run's page, without a timeline. */
   static String ofEarlier(RunReport report) {
     List<StepSummary> rows = StepSummary.of(report.series());
     double seconds = report.elapsed().toNanos() / 1e9;
@@ -151,7 +151,7 @@ final class PageData {
     json.writeEndObject();
   }
 
-  /** In microseconds; null where nothing ended. */
+  /** Writes times in microseconds, or null where nothing ended. */
   private void writeTimes(String name, List<ChartPoint> all, ToLongFunction<ChartPoint> micros)
       throws IOException {
     json.writeArrayFieldStart(name);
@@ -199,7 +199,7 @@ final class PageData {
     json.writeEndArray();
   }
 
-  /** Escapes what HTML would read more into. */
+  /** Escapes characters that are special in HTML. */
   private static final class InHtml extends CharacterEscapes {
     private static final long serialVersionUID = 1L;
 

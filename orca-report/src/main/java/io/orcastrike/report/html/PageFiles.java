@@ -28,7 +28,7 @@ final class PageFiles {
           "overlay",
           "page");
 
-  /** What begins: with the data that stands in the page, or with what a server sends. */
+  /** The startup scripts, for embedded data or for data from a server. */
   private static final List<String> BEGIN = List.of("begin");
 
   private static final List<String> BEGIN_LIVE = List.of("live", "steering");
@@ -53,7 +53,7 @@ final class PageFiles {
     return script.append("})();\n").toString();
   }
 
-  /** Returns how a content security policy names a text that may run, or style. */
+  /** Returns the Content Security Policy hash of a script or style sheet. */
   static String hash(String text) {
     try {
       byte[] hash =

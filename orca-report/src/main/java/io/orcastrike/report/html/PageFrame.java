@@ -3,7 +3,7 @@ package io.orcastrike.report.html;
 import io.orcastrike.report.format.HtmlWriter;
 
 /**
- * What stands around the sections of a page: its head, the bar at its top, its data and scripts.
+ * The frame around the sections of a page: its head, the bar at its top, its data and scripts.
  *
  * <p>Used by one thread at a time.
  */
@@ -17,9 +17,9 @@ final class PageFrame {
   }
 
   /**
-   * Begins a page, up to where its first section stands.
+   * Writes the page up to its first section.
    *
-   * @param isLive whether it may ask the server that it comes from
+   * @param isLive whether the page may connect to its server
    */
   static PageFrame begin(HtmlWriter html, String title, boolean isLive) {
     PageFrame frame = new PageFrame(html, PageFiles.script(isLive));
@@ -46,7 +46,7 @@ final class PageFrame {
     return frame;
   }
 
-  /** The scripts show it; without them there is nothing to do. */
+  /** Writes the toolbar, which is hidden until the scripts show it. */
   private void bar() {
     html.begin("div", "class", "bar toolbar scripted", "hidden", "hidden");
     html.element("span", "Orca", "class", "brand");
@@ -92,7 +92,7 @@ final class PageFrame {
     return html.toString();
   }
 
-  /** Writes the buttons that steer, and how the page stands with its server. */
+  /** Writes the steering buttons and the connection status. */
   static void writeBar(HtmlWriter html) {
     html.begin("div", "class", "bar toolbar");
     html.element("span", "connecting …", "id", "line", "role", "status");
@@ -110,7 +110,7 @@ final class PageFrame {
   /**
    * Writes a button.
    *
-   * @param sure what is asked before it does what it says; empty: nothing
+   * @param sure the confirmation prompt; empty for none
    */
   private static void button(HtmlWriter html, String command, String text, String sure) {
     html.element("button", text, "type", "button", "data-command", command, "data-sure", sure);

@@ -16,8 +16,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A page that tells what a run came to: one HTML file of at most 1.5 MB that needs nothing else, is
- * opened from a disk, and can be read without scripts.
+ * A run's report as one self-contained HTML file of at most 1.5 MB. It opens from disk and is
+ * readable without scripts.
  *
  * <p>Immutable.
  */
@@ -51,7 +51,7 @@ public final class ReportPage {
     return new ReportPage(report, earlierReport, change, capacity);
   }
 
-  /** Returns the page with the search for the highest rate that this run was the end of. */
+  /** Returns the page with the capacity search that ended with this run. */
   public ReportPage capacity(Capacity found) {
     return new ReportPage(report, earlier, comparison, found);
   }
@@ -71,7 +71,7 @@ public final class ReportPage {
     return html.toString();
   }
 
-  /** Writes what stands between the page's frame. */
+  /** Writes the sections inside the page's frame. */
   void writeSections(HtmlWriter html) {
     List<StepSummary> rows = StepSummary.of(report.series());
     new HeaderSection(html, report).write(rows);
@@ -91,9 +91,7 @@ public final class ReportPage {
     RerunSection.write(html, report.info());
   }
 
-  /**
-   * Writes the page to a file, which is there whole or not at all; makes its folder when needed.
-   */
+  /** Writes the page to a file atomically, creating its folder if needed. */
   public void writeTo(Path file) throws IOException {
     Path folder = file.toAbsolutePath().getParent();
     if (folder == null) {

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** How to run it again: the options that make the same run. */
+/** The section with the command that repeats the run. */
 final class RerunSection {
   private RerunSection() {}
 
@@ -38,7 +38,7 @@ final class RerunSection {
     return String.join(" \\\n  ", words);
   }
 
-  /** Returns a text as one word for a shell. */
+  /** Quotes text as a single shell word. */
   private static String quote(String text) {
     return text.matches("[\\w@%+=:,./#-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
   }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The table of the slowest iterations: where to begin to look. */
+/** The table of the slowest iterations. */
 final class SlowestSection {
   private static final int MAX_ROWS = 50;
 
@@ -74,7 +74,7 @@ final class SlowestSection {
   /**
    * The steps of a slow iteration as texts.
    *
-   * @param longest the one that took most
+   * @param longest the slowest step
    * @param all in the order in which they began
    * @param trace of the iteration, or else of its longest step
    */

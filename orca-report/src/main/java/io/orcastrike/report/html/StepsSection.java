@@ -16,7 +16,7 @@ final class StepsSection {
   /**
    * Writes the table.
    *
-   * @param over the seconds for rates
+   * @param over the duration for computing rates, in seconds
    */
   static void write(HtmlWriter html, List<StepSummary> rows, double over) {
     html.begin("section", "id", "steps").element("h2", "Scenarios and steps");

@@ -3,7 +3,7 @@ package io.orcastrike.report.html;
 import io.orcastrike.report.format.HtmlWriter;
 import java.util.List;
 
-/** A list of texts: a few of them, and the others where they can be unfolded. */
+/** A list that shows its first few items and collapses the rest. */
 final class TextList {
   private static final int MAX_SHOWN = 6;
   private static final int MAX_TEXTS = 300;

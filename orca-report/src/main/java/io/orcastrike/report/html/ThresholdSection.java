@@ -8,7 +8,7 @@ import io.orcastrike.report.format.ThresholdFormatter;
 import java.util.List;
 import java.util.Locale;
 
-/** A card for each threshold: whether it was kept, and by how much. */
+/** A card for each threshold: whether it was met, and by how much. */
 final class ThresholdSection {
   private static final int WIDTH = 200;
 
@@ -49,7 +49,7 @@ final class ThresholdSection {
     html.end();
   }
 
-  /** Shows where the observed value stands beside the bound. */
+  /** Draws the observed value against the bound. */
   private static void bar(HtmlWriter html, ThresholdFormatter judged) {
     double bound = judged.result().bound();
     if (judged.result().observed().isEmpty() || !(bound > 0)) {

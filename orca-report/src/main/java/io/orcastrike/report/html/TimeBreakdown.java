@@ -7,11 +7,11 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Where the time of a scenario's iterations went: mean by mean, since only means add up.
+ * A breakdown of a scenario's response time. It uses means, since only means add up.
  *
  * @param scenario its name
  * @param meanMicros of the response time
- * @param parts of it, which add up to all of it
+ * @param parts the components of that time
  */
 record TimeBreakdown(String scenario, double meanMicros, List<Part> parts) {
   private static final int MAX_STEPS = 6;
@@ -22,7 +22,7 @@ record TimeBreakdown(String scenario, double meanMicros, List<Part> parts) {
   private static final List<ChartColor> STEPS =
       List.of(ChartColor.BLUE, ChartColor.GREEN, ChartColor.SKY, ChartColor.PURPLE);
 
-  /** Returns what is known, of the scenarios that took the most time first. */
+  /** Returns a breakdown for each scenario, largest total time first. */
   static List<TimeBreakdown> of(List<StepSummary> rows) {
     return rows.stream()
         .filter(row -> row.isIteration() && row.totalResponseMicros() > 0)

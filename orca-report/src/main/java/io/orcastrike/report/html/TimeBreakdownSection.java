@@ -4,7 +4,7 @@ import io.orcastrike.report.format.HtmlWriter;
 import io.orcastrike.report.format.NumberFormatter;
 import java.util.List;
 
-/** A bar whose parts are as long as the parts of a scenario's time. */
+/** Shows each scenario's time breakdown as a stacked bar. */
 final class TimeBreakdownSection {
   private static final int MAX_SCENARIOS = 5;
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Whether a run's numbers may be believed, in plain words.
+ * The validity of a run's results, in plain words.
  *
  * @param tone how good it is
  * @param headline the answer
@@ -31,7 +31,7 @@ record ValiditySummary(StatusStyle tone, String headline, List<String> remarks) 
     return new ValiditySummary(tone, headline, report.warnings());
   }
 
-  /** Writes the answer, with how the machines were. */
+  /** Writes the summary, with the drones' health. */
   void write(HtmlWriter html, String machines) {
     html.begin("section", "class", "answer " + tone.styled(), "id", "trust");
     html.element("h2", "Can I trust it?", "class", "asked").begin("p", "class", "said");
@@ -44,7 +44,7 @@ record ValiditySummary(StatusStyle tone, String headline, List<String> remarks) 
     html.end();
   }
 
-  /** Returns the worst that the machines that made the load were; empty without any. */
+  /** Returns the worst health values of the drones, or an empty string if there are no drones. */
   static String machines(RunReport report) {
     if (report.drones().isEmpty()) {
       return "";

@@ -1,6 +1,6 @@
 /**
- * A run as one page of HTML that needs nothing else: no network, no server, and no scripts to be
- * read. The same page shows a run while it goes on.
+ * Renders a run as one self-contained HTML page, readable without network, server or scripts. The
+ * same page shows a run live.
  */
 @NullMarked
 package io.orcastrike.report.html;
