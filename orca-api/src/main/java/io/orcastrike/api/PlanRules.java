@@ -22,7 +22,7 @@ final class PlanRules {
     mistakes.checkName("plan", plan.name());
     Set<Target> targets = new HashSet<>();
     for (Target target : plan.targets()) {
-      mistakes.rule(targets.add(target), "targets must differ, %s stands twice".formatted(target));
+      mistakes.rule(targets.add(target), "targets must differ, %s appears twice".formatted(target));
     }
     mistakes.rule(!plan.workloads().isEmpty(), "a plan must have at least one load(...), had none");
     Set<String> names = new HashSet<>();
@@ -32,7 +32,7 @@ final class PlanRules {
       String name = workload.name();
       mistakes.at("load " + ++number).checkName("load", name);
       mistakes.rule(
-          names.add(name), "names of loads must differ, \"%s\" stands twice".formatted(name));
+          names.add(name), "names of loads must differ, \"%s\" appears twice".formatted(name));
       Mistakes ofLoad = mistakes.at("load", name);
       PlanRules.check(workload.profile(), ofLoad);
       checkMix(workload, ofLoad);
@@ -54,7 +54,7 @@ final class PlanRules {
       String name = scenario.name();
       mistakes.checkName("scenario", name);
       mistakes.rule(
-          names.add(name), "names of scenarios must differ, \"%s\" stands twice".formatted(name));
+          names.add(name), "names of scenarios must differ, \"%s\" appears twice".formatted(name));
       int weight = scenario.weight();
       mistakes.at("scenario", name).rule(weight >= 1, "weight must be >= 1, was " + weight);
       sum += Math.max(0, weight);
@@ -69,7 +69,7 @@ final class PlanRules {
     for (Feeder<?> feeder : scenario.feeders()) {
       mistakes.rule(
           declared.add(feeder),
-          "a scenario must declare a feeder once, %s stands twice".formatted(feeder));
+          "a scenario must declare a feeder once, %s appears twice".formatted(feeder));
       mistakes.rule(
           !(feeder.source() instanceof Feeder.Source.Rows<?> made && made.rows().isEmpty()),
           "a feeder must have at least one row, %s had none".formatted(feeder));
@@ -86,7 +86,7 @@ final class PlanRules {
       String owner = owners.putIfAbsent(feeder, load);
       mistakes.rule(
           owner == null || owner.equals(load),
-          "a feeder must belong to one load, so that rows never collide; %s stands in \"%s\" too"
+          "a feeder must belong to one load, so that rows never collide; %s is used in \"%s\" too"
               .formatted(feeder, owner));
     }
   }

@@ -74,7 +74,7 @@ class PlanRulesTest {
   @Test
   void refusesTwoLoadsOfOneName() {
     assertThat(mistakes(Plans.with(FINE).load("shoppers", FINE).scenario("s", Plans::nothing)))
-        .containsExactly("names of loads must differ, \"shoppers\" stands twice");
+        .containsExactly("names of loads must differ, \"shoppers\" appears twice");
   }
 
   @Test
@@ -83,7 +83,7 @@ class PlanRulesTest {
     assertThat(mistakes(plan)).isEmpty();
 
     assertThat(mistakes(plan.scenario("browse", Plans::nothing)))
-        .containsExactly("names of scenarios must differ, \"browse\" stands twice (load \"b\")");
+        .containsExactly("names of scenarios must differ, \"browse\" appears twice (load \"b\")");
   }
 
   @ParameterizedTest
@@ -119,14 +119,14 @@ class PlanRulesTest {
     assertThat(mistakes(plan))
         .containsExactly(
             "a feeder must belong to one load, so that rows never collide;"
-                + " feeder \"names\" stands in \"shoppers\" too (load \"b\", scenario \"buy\")");
+                + " feeder \"names\" is used in \"shoppers\" too (load \"b\", scenario \"buy\")");
   }
 
   @Test
   void refusesAFeederDeclaredTwice() {
     assertThat(mistakes(Plans.with(FINE).feed(names).feed(names)))
         .containsExactly(
-            "a scenario must declare a feeder once, feeder \"names\" stands twice"
+            "a scenario must declare a feeder once, feeder \"names\" appears twice"
                 + " (load \"shoppers\", scenario \"browse\")");
   }
 

@@ -84,7 +84,7 @@ class PlanTest {
               - feed(...) must follow its scenario(...), was feeder "names"
               - rate must be >= 0 per second, was -5 (load "shoppers", stage 1)
               - weight must be >= 1, was 0 (load "shoppers", scenario "browse")
-              - names of scenarios must differ, "browse" stands twice (load "shoppers")
+              - names of scenarios must differ, "browse" appears twice (load "shoppers")
               - a load must last longer than 0 s, was 0 s; add rampTo(...) or hold(...) (load "back office")
               - a load must have at least one scenario(...), had none (load "back office")
               - a threshold must name a scenario of the plan, one of [browse], was "chekout" (threshold p95(chekout) < 800 ms)

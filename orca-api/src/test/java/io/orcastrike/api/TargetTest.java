@@ -59,6 +59,6 @@ class TargetTest {
         .containsExactly(
             "a target must be a URL such as https://shop.example, or host:port, was"
                 + " \"elsewhere\"",
-            "targets must differ, a.example:443 stands twice");
+            "targets must differ, a.example:443 appears twice");
   }
 }

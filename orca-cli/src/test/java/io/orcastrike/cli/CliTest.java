@@ -119,7 +119,7 @@ class CliTest {
   @Test
   void refusesAJarThatIsNone() throws Exception {
     Files.writeString(folder.resolve("bad.jar"), "no");
-    refused("this file is no jar", "run", "bad.jar");
+    refused("this file is not a jar", "run", "bad.jar");
   }
 
   @Test
@@ -132,7 +132,7 @@ class CliTest {
   @Test
   void refusesASourceWithoutATest() throws Exception {
     write("None.java", "public class None {}");
-    refused("its only class is no load test", "run", "None.java");
+    refused("its only class is not a load test", "run", "None.java");
   }
 
   @Test

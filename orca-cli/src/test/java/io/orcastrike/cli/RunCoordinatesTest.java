@@ -99,8 +99,7 @@ class RunCoordinatesTest {
     refused(
         "option '--repository' should be ID=URL but was acme", "run", TEST, "--repository", "acme");
     String url = "https://orca:%s@repo.acme.com/".formatted(PASSWORD);
-    refused(
-        "must stand under <server> in settings.xml", "run", TEST, "--repository", "acme=" + url);
+    refused("must be under <server> in settings.xml", "run", TEST, "--repository", "acme=" + url);
     assertThat(console.err()).contains("https://repo.acme.com/").doesNotContain(PASSWORD);
     refused("must be http, https or file", "check", TEST, "--repository", "acme=ftp://acme.com/");
   }

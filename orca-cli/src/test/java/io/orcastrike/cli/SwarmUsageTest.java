@@ -78,7 +78,7 @@ class SwarmUsageTest {
 
   @Test
   void whatADroneMayRunIsThereOrIsAGroup() {
-    String rule = "--allow must name a file or folder, there is none, or a group id";
+    String rule = "--allow must name an existing file or folder, or a group id";
     refused(rule, "drone", "--allow", "gone/tests");
     refused(rule, "drone", "--allow", "gone.jar");
     refused(rule, "drone", "--allow", "com.acme", "--allow", "com..acme");

@@ -28,8 +28,9 @@ public enum Validity {
   /** Returns the validity of a run. */
   public static Validity of(RunReport report) {
     return switch (report.verdict()) {
-      case INTERNAL_ERROR, USAGE, NO_QUORUM, NOT_PREPARED -> NO_LOAD;
-      case NOT_COMPLETED, INTERRUPTED, TERMINATED -> report.series().isEmpty() ? NO_LOAD : PARTIAL;
+      case USAGE, NO_QUORUM, NOT_PREPARED -> NO_LOAD;
+      case INTERNAL_ERROR, NOT_COMPLETED, INTERRUPTED, TERMINATED ->
+          report.series().isEmpty() ? NO_LOAD : PARTIAL;
       case INVALID -> isDecided(report) ? NOT_AS_PLANNED : UNDECIDED;
       case PASSED, FAILED, INCONCLUSIVE -> {
         if (!isComplete(report)) {

@@ -87,7 +87,7 @@ final class ErrorExplainer {
                       .formatted(reason);
           case 404 -> "has no data stream for this (%s): run orca es setup".formatted(reason);
           case 406 ->
-              "is no Elasticsearch of version 8 or 9 (406, %s): correct the address"
+              "is not an Elasticsearch of version 8 or 9 (406, %s): correct the address"
                   .formatted(reason);
           case 413 -> TOO_LONG;
           case 429 ->

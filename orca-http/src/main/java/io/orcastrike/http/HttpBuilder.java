@@ -239,7 +239,7 @@ public final class HttpBuilder {
     Timeouts timeouts = tried(() -> new Timeouts(wait, connect, tls, firstByte, body));
     if (owner == null) {
       mistakes.add(
-          "who owns connections must be chosen: sharedConnections(limit) of the drone, or"
+          "a connection pool must be chosen: sharedConnections(limit) of the drone, or"
               + " connectionsPerUser(limit), 6 as in a browser");
     }
     if (maxBody < 0 || maxBody > Integer.MAX_VALUE - 8) {

@@ -59,7 +59,7 @@ final class Transcript {
     String text = new String(body, 0, Math.min(body.length, maxBytes), charset);
     long odd = text.chars().limit(LOOKED_AT).filter(Transcript::isOdd).count();
     return odd * 10 > Math.min(text.length(), LOOKED_AT)
-        ? String.format(Locale.ROOT, "(%,d bytes that are no text)", body.length)
+        ? String.format(Locale.ROOT, "(%,d bytes that are not text)", body.length)
         : text;
   }
 

@@ -77,7 +77,7 @@ class FailedCallTest {
     target.on("/png", exchange -> Target.answer(exchange, 500, picture));
 
     assertThat(failed(() -> user.get("/png")).responseText())
-        .endsWith("\n(5,000 bytes that are no text)");
+        .endsWith("\n(5,000 bytes that are not text)");
   }
 
   @Test
@@ -110,7 +110,7 @@ class FailedCallTest {
         .startsWith("POST /old HTTP/1.1\n")
         .contains("\nAuthorization: Basic ***\n", "\n\n{\"a\":1}\nHTTP/1.1 302 ");
     assertThat(told.get(1)).startsWith("GET / HTTP/1.1\n").endsWith("\n\nhello\n");
-    assertThat(told.get(2)).contains("\n\n(4 bytes that are no text)\nHTTP/1.1 200 OK\n");
+    assertThat(told.get(2)).contains("\n\n(4 bytes that are not text)\nHTTP/1.1 200 OK\n");
     assertThat(told.get(3)).startsWith("DELETE /gone HTTP/1.1\n").contains("Exception");
     assertThat(new String(target.asked().get(0).content(), UTF_8)).isEqualTo("{\"a\":1}");
   }

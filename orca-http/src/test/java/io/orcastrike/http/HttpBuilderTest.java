@@ -20,7 +20,7 @@ class HttpBuilderTest {
     assertThatThrownBy(() -> Http.to(GOOD).open())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
-            "who owns connections must be chosen: sharedConnections(limit) of the drone, or"
+            "a connection pool must be chosen: sharedConnections(limit) of the drone, or"
                 + " connectionsPerUser(limit), 6 as in a browser");
     assertThatThrownBy(
             () -> Http.to(GOOD).sharedConnections(1).connectionsPerUser(6).open(new FakeDrone()))

@@ -75,9 +75,9 @@ public record Coordinates(
           Optional.ofNullable(matcher.group(4)));
     } catch (IllegalArgumentException e) {
       throw TestNotFoundException.of(
-          "these are no coordinates: " + e.getMessage(),
+          "these are not coordinates: " + e.getMessage(),
           "\"%s\"".formatted(text),
-          "a slip of the pen; extensions and classifiers have no place there",
+          "a typo; extensions and classifiers have no place there",
           "com.acme:shop-test:1.2, or com.acme:shop-test:1.2#com.acme.ShopTest");
     }
   }

@@ -75,7 +75,7 @@ record LocalArtifact(Path path, LockedFile locked) {
       file.seek(0);
       file.readFully(begin);
       if (!text(begin).equals("PK") || !text(end).contains("PK\005\006")) {
-        throw new IOException("it is no jar, or not a whole one");
+        throw new IOException("it is not a jar, or not a whole one");
       }
     }
   }

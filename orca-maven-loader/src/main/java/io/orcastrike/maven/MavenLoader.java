@@ -146,7 +146,7 @@ public final class MavenLoader implements TestLoader {
       }
       if (uri.getRawUserInfo() != null) {
         throw new IllegalArgumentException(
-            "a repository's user and password must stand under <server> in settings.xml, not in %s"
+            "a repository's user and password must be under <server> in settings.xml, not in %s"
                     .formatted(RepositoryError.withoutUser(url))
                 + " (repository \"%s\")".formatted(id));
       }

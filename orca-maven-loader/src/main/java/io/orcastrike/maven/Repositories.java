@@ -109,7 +109,7 @@ final class Repositories implements AutoCloseable {
     for (Map.Entry<Object, Object> each : System.getProperties().entrySet()) {
       if (!(each.getKey() instanceof String && each.getValue() instanceof String)) {
         throw TestNotFoundException.of(
-            "Maven's settings cannot be read, as a system property is no text",
+            "Maven's settings cannot be read, as a system property is not a string",
             "%s, a %s".formatted(each.getKey(), each.getValue().getClass().getName()),
             "a test that ran in this process before has put it there",
             "to start this process anew, and System.setProperty in that test");

@@ -66,7 +66,7 @@ final class ResolutionTask {
             wanted,
             options.maxBytes()),
         repositories.described(),
-        "a file that is none, or libraries that a load test does not need; " + progress.text(),
+        "a wrong file, or libraries that a load test does not need; " + progress.text(),
         "mvn dependency:tree, to see who needs what");
   }
 

@@ -145,7 +145,7 @@ class MavenLoaderTest {
 
     assertThatThrownBy(() -> loader().build().load("com.acme:shop:1.2"))
         .isInstanceOf(TestNotFoundException.class)
-        .hasMessageContaining("its only class is no load test");
+        .hasMessageContaining("its only class is not a load test");
   }
 
   @Test

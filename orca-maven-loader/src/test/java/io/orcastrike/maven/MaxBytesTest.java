@@ -67,7 +67,7 @@ class MaxBytesTest {
 
   @Test
   void fetchesWhatIsNotTooMuch() {
-    trouble(500_000).hasMessageContaining("is damaged: it is no jar");
+    trouble(500_000).hasMessageContaining("is damaged: it is not a jar");
     assertThat(fetched()).hasBinaryContent(large);
   }
 

@@ -208,7 +208,7 @@ class SettingsTest {
     try {
       assertTrouble(
           machine.loader().repository("acme", server.url()),
-          "a system property is no text",
+          "a system property is not a string",
           "where: left.by.a.test, a java.util.");
     } finally {
       System.getProperties().remove("left.by.a.test");

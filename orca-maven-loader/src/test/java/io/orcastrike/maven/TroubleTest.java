@@ -273,7 +273,7 @@ class TroubleTest {
     Path jar = machine.localRepository().file("org.lib:b:1", ".jar");
     Files.writeString(jar, "<html>please log in</html>");
 
-    assertTrouble(loader(), TEST, "where: " + jar, "it is no jar, or not a whole one");
+    assertTrouble(loader(), TEST, "where: " + jar, "it is not a jar, or not a whole one");
   }
 
   @Test

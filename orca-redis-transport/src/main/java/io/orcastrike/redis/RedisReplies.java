@@ -106,7 +106,7 @@ final class RedisReplies {
       } else if (c instanceof UnknownHostException) {
         return place + " cannot be reached: there is no such host";
       } else if (c instanceof ConnectException) {
-        return "%s cannot be reached (%s); is it running? Leave --on away to run in one process"
+        return "%s cannot be reached (%s); is it running? Omit --on to run in one process"
             .formatted(place, text);
       } else if (isLate(c)) {
         return "%s did not answer in time; is it a Redis, and is TLS (rediss://) right?"

@@ -12,8 +12,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "acl",
     mixinStandardHelpOptions = true,
-    header =
-        "Prints the rule that lets a leader or a drone do on a Redis what it needs, and no more.",
+    header = "Prints the Redis ACL rule with the least rights that a leader or a drone needs.",
     customSynopsis = {
       "",
       "  ORCA_REDIS_PASSWORD=… orca acl --role leader       for an ACL file of Redis 7 or newer",
@@ -69,7 +68,7 @@ public final class AclCommand implements Callable<Integer> {
       throw CliException.of(
           "the user's password must be in ORCA_REDIS_PASSWORD, which is not set",
           "the environment",
-          "it must not stand on a command line, where others can read it",
+          "it must not be on a command line, where others can read it",
           "read -rs ORCA_REDIS_PASSWORD && export ORCA_REDIS_PASSWORD");
     }
     RedisAcl.Role asked = role.onRedis();

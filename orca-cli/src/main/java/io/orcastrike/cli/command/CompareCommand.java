@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "A change counts when it is more than chance, and larger than --min-change and",
-      "--min-difference. How it is judged stands in docs/compare.md.",
+      "--min-difference. docs/compare.md explains the rules.",
       "",
       "Exit codes: 0 better or noise, 99 worse, 98 not comparable, 2 wrong usage."
     })

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "doctor",
     mixinStandardHelpOptions = true,
-    header = "Looks whether this machine, and what a swarm needs, is fit for a run.",
+    header = "Checks that this machine and a swarm's servers are ready for a run.",
     customSynopsis = {
       "",
       "  orca doctor                                           this machine",

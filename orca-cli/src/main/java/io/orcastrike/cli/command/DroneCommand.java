@@ -40,7 +40,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "drone",
     mixinStandardHelpOptions = true,
-    header = "Makes a part of the load of one run after another, until it is stopped.",
+    header = "Joins runs and generates its share of their load, until it is stopped.",
     customSynopsis = {
       "",
       "  orca drone --on redis://redis:6379 --allow com.acme",

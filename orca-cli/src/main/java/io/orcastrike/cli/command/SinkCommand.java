@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "sink",
     mixinStandardHelpOptions = true,
-    header = "Brings the results of a run elsewhere after it has ended.",
+    header = "Sends the results of a finished run elsewhere.",
     synopsisHeading = "Examples:%n",
     customSynopsis = {
       "",
@@ -35,7 +35,7 @@ public final class SinkCommand {
   @Command(
       name = "replay",
       mixinStandardHelpOptions = true,
-      header = "Brings everything that a run recorded to a sink; what is there already stays.",
+      header = "Sends a finished run to a sink; data that is already there stays.",
       synopsisHeading = "Examples:%n",
       customSynopsis = {
         "",

@@ -187,6 +187,6 @@ final class SwarmConnector {
   }
 
   private static CliException wrong(String rule, String remedy) {
-    return CliException.of(rule, "the options", "a slip on the command line", remedy);
+    return CliException.of(rule, "the options", "a typo on the command line", remedy);
   }
 }

@@ -168,13 +168,13 @@ public final class Configuration implements IDefaultValueProvider {
         values = mapper.convertValue(tree, new TypeReference<>() {});
       } catch (JsonProcessingException e) {
         throw CliException.of(
-            "the configuration is no YAML map: " + e.getOriginalMessage(),
+            "the configuration is not a YAML map: " + e.getOriginalMessage(),
             file + (e.getLocation() == null ? "" : ", line " + e.getLocation().getLineNr()),
-            "a slip of the pen",
+            "a typo",
             "lines such as \"drones: 3\"");
       } catch (IllegalArgumentException e) {
         throw CliException.of(
-            "the configuration is no YAML map",
+            "the configuration is not a YAML map",
             file,
             "a list or a text at the top",
             "lines such as \"drones: 3\"");

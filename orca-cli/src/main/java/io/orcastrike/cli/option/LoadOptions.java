@@ -91,7 +91,7 @@ public final class LoadOptions {
     return CliException.of(
         rule,
         "the options",
-        "a slip on the command line, in an ORCA_ variable or in the file of --config",
+        "a typo on the command line, in an ORCA_ variable or in the file of --config",
         remedy);
   }
 

@@ -33,7 +33,7 @@ public final class TestErrorExplainer {
       return problem(
           message,
           "the parameters of " + test,
-          "a slip in a --param, an ORCA_ variable or the file of --config",
+          "a typo in a --param, an ORCA_ variable or the file of --config",
           "orca run %s --show-config".formatted(ShellQuoting.quote(test)),
           thrown);
     }

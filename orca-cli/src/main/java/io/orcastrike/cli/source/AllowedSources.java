@@ -28,7 +28,7 @@ public record AllowedSources(List<Path> paths, List<String> groups) {
         groups.add(each);
       } else {
         throw CliException.of(
-            "--allow must name a file or folder, there is none, or a group id",
+            "--allow must name an existing file or folder, or a group id",
             path,
             "a misspelt path",
             "ls " + path.getParent());

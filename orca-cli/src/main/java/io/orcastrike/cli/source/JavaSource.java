@@ -117,7 +117,7 @@ public final class JavaSource {
         throw CliException.of(
             "//DEPS must name group:artifact:version, was \"%s\"".formatted(each),
             file,
-            "a slip of the pen",
+            "a typo",
             "//DEPS com.google.code.gson:gson:2.13.2");
       }
     }
@@ -200,7 +200,7 @@ public final class JavaSource {
     if (errors.size() > MAX_MISTAKES) {
       text.append("\nand %s more mistakes".formatted(errors.size() - MAX_MISTAKES));
     }
-    text.append("\n  likely cause: a slip, or a library that no //DEPS line at the top names")
+    text.append("\n  likely cause: a typo, or a library that no //DEPS line at the top names")
         .append("\n  try: mend it, then orca check ")
         .append(ShellQuoting.quote(file.toString()));
     return new CliException(text.toString());

@@ -94,7 +94,7 @@ public final class GitHubAnnotations {
   }
 
   private static String text(Delivery delivery) {
-    return "%s has not everything: %s".formatted(delivery.sink(), delivery.text());
+    return "%s is missing data: %s".formatted(delivery.sink(), delivery.text());
   }
 
   private static String command(String name, String title, String message) {

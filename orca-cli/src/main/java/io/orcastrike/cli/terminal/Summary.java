@@ -188,7 +188,7 @@ public final class Summary {
       for (Delivery delivery : report.deliveries()) {
         boolean isReason = report.reasons().stream().anyMatch(r -> r.endsWith(delivery.text()));
         TextStyle paint = delivery.complete() ? TextStyle.PLAIN : TextStyle.DOUBTFUL;
-        String text = isReason ? "has not everything: see the verdict" : delivery.text();
+        String text = isReason ? "is missing data: see the verdict" : delivery.text();
         lines.add(
             "  "
                 + paint.on("%s  %s".formatted(delivery.sink(), TerminalText.harmless(text)), look));

@@ -41,7 +41,7 @@ public final class TerminalText {
 
   /** Replaces thin spaces and dashes, which some terminals lack. */
   private static String plain(String number) {
-    return number.replace(NumberFormatter.THIN, ' ').replace('\u2013', '-');
+    return NumberFormatter.withBlanks(number).replace('\u2013', '-');
   }
 
   /** Replaces control characters with "?" and line breaks with spaces. */

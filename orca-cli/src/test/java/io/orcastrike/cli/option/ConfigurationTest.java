@@ -104,7 +104,7 @@ class ConfigurationTest {
   void saysWhereAFileIsNoYaml() throws Exception {
     Files.writeString(folder.resolve("bad.yaml"), "drones: 3\nnote: [3\n");
     assertThat(console.run("run", "x.jar", "--config", "bad.yaml")).isEqualTo(2);
-    assertThat(console.err()).contains("the configuration is no YAML map").contains(", line ");
+    assertThat(console.err()).contains("the configuration is not a YAML map").contains(", line ");
   }
 
   @Test

@@ -40,7 +40,7 @@ class GitHubAnnotationsTest {
             .withDeliveries(
                 List.of(new Delivery("es", false, "9 of 10"), new Delivery("db", true, "all")));
     assertThat(GitHubAnnotations.annotations(report))
-        .containsExactly("::warning title=Orca%3A shop::es has not everything: 9 of 10");
+        .containsExactly("::warning title=Orca%3A shop::es is missing data: 9 of 10");
   }
 
   @Test

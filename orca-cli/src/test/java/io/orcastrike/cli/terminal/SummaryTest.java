@@ -94,11 +94,10 @@ class SummaryTest {
     RunReport warned = Examples.report().withDeliveries(List.of(delivery));
     assertThat(text(warned, UNICODE)).containsOnlyOnce("9 of 10 arrived");
     RunReport decided =
-        warned.withVerdict(
-            Verdict.NOT_COMPLETED, List.of("es has not everything: 9 of 10 arrived"));
+        warned.withVerdict(Verdict.NOT_COMPLETED, List.of("es is missing data: 9 of 10 arrived"));
     assertThat(text(decided, UNICODE))
         .containsOnlyOnce("9 of 10 arrived")
-        .contains("es  has not everything: see the verdict");
+        .contains("es  is missing data: see the verdict");
   }
 
   @Test

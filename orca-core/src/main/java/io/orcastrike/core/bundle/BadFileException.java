@@ -23,7 +23,7 @@ final class BadFileException extends IOException {
   static BadFileException noJar(Path file, IOException thrown) {
     BadFileException bad =
         new BadFileException(
-            "this file is no jar",
+            "this file is not a jar",
             file,
             "a cut download, or another kind of file (%s)".formatted(thrown.getMessage()),
             "jar tf " + file);

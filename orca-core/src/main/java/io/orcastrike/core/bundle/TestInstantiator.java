@@ -93,13 +93,13 @@ final class TestInstantiator {
     if (classes == 0 && files.isFolder()) {
       throw trouble(
           "there is no class in this folder",
-          "it is no Maven module (it has no pom.xml), or it was not compiled",
+          "it is not a Maven module (it has no pom.xml), or it was not compiled",
           "ls " + files.main().toAbsolutePath(),
           null);
     }
     throw trouble(
         classes == 1
-            ? "its only class is no load test"
+            ? "its only class is not a load test"
             : String.format(Locale.ROOT, "none of the %,d classes is a load test", classes),
         "the class does not implement %s, or is not public".formatted(LoadTest.class.getName()),
         "declare it \"public final class MyTest implements LoadTest\"",
@@ -122,7 +122,7 @@ final class TestInstantiator {
     if (!LoadTest.class.isAssignableFrom(type)) {
       List<String> tests = candidates.tests();
       throw trouble(
-          "class %s is no load test".formatted(name),
+          "class %s is not a load test".formatted(name),
           "it does not implement %s".formatted(LoadTest.class.getName())
               + (tests.isEmpty() ? "" : "; the load tests there are " + some(tests)),
           tests.isEmpty()

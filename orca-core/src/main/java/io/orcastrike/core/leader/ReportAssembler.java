@@ -216,7 +216,7 @@ public final class ReportAssembler {
       drones.add(drone(results, balance.drone(i), i, last, intact));
     }
     if (results.aggregation().namesOverflowed()) {
-      warnings.add("more than 200 step names: the rest stands under \"(other)\"");
+      warnings.add("more than 200 step names: the rest is counted under \"(other)\"");
     }
     PlanOrder order = PlanOrder.of(test.plan().plan());
     Map<String, Totals> workloads = balance.workloads();

@@ -133,7 +133,7 @@ public final class RunSinks {
       // Else it is told where deliveries are, and changes nothing of what was measured.
       if (!delivery.complete() && feed.isRequired() && JUDGED.contains(report.verdict())) {
         isShort = true;
-        reasons.add("%s has not everything: %s".formatted(delivery.sink(), delivery.text()));
+        reasons.add("%s is missing data: %s".formatted(delivery.sink(), delivery.text()));
       }
     }
     RunReport delivered = report.withDeliveries(deliveries).withWarnings(warnings);

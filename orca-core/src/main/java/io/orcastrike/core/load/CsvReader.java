@@ -50,7 +50,7 @@ final class CsvReader {
     for (String name : names) {
       if (!known.add(name) && !name.isEmpty()) {
         throw new IllegalArgumentException(
-            "names of fields must differ, \"%s\" stands twice (%s, line %s)"
+            "names of fields must differ, \"%s\" appears twice (%s, line %s)"
                 .formatted(name, where, line - 1));
       }
     }

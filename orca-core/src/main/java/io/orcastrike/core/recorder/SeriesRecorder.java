@@ -18,26 +18,26 @@ final class SeriesRecorder {
       Integer.highestOneBit(Math.max(2, 2 * Runtime.getRuntime().availableProcessors() - 1));
 
   private final SeriesKey key;
-  private final AtomicReferenceArray<Stripe> partitions = new AtomicReferenceArray<>(STRIPES);
+  private final AtomicReferenceArray<Stripe> stripes = new AtomicReferenceArray<>(STRIPES);
 
   SeriesRecorder(SeriesKey key) {
     this.key = key;
-    partitions.set(0, new Stripe(key.isIteration()));
+    stripes.set(0, new Stripe(key.isIteration()));
   }
 
   void record(int second, long responseMicros, long serviceMicros, long pausedMicros) {
     int place = (int) Thread.currentThread().threadId() & (STRIPES - 1);
-    Stripe first = partitions.get(place);
-    Stripe partition = first == null ? partition(0) : first;
-    while (!partition.tryLock()) {
+    Stripe first = stripes.get(place);
+    Stripe stripe = first == null ? stripe(0) : first;
+    while (!stripe.tryLock()) {
       place = (place + 1) & (STRIPES - 1);
-      partition = partition(place);
+      stripe = stripe(place);
       Thread.onSpinWait();
     }
     try {
-      partition.record(second, responseMicros, serviceMicros, pausedMicros);
+      stripe.record(second, responseMicros, serviceMicros, pausedMicros);
     } finally {
-      partition.unlock();
+      stripe.unlock();
     }
   }
 
@@ -47,9 +47,9 @@ final class SeriesRecorder {
     Distribution service = Distribution.EMPTY;
     long paused = 0;
     for (int i = 0; i < STRIPES; i++) {
-      Stripe partition = partitions.get(i);
-      if (partition != null) {
-        SeriesStats part = partition.cut(key, second);
+      Stripe stripe = stripes.get(i);
+      if (stripe != null) {
+        SeriesStats part = stripe.cut(key, second);
         response = response.plus(part.response());
         service = service.plus(part.service());
         paused += part.pausedMicros();
@@ -58,13 +58,13 @@ final class SeriesRecorder {
     return new SeriesStats(key, response, service, paused);
   }
 
-  private Stripe partition(int index) {
-    Stripe partition = partitions.get(index);
-    if (partition == null) {
-      partitions.compareAndSet(index, null, new Stripe(key.isIteration()));
-      partition = partitions.get(index);
+  private Stripe stripe(int index) {
+    Stripe stripe = stripes.get(index);
+    if (stripe == null) {
+      stripes.compareAndSet(index, null, new Stripe(key.isIteration()));
+      stripe = stripes.get(index);
     }
-    return partition;
+    return stripe;
   }
 
   /** Holds the current second and the sum of earlier ones, for one writer at a time. */

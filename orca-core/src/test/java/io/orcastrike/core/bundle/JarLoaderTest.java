@@ -36,7 +36,7 @@ class JarLoaderTest {
     Path file = Files.writeString(folder.resolve("no.jar"), "I am no jar.");
     assertThatThrownBy(() -> new JarLoader().load(file.toString()))
         .isInstanceOf(TestNotFoundException.class)
-        .hasMessageContaining("this file is no jar")
+        .hasMessageContaining("this file is not a jar")
         .hasMessageContaining("where: " + file)
         .hasMessageContaining("try: jar tf");
   }

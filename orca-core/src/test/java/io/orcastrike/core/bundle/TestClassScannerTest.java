@@ -60,7 +60,7 @@ class TestClassScannerTest {
     }
     Files.delete(all.resolve("lib/Speaks.class"));
     assertThatThrownBy(() -> open(main, all))
-        .hasMessageContaining("its only class is no load test");
+        .hasMessageContaining("its only class is not a load test");
   }
 
   @Test

@@ -100,9 +100,9 @@ class TestFilesTest {
   @Test
   void refusesAClassThatIsNoLoadTest() throws Exception {
     refused(Map.of("Other.java", "public class Other {}"), "")
-        .hasMessageContaining("its only class is no load test");
+        .hasMessageContaining("its only class is not a load test");
     refused(Map.of("Other.java", "public class Other {}", "Shop.java", SHOP), "Other")
-        .hasMessageContaining("class Other is no load test")
+        .hasMessageContaining("class Other is not a load test")
         .hasMessageContaining("does not implement io.orcastrike.api.LoadTest")
         .hasMessageContaining("Shop");
   }

@@ -173,7 +173,7 @@ class RecordSinkRunTest {
         .singleElement()
         .asString()
         .isEqualTo(
-            "elsewhere has not everything: %s intervals have arrived"
+            "elsewhere is missing data: %s intervals have arrived"
                 .formatted(sink.intervals.size()));
     assertThat(sink.report.verdict()).as("what it was handed").isEqualTo(Verdict.PASSED);
   }

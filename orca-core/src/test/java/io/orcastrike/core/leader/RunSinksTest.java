@@ -226,7 +226,7 @@ class RunSinksTest {
     required.required = true;
     required.complete = false;
     RunReport report = feeds(PATIENT).end(PASSED);
-    String text = "elsewhere has not everything: 0 intervals have arrived";
+    String text = "elsewhere is missing data: 0 intervals have arrived";
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons()).containsExactly(text);
     assertThat(report.warnings()).isEmpty();

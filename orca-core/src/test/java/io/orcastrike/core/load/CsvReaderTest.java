@@ -87,7 +87,7 @@ class CsvReaderTest {
   void refusesTwoFieldsOfTheSameName() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read("\na,b,a\n1,2,3\n"))
-        .withMessage("names of fields must differ, \"a\" stands twice (users.csv, line 2)");
+        .withMessage("names of fields must differ, \"a\" appears twice (users.csv, line 2)");
   }
 
   @Test

@@ -240,7 +240,7 @@ record OddResponse(
           refused("a status that is none", "HTTP/1.1 abc OK\r\n\r\n", "must begin like"),
           refused("a status below 100", "HTTP/1.1 099 OK\r\n\r\n", "must begin like"),
           refused(
-              "bytes that are no text",
+              "bytes that are not text",
               "\u0016\u0003\u0001\n",
               "must begin like \"HTTP/1.1 200 OK\", was \"...\""),
           refused("a bare CR", fields("X: a\rContent-Length: 2") + "ok", "bare CR or NUL"),

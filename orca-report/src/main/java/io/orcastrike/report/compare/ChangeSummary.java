@@ -1,6 +1,7 @@
 package io.orcastrike.report.compare;
 
 import static io.orcastrike.report.format.NumberFormatter.threeDigits;
+import static io.orcastrike.report.format.NumberFormatter.withBlanks;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
@@ -79,11 +80,10 @@ final class ChangeSummary {
               .formatted(change.figure(), time(change.before()), time(change.after()));
       case "%" -> "from %s to %s".formatted(percent(change.before()), percent(change.after()));
       case "/s" ->
-          "from %s to %s a second"
-              .formatted(threeDigits(change.before()), threeDigits(change.after()));
+          "from %s to %s a second".formatted(digits(change.before()), digits(change.after()));
       default ->
           "p50 is %s times as long in the last third of the run as in the first"
-              .formatted(threeDigits(change.after()));
+              .formatted(digits(change.after()));
     };
   }
 
@@ -116,10 +116,14 @@ final class ChangeSummary {
   }
 
   private static String time(double millis) {
-    return millis < 1_000 ? threeDigits(millis) + " ms" : threeDigits(millis / 1_000) + " s";
+    return millis < 1_000 ? digits(millis) + " ms" : digits(millis / 1_000) + " s";
   }
 
   private static String percent(double share) {
-    return threeDigits(100 * share) + " %";
+    return digits(100 * share) + " %";
+  }
+
+  private static String digits(double value) {
+    return withBlanks(threeDigits(value));
   }
 }

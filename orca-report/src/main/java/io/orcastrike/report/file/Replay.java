@@ -43,7 +43,7 @@ public final class Replay {
     }
     if (!recorded) {
       throw new IOException(
-          "a run's folder must hold its record, %s, held none: %s; take the whole folder of the run"
+          "a run's folder must hold its journal, %s, held none: %s; take the whole folder of the run"
               .formatted(PrivateFolder.in(Path.of("")).resolve(JournalReader.NAME), folder));
     }
     return new Replay(folder, ResultJson.read(result));

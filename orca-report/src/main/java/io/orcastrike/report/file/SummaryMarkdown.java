@@ -70,7 +70,7 @@ public final class SummaryMarkdown implements ResultSink {
                 MarkdownFormatter.code(report.info().test()),
                 report.info().seed(),
                 plain(report.info().orcaVersion())));
-    return document.toString();
+    return NumberFormatter.withBlanks(document.toString());
   }
 
   private static String title(RunReport report) {
@@ -138,8 +138,7 @@ public final class SummaryMarkdown implements ResultSink {
 
   private static String delivery(Delivery delivery) {
     return "%s%s: %s"
-        .formatted(
-            delivery.sink(), delivery.complete() ? "" : " has not everything", delivery.text());
+        .formatted(delivery.sink(), delivery.complete() ? "" : " is missing data", delivery.text());
   }
 
   private static void addTexts(StringBuilder to, String title, List<String> texts) {

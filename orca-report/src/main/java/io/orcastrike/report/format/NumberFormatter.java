@@ -15,6 +15,17 @@ public final class NumberFormatter {
     return threeDigits(micros / 1e3);
   }
 
+  public static String millis(long micros) {
+    return millis((double) micros);
+  }
+
+  /**
+   * Returns the text with ordinary blanks for thin ones, for logs and for files that are searched.
+   */
+  public static String withBlanks(String text) {
+    return text.replace(THIN, ' ');
+  }
+
   public static String threeDigits(double value) {
     double size = Math.abs(value);
     if (Double.isNaN(value) || Double.isInfinite(value)) {

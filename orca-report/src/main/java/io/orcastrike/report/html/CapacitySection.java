@@ -41,7 +41,7 @@ final class CapacitySection {
     }
     String kept = NumberFormatter.rate(capacity.low().getAsDouble()) + "/s kept the thresholds";
     return capacity.high().isEmpty()
-        ? kept + "; no higher rate was tried"
+        ? kept + "; no higher rate is known to break them"
         : kept + ", " + NumberFormatter.rate(capacity.high().getAsDouble()) + "/s did not";
   }
 

@@ -119,7 +119,7 @@ class ReplayTest {
     assertThatThrownBy(() -> Replay.of(folder))
         .isInstanceOf(IOException.class)
         .hasMessageContaining(
-            "a run's folder must hold its record, private/journal-intervals, held none");
+            "a run's folder must hold its journal, private/journal-intervals, held none");
   }
 
   @Test

@@ -11,7 +11,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Both machines in virtual time, with everything going wrong that may. */
 class SimulationTest {
-  private static final int SEEDS = RandomCases.times(85);
+  /** With fewer than 170, some situations do not occur. */
+  private static final int SEEDS = Math.max(170, RandomCases.times(85));
 
   /** Seeds in which a mistake shows soon enough. */
   private static final int MAX_SEEDS = 500;
