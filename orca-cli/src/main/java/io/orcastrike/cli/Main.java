@@ -11,10 +11,10 @@ import java.util.Set;
 /** The program {@code orca}. */
 public final class Main {
   /** The commands whose process makes load. */
-  private static final Set<String> WITH_LOAD = Set.of("demo", "run", "drone");
+  private static final Set<String> WITH_LOAD = Set.of("demo", "run", "find", "drone");
 
   /** The commands that lead a run or take part in one. */
-  private static final Set<String> WITH_RUN = Set.of("demo", "run", "lead", "drone");
+  private static final Set<String> WITH_RUN = Set.of("demo", "run", "find", "lead", "drone");
 
   private Main() {}
 
@@ -39,6 +39,16 @@ public final class Main {
     CodecWarmUp.run();
     if (WITH_LOAD.contains(command)) {
       TimeSlice.shorten();
+      openAllJars();
     }
+  }
+
+  /**
+   * Classes from the JVM's archive leave the jars closed. The first other class opens them, which
+   * would stop a user for a tenth of a second during the load. A search that finds nothing opens
+   * them now.
+   */
+  private static void openAllJars() {
+    ClassLoader.getSystemResource("no-such-resource");
   }
 }
