@@ -56,27 +56,27 @@
     <java.program>${java.home}/bin/java</java.program>
     <!-- check, apply or skip -->
     <format>check</format>
-    <!-- JVMs that run a module's tests beside each other. Each costs seconds, so only large modules have more. -->
+    <!-- Parallel test JVMs per module. Each costs seconds, so only large modules use more. -->
     <forks>1</forks>
-    <!-- Where the tests run: digits of its own, and 45 minutes beside the hours of all others. -->
+    <!-- Test locale and time zone: non-ASCII digits and a 45-minute offset. -->
     <tests.place>-Duser.language=ar -Duser.country=EG -Duser.timezone=Asia/Kathmandu</tests.place>
-    <!-- So that a JVM that runs for seconds only takes less processor time. -->
+    <!-- Reduces the CPU time of short-lived JVMs. -->
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.jvm>
     <maven.compiler.release>21</maven.compiler.release>
     <!--
-      What public types are compared with when publishing. There is no release yet: the first one is named
-      here, and japicmp.skip goes.
+      The baseline for the API compatibility check when publishing. After the first release, set it
+      here and remove japicmp.skip.
     -->
     <last.release>0.0.0</last.release>
     <japicmp.skip>true</japicmp.skip>
-    <!-- By their tags: -Pmachine runs those that need installed programs or minutes, -Plong all. -->
+    <!-- Excluded tags. -Pmachine adds slow tests and those needing programs; -Plong runs all. -->
     <tests.left.out>machine | long</tests.left.out>
-    <!-- How many times as many random cases are tried: see RandomCases. -->
+    <!-- Multiplier for the number of random cases: see RandomCases. -->
     <tests.cases>1</tests.cases>
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <!-- The HTTP clients of Maven and Elasticsearch do not agree. -->
+    <!-- Maven's and Elasticsearch's HTTP clients conflict on this. -->
     <commons-codec.version>1.21.0</commons-codec.version>
     <elasticsearch.version>8.19.12</elasticsearch.version>
     <!-- What the sink is tested with. -->
@@ -87,7 +87,7 @@
     <errorprone.version>2.50.0</errorprone.version>
     <google-java-format.version>1.37.0</google-java-format.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <!-- The libraries of the Elasticsearch client do not all agree. -->
+    <!-- The Elasticsearch client's dependencies conflict on this. -->
     <jakarta-json.version>2.1.3</jakarta-json.version>
     <jackson.version>2.22.4</jackson.version>
     <jline.version>4.5.0</jline.version>
@@ -100,7 +100,7 @@
     <junit6.version>6.1.3</junit6.version>
     <lettuce.version>7.7.0.RELEASE</lettuce.version>
     <logback.version>1.5.38</logback.version>
-    <!-- What MIMA is made for; its own libraries do not all agree. -->
+    <!-- The version MIMA targets; its dependencies conflict on it. -->
     <maven-model.version>3.9.16</maven-model.version>
     <micrometer.version>1.17.2</micrometer.version>
     <mima.version>2.4.48</mima.version>
@@ -198,7 +198,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- Later than the one that Lettuce names, which has known weaknesses. -->
+      <!-- Newer than Lettuce's version, which has known vulnerabilities. -->
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
@@ -470,17 +470,17 @@
           <excludedGroups>${tests.left.out}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
           <forkCount>${forks}</forkCount>
-          <!-- What tests a module as a whole stands in its first package and takes longest. -->
+          <!-- Whole-module tests take longest and are in the module's first package. -->
           <runOrder>alphabetical</runOrder>
           <!--
-            Opened as the launcher does, to see what a test left behind. Native for JNA, by which
-            Testcontainers looks for a Docker engine.
+            The same opens as the launcher, to detect what a test leaked. Native access is for JNA,
+            which Testcontainers uses to find Docker.
           -->
           <argLine>${tests.place} ${tests.jvm} -Dtests.cases=${tests.cases} -Xmx1g --add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</argLine>
           <environmentVariables>
-            <!-- So that a JVM can name files that are not ASCII. -->
+            <!-- Lets the JVM handle non-ASCII file names. -->
             <LC_ALL>C.UTF-8</LC_ALL>
-            <!-- A second image, to do what a shutdown hook does as well. -->
+            <!-- Ryuk needs a second image; a shutdown hook does the job. -->
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
           </environmentVariables>
         </configuration>
@@ -505,14 +505,14 @@
   </build>
 
   <profiles>
-    <!-- An mvn on an old JDK compiles and tests with the newest one at hand. On a new one it is quicker: javac stays warm. -->
+    <!-- If mvn runs on an old JDK, compile and test with the newest one found. A new JDK is faster: javac stays warm. -->
     <profile>
       <id>old-jdk</id>
       <activation>
         <jdk>(,21)</jdk>
       </activation>
       <properties>
-        <!-- By this name it is looked up in the toolchain. -->
+        <!-- The name to look up in the toolchain. -->
         <java.program>java</java.program>
       </properties>
       <build>
@@ -536,9 +536,9 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs combine.children="append">
-                <!-- As for mvn itself: a quick start, and the inside of javac for Error Prone. -->
+                <!-- As for mvn itself: fast startup, and javac internals for Error Prone. -->
                 <arg>-J-XX:VMOptionsFile=${maven.multiModuleProjectDirectory}/.mvn/jvm.config</arg>
-                <!-- The first javac keeps its classes for all that follow. -->
+                <!-- The first javac archives its classes for later ones. -->
                 <arg>-J-XX:+AutoCreateSharedArchive</arg>
                 <arg>-J-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/.mvn/javac.jsa</arg>
                 <arg>-J-Xlog:disable</arg>
@@ -549,7 +549,7 @@
       </build>
     </profile>
 
-    <!-- What stays here: mvn -Dpublish leaves it out. -->
+    <!-- Internal modules: mvn -Dpublish skips them. -->
     <profile>
       <id>unpublished</id>
       <activation>
@@ -566,7 +566,7 @@
       </modules>
     </profile>
 
-    <!-- What is checked before a change is accepted, by .ci/run, and costs more time than the tests can wait for. -->
+    <!-- Checks that .ci/run applies before a change is accepted; too slow for every test run. -->
     <profile>
       <id>checks</id>
       <build>
@@ -596,7 +596,7 @@
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <!-- A plugin of the compiler is found there, too. -->
+              <!-- Compiler plugins are found on this path, too. -->
               <annotationProcessorPaths combine.children="append">
                 <path>
                   <groupId>com.google.errorprone</groupId>
@@ -636,8 +636,8 @@
           </plugin>
 
           <!--
-            The format of all sources: mvn -N verify -Pchecks -Dformat=apply mends it. Not by a plugin, since the
-            formatter parses with the compiler it runs on, and mvn may run on one that is too old.
+            Checks source formatting; fix it with mvn -N verify -Pchecks -Dformat=apply. Not a plugin, since the
+            formatter uses the parser of the JDK it runs on, and mvn's JDK may be too old.
           -->
           <plugin>
             <artifactId>maven-dependency-plugin</artifactId>
@@ -695,7 +695,7 @@
 
     <!--
       mvn deploy -Dpublish -Dmaven.test.skip: modules with sources, javadoc, SBOM and a POM that needs no
-      parent. Built apart from the rest, which mvn may do on a JDK that knows no modules of Java 21.
+      parent. Separate from the normal build, where mvn's JDK may be too old for Java 21 modules.
     -->
     <profile>
       <id>publish</id>
@@ -754,7 +754,7 @@
                 <id>default-compile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <!-- Annotations of jspecify are shown, and whoever uses Orca needs it not. -->
+                    <!-- The API exposes jspecify annotations, but users do not need them. -->
                     <arg>-Xlint:-exports,-missing-explicit-ctor</arg>
                   </compilerArgs>
                 </configuration>
@@ -797,12 +797,12 @@
             <artifactId>maven-javadoc-plugin</artifactId>
             <version>3.12.0</version>
             <configuration>
-              <!-- Not missing: a @param that repeats the name says nothing. -->
+              <!-- Allow missing tags: a @param repeating the name is noise. -->
               <doclint>all,-missing</doclint>
               <failOnWarnings>true</failOnWarnings>
               <notimestamp>true</notimestamp>
               <quiet>true</quiet>
-              <!-- The JDK's own pages would be asked for at each build. -->
+              <!-- Avoids fetching the JDK's javadoc on every build. -->
               <detectJavaApiLink>false</detectJavaApiLink>
               <additionalJOptions>
                 <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
@@ -874,7 +874,7 @@
                   <include>io.orcastrike.testkit</include>
                 </includes>
                 <excludes>
-                  <!-- Changes that are meant, one a line as class#method(types), until they are released. -->
+                  <!-- Intended changes, one per line as class#method(types), until they are released. -->
                 </excludes>
                 <onlyModified>true</onlyModified>
                 <ignoreMissingClasses>true</ignoreMissingClasses>
@@ -952,7 +952,7 @@
       </build>
     </profile>
 
-    <!-- All tests, those too that take long or need installed programs: where one is missing, they fail. -->
+    <!-- Adds tests that are slow or need installed programs (they fail without them), except those tagged long. -->
     <profile>
       <id>machine</id>
       <properties>

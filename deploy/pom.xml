@@ -17,7 +17,7 @@
 
   <properties>
     <module.name>io.orcastrike.deploy</module.name>
-    <!-- Whole systems mostly wait, too. -->
+    <!-- System tests mostly wait. -->
     <forks>3</forks>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
@@ -35,7 +35,7 @@
       <artifactId>orca-testkit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The forms of Kubernetes' objects, to check ours; of what it brings they need two libraries. -->
+    <!-- Kubernetes model classes, to validate our objects; they need only two dependencies. -->
     <dependency>
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java-api</artifactId>
@@ -79,7 +79,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <environmentVariables>
-            <!-- Many short processes: to compile them well would cost more than it gives. -->
+            <!-- Many short-lived processes: full JIT compilation would not pay off. -->
             <ORCA_JAVA_OPTS>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</ORCA_JAVA_OPTS>
           </environmentVariables>
         </configuration>

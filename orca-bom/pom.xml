@@ -72,7 +72,7 @@
   </dependencyManagement>
 
   <profiles>
-    <!-- Published without the parent, whose other versions are nobody else's business. -->
+    <!-- Published without the parent, so its other versions do not leak to users. -->
     <profile>
       <id>publish</id>
       <activation>

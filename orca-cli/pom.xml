@@ -17,14 +17,14 @@
 
   <properties>
     <module.name>io.orcastrike.cli</module.name>
-    <!-- It comes as an installation, which deploy makes. -->
+    <!-- Shipped as an installation, built by deploy. -->
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- Swarms of processes mostly wait, but more that start at once starve each other. -->
+    <!-- Swarm tests mostly wait, but more forks would starve each other at startup. -->
     <forks>3</forks>
   </properties>
 
   <dependencies>
-    <!-- First on the class path: its classes are too old for the JVM's archive, and no jar before it need be opened. -->
+    <!-- Its classes are too old for the JVM's archive. Listed first, so loading them opens no other jar. -->
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
@@ -117,7 +117,7 @@
 
   <build>
     <plugins>
-      <!-- Those that wait longest, which are the swarms, begin first. -->
+      <!-- Start the slowest tests, the swarms, first. -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
@@ -155,7 +155,7 @@
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>
-          <!-- Orca's own, as a repository: users' projects need them, and Maven finds them nowhere. -->
+          <!-- Orca's artifacts as a repository: users' projects cannot get them anywhere else. -->
           <execution>
             <id>fill-repository</id>
             <phase>package</phase>
@@ -236,7 +236,7 @@
       </build>
     </profile>
 
-    <!-- Fixtures that there are none of in a build without tests, which the launcher makes. -->
+    <!-- Test fixtures, which do not exist when the launcher builds without tests. -->
     <profile>
       <id>fixtures</id>
       <activation>
@@ -287,7 +287,7 @@
           <artifactId>testcontainers</artifactId>
           <scope>test</scope>
           <exclusions>
-            <!-- Nearer than the newer one of the resolver, it would be what the launcher has. -->
+            <!-- It would override the resolver's newer version on the launcher's class path. -->
             <exclusion>
               <groupId>commons-codec</groupId>
               <artifactId>commons-codec</artifactId>

@@ -57,7 +57,7 @@
 
   <build>
     <plugins>
-      <!-- Simulations and hostile bytes, which benchmarks run for longer, and fixtures of the command line. -->
+      <!-- Simulations and fuzz tests, which benchmarks run for longer, and fixtures for the CLI. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

@@ -28,7 +28,7 @@
       <groupId>co.elastic.clients</groupId>
       <artifactId>elasticsearch-java</artifactId>
       <exclusions>
-        <!-- By the facade of SLF4J, as the other modules have it. -->
+        <!-- Replaced by the SLF4J bridge, as in the other modules. -->
         <exclusion>
           <groupId>commons-logging</groupId>
           <artifactId>commons-logging</artifactId>

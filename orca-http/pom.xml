@@ -24,12 +24,12 @@
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-api</artifactId>
     </dependency>
-    <!-- Reads JSON for checks; no type of it is shown. -->
+    <!-- Reads JSON for checks; not exposed in the API. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
-    <!-- Reads HTML for forms; no type of it is shown. -->
+    <!-- Reads HTML for forms; not exposed in the API. -->
     <dependency>
       <groupId>org.jsoup</groupId>
       <artifactId>jsoup</artifactId>

@@ -17,7 +17,7 @@
 
   <properties>
     <module.name>io.orcastrike.redis</module.name>
-    <!-- Turkish has other capitals. -->
+    <!-- Turkish case rules differ. -->
     <tests.place>-Duser.language=tr -Duser.country=TR -Duser.timezone=Asia/Kathmandu</tests.place>
   </properties>
 

@@ -18,7 +18,7 @@
   <properties>
     <module.name>io.orcastrike.report</module.name>
     <forks>2</forks>
-    <!-- Statistics are computed for long enough to be compiled well. -->
+    <!-- Statistics tests run long enough to benefit from the full JIT. -->
     <tests.jvm>-XX:+UseSerialGC -XX:MetaspaceSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.jvm>
   </properties>
 
@@ -91,7 +91,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- What draws the charts, with its licence, as it was published: copied into each page. -->
+      <!-- The unmodified chart library and its licence, copied into each page. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -122,7 +122,7 @@
   </build>
 
   <profiles>
-    <!-- Fixtures that there are none of in a build without tests, which the launcher makes. -->
+    <!-- Test fixtures, which do not exist when the launcher builds without tests. -->
     <profile>
       <id>fixtures</id>
       <activation>

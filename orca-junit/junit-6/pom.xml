@@ -45,7 +45,7 @@
   </dependencies>
 
   <build>
-    <!-- The tests that meet JUnit most closely: the extension, and one of each contract. -->
+    <!-- The tests that depend most on JUnit: the extension, and one per contract. -->
     <testSourceDirectory>../src/test/java</testSourceDirectory>
     <plugins>
       <plugin>

@@ -22,7 +22,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- Before Spring's, which has other versions of the same. -->
+      <!-- Before Spring's BOM, to override its versions. -->
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
@@ -48,7 +48,7 @@
   </dependencyManagement>
 
   <dependencies>
-    <!-- Elsewhere needed to compile only; Spring reads its annotations when it runs. -->
+    <!-- Compile-only elsewhere; Spring reads these annotations at run time. -->
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
@@ -90,7 +90,7 @@
   </dependencies>
 
   <profiles>
-    <!-- Fixtures that there are none of in a build without tests, which the launcher makes. -->
+    <!-- Test fixtures, which do not exist when the launcher builds without tests. -->
     <profile>
       <id>fixtures</id>
       <activation>

@@ -95,7 +95,7 @@ final class SimulatedDrones {
       try {
         transport.publish(send.channel(), codec.encode(send.envelope().from(identity)));
       } catch (IOException e) {
-        // it is said again
+        // it will be resent
       }
     }
 
@@ -193,7 +193,7 @@ final class SimulatedDrones {
         drone.step();
       }
     }
-    clock.sleepUntil(clock.nanos() + SECOND / 5); // for what is still on its way
+    clock.sleepUntil(clock.nanos() + SECOND / 5); // for messages in flight
   }
 
   private ClockReading now() {

@@ -83,7 +83,7 @@ public final class SinkCost {
           sink.recorded(interval(drone, from));
         }
       }
-      sink.progressed(nothing()); // sends what waits
+      sink.progressed(nothing()); // flushes the buffer
     }
     return told("as the sink writes it", "*-orca.*-" + namespace, cpu, 1);
   }

@@ -86,7 +86,7 @@ final class SlowTarget implements AutoCloseable {
     try (socket) {
       conversation.hold(new BufferedInputStream(socket.getInputStream()), socket);
     } catch (IOException e) {
-      // the client's end of it
+      // the client hung up
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

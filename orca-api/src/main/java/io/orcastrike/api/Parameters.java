@@ -108,7 +108,7 @@ public final class Parameters {
         key ->
             secrets
                 .apply(key)
-                .filter(value -> !value.isEmpty()) // nothing could be masked
+                .filter(value -> !value.isEmpty()) // "" cannot be masked
                 .map(Secret::new)
                 .orElseThrow(
                     () ->

@@ -148,7 +148,7 @@ final class PlanRules {
       for (int i = 0; i < stages.size(); i++) {
         Stage stage = stages.get(i);
         Mistakes ofStage = mistakes.at("stage " + (i + 1));
-        if (Double.compare(stage.target(), before) != 0) { // a hold repeats no mistake
+        if (Double.compare(stage.target(), before) != 0) { // report a bad target once
           ofStage.checkRange(what, stage.target(), 0, max, unit);
         }
         before = stage.target();

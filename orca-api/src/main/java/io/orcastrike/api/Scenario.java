@@ -17,7 +17,7 @@ public record Scenario(String name, int weight, Body body, List<Feeder<?>> feede
 
   /** Copies the feeders. */
   public Scenario {
-    Objects.requireNonNull(body, "body"); // else first noticed by every iteration
+    Objects.requireNonNull(body, "body"); // fail now, not in every iteration
     feeders = List.copyOf(feeders);
   }
 

@@ -59,7 +59,7 @@ final class Cli {
     try {
       Configuration configuration = Configuration.of(console, all);
       CommandLine line = commandLine(configuration, all);
-      if (!configuration.isKnownTo(line)) { // to read all commands takes a third of a second
+      if (!configuration.isKnownTo(line)) { // loading all commands takes a third of a second
         configuration.requireKnown(commandLine(configuration, List.of()));
       }
       line.setExecutionExceptionHandler((thrown, command, parsed) -> failed(thrown, verbose));
@@ -85,7 +85,7 @@ final class Cli {
     Map<String, Supplier<Object>> commands = commands(configuration);
     String asked = arguments.isEmpty() ? "" : arguments.getFirst();
     if (commands.containsKey(asked) && !asked.equals(COMPLETION)) {
-      // All the others are read from their annotations otherwise, which takes a third of a second.
+      // Skip the other commands: reading their annotations takes a third of a second.
       commands.keySet().retainAll(Set.of(asked));
     }
     commands.forEach((name, command) -> line.addSubcommand(name, command.get()));

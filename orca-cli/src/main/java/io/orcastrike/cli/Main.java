@@ -31,7 +31,7 @@ public final class Main {
     System.setOut(printed); // what a test prints is not the result
     System.setErr(printed);
     int exitCode = new Cli(console).run(arguments);
-    System.exit(exitCode); // a test may leave threads behind, which must not keep the process
+    System.exit(exitCode); // threads leaked by a test must not keep the process alive
   }
 
   /** Warms up what a run needs, the most urgent first, because CPU is scarce at startup. */

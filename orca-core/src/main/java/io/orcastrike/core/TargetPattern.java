@@ -33,7 +33,7 @@ public record TargetPattern(String host, boolean below, int port) {
     }
     String host = parts.group(2) == null ? parts.group(3) : parts.group(2);
     boolean anyPort = parts.group(4) == null;
-    // A target says how a host is written, so that both are written alike.
+    // Let Target normalize the host, so that both use the same form.
     Target named = new Target(host, anyPort ? 1 : Integer.parseInt(parts.group(4)));
     return new TargetPattern(named.host(), parts.group(1) != null, anyPort ? 0 : named.port());
   }

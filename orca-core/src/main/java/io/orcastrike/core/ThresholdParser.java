@@ -42,7 +42,7 @@ public final class ThresholdParser {
     this.text = text;
     Matcher read = null;
     int at = 0;
-    // A name may hold a < or > too: the last one that is followed by a bound counts.
+    // A name may contain < or > too: use the last one followed by a bound.
     for (int i = text.length() - 1; i > 0 && read == null; i--) {
       if (text.charAt(i) == '<' || text.charAt(i) == '>') {
         Matcher matcher = BOUND.matcher(text.substring(i + 1));

@@ -85,7 +85,7 @@ public final class Distribution {
   public double mean() {
     double sum = 0;
     Histogram values = histogram();
-    // Not by the library's own mean, which walks by an iterator that all callers share.
+    // Avoid the library's mean: it uses an iterator shared by all callers.
     for (HistogramIterationValue value : values.recordedValues()) {
       sum +=
           (double) values.medianEquivalentValue(value.getValueIteratedTo())

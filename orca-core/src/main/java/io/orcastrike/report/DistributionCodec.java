@@ -32,7 +32,7 @@ final class DistributionCodec {
   static byte[] encode(Histogram histogram) {
     ByteBuffer plain = ByteBuffer.allocate(histogram.getNeededByteBufferCapacity());
     int length = histogram.encodeIntoByteBuffer(plain);
-    // The room depends on how the values were collected; the largest value does not.
+    // The capacity depends on how values were collected; the maximum does not.
     plain.putLong(HIGHEST_AT, Math.max(2, histogram.getMaxValue()));
     return deflate(plain.array(), length);
   }

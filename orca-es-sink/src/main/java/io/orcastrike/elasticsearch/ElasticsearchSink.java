@@ -110,7 +110,7 @@ public final class ElasticsearchSink implements IntervalSink {
   public void ended(RunReport report) throws IOException, InterruptedException {
     RunDocuments run = new RunDocuments(report.info(), settings.streams, settings.service);
     if (outbox == null) {
-      open(report.info()); // it never began to load
+      open(report.info()); // the load never began
     }
     EventDocuments told = events == null ? new EventDocuments(run) : events;
     BulkBuffer last = Objects.requireNonNull(outbox);

@@ -37,7 +37,7 @@ record RequestError(int status, @Nullable ErrorCause cause) {
     try (InputStream body = response.getEntity().getContent()) {
       return new RequestError(status, ErrorResponse.of(error -> error.withJson(body)).error());
     } catch (IOException | RuntimeException e) {
-      return new RequestError(status, null); // a page of a proxy, for people
+      return new RequestError(status, null); // e.g. a proxy's HTML page
     }
   }
 }

@@ -34,7 +34,7 @@ final class TemplateCheck {
       connection
           .client()
           .indices()
-          .getIndexTemplate(request -> request.name(IndexTemplates.METRICS)); // the last installed
+          .getIndexTemplate(request -> request.name(IndexTemplates.METRICS)); // installed last
     } catch (ElasticsearchException e) {
       if (e.status() == 404 && templates) {
         throw new MissingTemplatesException();

@@ -104,7 +104,7 @@ public final class AccessToken implements AutoCloseable {
       try {
         return endpoint.ask(Map.of("grant_type", "refresh_token", "refresh_token", last.refresh()));
       } catch (IOException e) {
-        // It may have expired, or been used: the credentials are as good.
+        // It may be expired or already used: fall back to credentials.
       }
     }
     return endpoint.ask(form);

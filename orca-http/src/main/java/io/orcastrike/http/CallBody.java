@@ -45,7 +45,7 @@ sealed interface CallBody extends RequestBody {
           return new File(file, Files.size(file));
         }
       } catch (IOException e) {
-        // told below
+        // thrown below
       }
       throw new IllegalArgumentException("a body must be a file that can be read, was " + file);
     }

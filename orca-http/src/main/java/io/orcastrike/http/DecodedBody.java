@@ -36,7 +36,7 @@ final class DecodedBody {
    */
   KeptBody keep(long maxBytes) throws IOException {
     try {
-      // What cannot be compressed becomes a little longer by it.
+      // Incompressible data grows slightly when compressed.
       long max = encoding == null ? maxBytes : maxBytes + maxBytes / 1_000 + 100;
       return new KeptBody(reply.readAll(max), encoding, maxBytes, call);
     } catch (ResponseTooLargeException e) {
@@ -56,7 +56,7 @@ final class DecodedBody {
         count = decoded.read(some, 0, (int) Math.min(PIECE, max - beginning.size()));
       }
     } catch (IOException e) {
-      // what the status says matters more than a body that breaks off
+      // the status matters more than a truncated body
     }
     return new KeptBody(beginning.toByteArray(), null, max, call);
   }

@@ -76,7 +76,7 @@ final class EchoServer implements AutoCloseable {
       for (int answers = 0; answers < ANSWERS; ) {
         int count = in.read(head, to, head.length - to);
         if (count <= 0) {
-          return; // hung up, or no end of it
+          return; // hung up, or head too long
         }
         to += count;
         if (isWhole(head, to)) {

@@ -81,7 +81,7 @@ public final class Form {
     if (buttons.contains(name)) {
       changed.removeIf(field -> buttons.contains(field.name()));
     }
-    // A button, or a box that was not ticked, has no place yet.
+    // A button or an unchecked box is not in the list yet.
     int place = changed.stream().map(Field::name).toList().indexOf(name);
     changed.removeIf(field -> field.name().equals(name));
     changed.add(place < 0 ? changed.size() : place, filled);

@@ -284,7 +284,7 @@ public final class HttpCall {
     } else {
       String given = address.target().substring(path.length());
       query = given.length() > 1 ? new StringBuilder(given.substring(1)) : query;
-      if (!DefaultHeaders.isAmong(headers, "Origin")) { // protection against CSRF may ask for it
+      if (!DefaultHeaders.isAmong(headers, "Origin")) { // CSRF protection may require it
         header("Origin", form.origin());
       }
       if (form.isMultipart()) {

@@ -27,7 +27,7 @@ final class HttpStep {
     String name = call.step() == null ? route.name() : call.step();
     try {
       Response received = iteration.step(name, this::exchange);
-      received.decode(); // which is no time of the target's
+      received.decode(); // outside the step's timing
       return received;
     } catch (IOException | InterruptedException | RuntimeException e) {
       throw e;

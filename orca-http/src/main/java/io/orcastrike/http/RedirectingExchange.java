@@ -52,7 +52,7 @@ final class RedirectingExchange {
       WireRequest request = request(hop, followed == 0);
       PhaseTimings timings = new PhaseTimings();
       try (WireResponse reply = user.connections().exchange(hop.origin(), request, timings)) {
-        if (DefaultHeaders.isAmong(call.headers(), "Connection")) { // which says close
+        if (DefaultHeaders.isAmong(call.headers(), "Connection")) { // always "close"
           reply.last();
         }
         keepCookies(hop, reply.head());

@@ -124,7 +124,7 @@ public final class OrcaRunner {
                   message.toString(), failed.getExpected(), failed.getActual(), failed.getCause()));
       case AssertionError any when error.getClass() == AssertionError.class ->
           inPlaceOf(error, new AssertionError(message.toString(), any.getCause()));
-      case AssertionError other -> other; // such as many failures at once, which a tool may read
+      case AssertionError other -> other; // e.g. multiple failures, which a tool may inspect
     };
   }
 

@@ -21,8 +21,7 @@ public record Coordinates(
   private static final Pattern TEXT =
       Pattern.compile("([^:#]*):([^:#]*):([^:#]*)(?:[:#](.*))?", Pattern.DOTALL);
 
-  // What a repository may call a folder; so neither a path leads out of it, nor a line out of a
-  // log.
+  // A valid repository folder name. Prevents path traversal and log injection.
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.+-]{0,199}");
   private static final Pattern CLASS = Pattern.compile("[\\p{L}_$][\\p{L}\\p{N}_$.]{0,499}");
   private static final Pattern TIMESTAMP = Pattern.compile("(.*-)?\\d{8}\\.\\d{6}-\\d+");

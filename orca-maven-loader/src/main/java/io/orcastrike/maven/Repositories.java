@@ -28,7 +28,7 @@ import org.eclipse.aether.repository.RepositoryPolicy;
  * profiles.
  */
 final class Repositories implements AutoCloseable {
-  // Where the library keeps its connections, which it closes when they are collected as garbage.
+  // The key of the library's connections, which it closes only on garbage collection.
   private static final String CONNECTIONS = "org.eclipse.aether.transport.http.GlobalState";
 
   private final Context context;
@@ -53,7 +53,7 @@ final class Repositories implements AutoCloseable {
             .addRepositoriesOp(AddRepositoriesOp.PREPEND)
             .keepBareRepositories(true)
             .offline(options.offline())
-            // A POM cannot add a repository: where files come from is not the test's affair.
+            // A POM cannot add a repository: tests must not choose where files come from.
             .ignoreArtifactDescriptorRepositories(true)
             .checksumPolicy(ChecksumPolicy.FAIL)
             .snapshotUpdatePolicy(SnapshotUpdatePolicy.ALWAYS)
@@ -65,8 +65,8 @@ final class Repositories implements AutoCloseable {
                     options.connectMillis(),
                     ConfigurationProperties.REQUEST_TIMEOUT,
                     options.requestMillis(),
-                    // The file of a snapshot that is loaded is the one with the timestamp: no
-                    // later build is copied over it.
+                    // Load snapshots from the timestamped file, which later builds
+                    // never overwrite.
                     "aether.artifactResolver.snapshotNormalization",
                     false));
     options.localRepository().ifPresent(overrides::withLocalRepositoryOverride);
@@ -168,7 +168,7 @@ final class Repositories implements AutoCloseable {
         connections.close();
       }
     } catch (IOException e) {
-      // they are closed for good, or were before
+      // they are unusable either way
     } finally {
       context.close();
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The errors from all repositories for a failed request. */
 final class RepositoryErrors {
-  // A later answer of the same repository is about the file itself, after what names its version.
+  // One error per repository: the one whose kind sorts first, or the earlier on a tie.
   private final Map<String, RepositoryError> byRepository = new LinkedHashMap<>();
 
   RepositoryErrors(List<? extends Throwable> thrown) {

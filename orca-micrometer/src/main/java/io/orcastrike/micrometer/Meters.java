@@ -100,7 +100,7 @@ final class Meters {
     if (type == Meter.Type.COUNTER) {
       FunctionCounter.builder(PREFIX + name, value, Value::number).tags(all).register(registry);
     } else {
-      // Counters do not hold what they show; gauges, which hold these meters, do it for them.
+      // Counters hold their values weakly; gauges keep them alive through this object.
       Gauge.builder(PREFIX + name, this, unused -> value.number)
           .strongReference(true)
           .tags(all)

@@ -27,7 +27,7 @@ final class SeriesMeterUpdater {
     Tags its = key.isIteration() ? tags : tags.and("step", key.step());
     meters.count(what, its.and("outcome", MeterUpdater.word(key.outcome())), series.count());
     if (key.outcome() != Outcome.SUCCEEDED) {
-      return; // latencies are those of successes, as thresholds judge them
+      return; // latencies cover successes only, as in thresholds
     }
     if (key.isIteration()) {
       quantiles(meters, "iterations.response", its, series.response());

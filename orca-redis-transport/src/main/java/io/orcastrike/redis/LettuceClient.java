@@ -126,7 +126,7 @@ final class LettuceClient implements AutoCloseable {
         .withPort(host.port())
         .withSsl(address.tls())
         .withTimeout(timing.answer())
-        // Not sent then: CLIENT SETINFO would need a permission.
+        // Skips CLIENT SETINFO, which would need a permission.
         .withLibraryName("")
         .withLibraryVersion("")
         .build();

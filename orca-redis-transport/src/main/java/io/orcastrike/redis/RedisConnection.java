@@ -94,7 +94,7 @@ final class RedisConnection implements AutoCloseable {
   }
 
   void unsubscribe(String channel) {
-    // Not waited for: what still comes has no reader.
+    // No need to wait: late messages have no reader.
     var unused = receiving.async().unsubscribe(channel);
   }
 

@@ -42,7 +42,7 @@ final class RedisConnector {
       } catch (IOException e) {
         failures.add(e);
       } catch (RuntimeException e) {
-        // Of who was asked for the password, or of the client library: there is a next time.
+        // From the password supplier or the client library; a retry may succeed.
         failures.add(new RedisReplies("the Redis at " + host).explained(e));
       }
     }

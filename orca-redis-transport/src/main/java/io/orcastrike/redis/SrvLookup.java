@@ -42,7 +42,7 @@ final class SrvLookup {
    *
    * @throws IOException if there are none or the lookup fails; the message names the DNS server
    */
-  @SuppressWarnings("BanJNDI") // what is asked is DNS alone, whose answers are texts, not objects
+  @SuppressWarnings("BanJNDI") // DNS queries only, which return text, not objects
   List<HostAndPort> hosts(ServiceName name) throws IOException {
     String asked = server == null ? "of this machine" : "at " + server;
     try {

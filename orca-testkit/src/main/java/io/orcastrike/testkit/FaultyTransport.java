@@ -118,7 +118,7 @@ public final class FaultyTransport implements Transport {
         }
         long until = first == null || end - first.due < 0 ? end : first.due;
         if (late.size() == MAX_LATE) {
-          late.remove(); // the oldest is given up, as every subscription does
+          late.remove(); // drop the oldest, as every subscription does
         }
         Optional<byte[]> arrived = arriving.next(Duration.ofNanos(until - now));
         if (arrived.isPresent()) {

@@ -17,7 +17,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * port one time in 12,000.
  */
 public final class FreePort {
-  // Linux gives away ports from 32,768 on. The bus of a Redis cluster is 10,000 above its port.
+  // Linux's ephemeral ports start at 32,768. A Redis cluster bus uses its port plus 10,000.
   private static final int FIRST = 10_000;
   private static final int COUNT = 12_000;
   private static final int ATTEMPTS = 1_000;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 final class ProcessTree implements AutoCloseable {
   private static final double TICKS_A_SECOND = 100; // the unit of /proc on every Linux
-  private static final int USER_TIME = 11; // of the fields after the name, which may hold blanks
+  private static final int USER_TIME = 11; // index after the name, which may contain spaces
   private static final long PAGE_BYTES = 4_096;
 
   private final Process process;

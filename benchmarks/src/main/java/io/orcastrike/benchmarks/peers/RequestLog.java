@@ -47,7 +47,7 @@ final class RequestLog {
 
   void answered(int number, long nanos) {
     answered[number] = nanos;
-    lastAnswered = number; // so that others see it
+    lastAnswered = number; // publishes the write
   }
 
   /**

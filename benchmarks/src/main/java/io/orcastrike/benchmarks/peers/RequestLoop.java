@@ -106,7 +106,7 @@ final class RequestLoop implements Runnable {
         maxOpen = Math.max(maxOpen, open);
       }
     } catch (IOException e) {
-      // the client was gone before it was let in, or there are no files left: others go on
+      // the client left before accept, or file descriptors ran out: keep serving
       System.err.println("a connection was not taken: " + e.getMessage());
     }
   }

@@ -25,9 +25,8 @@ public final class CompletionCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @SuppressWarnings("NullAway.Init")
-  public // picocli sets the spec
-  CompletionCommand(Console console) {
+  @SuppressWarnings("NullAway.Init") // picocli sets the spec
+  public CompletionCommand(Console console) {
     this.console = console;
   }
 

@@ -65,9 +65,8 @@ public final class DemoCommand implements Callable<Integer> {
   @Mixin private OutputOptions output = new OutputOptions();
   @Mixin private CommonOptions common = new CommonOptions();
 
-  @SuppressWarnings("NullAway.Init")
-  public // picocli sets the spec
-  DemoCommand(Console console, Configuration configuration) {
+  @SuppressWarnings("NullAway.Init") // picocli sets the spec
+  public DemoCommand(Console console, Configuration configuration) {
     this.console = console;
     this.configuration = configuration;
   }

@@ -108,7 +108,7 @@ public final class DoctorCommand implements Callable<Integer> {
       checks.redis(new SwarmConnector(console, swarms).address(), role.onRedis(), namespace());
     }
     AllowedSources.of(allowed, console.directory()).paths().forEach(checks::allowed);
-    maven.loader(console); // refuses what is no repository
+    maven.loader(console); // rejects invalid repositories
     maven.repositories().forEach((id, url) -> checks.repository(id, URI.create(url)));
     trusted.forEach(file -> checks.key(console.directory().resolve(file), false));
     if (key != null) {

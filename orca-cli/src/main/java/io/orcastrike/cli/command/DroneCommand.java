@@ -179,7 +179,7 @@ public final class DroneCommand implements Callable<Integer> {
             () -> {
               finish(drone);
               if (living != null) {
-                living.close(); // what a signal's end must not leave behind
+                living.close(); // remove the file on a signal, too
               }
             },
             "orca-drone-exit");

@@ -94,9 +94,8 @@ public final class FindCommand implements Callable<Integer> {
   @Mixin private MavenOptions maven = new MavenOptions();
   @Mixin private CommonOptions common = new CommonOptions();
 
-  @SuppressWarnings("NullAway.Init")
-  public // picocli sets the spec
-  FindCommand(Console console, Configuration configuration) {
+  @SuppressWarnings("NullAway.Init") // picocli sets the spec
+  public FindCommand(Console console, Configuration configuration) {
     this.console = console;
     this.configuration = configuration;
   }

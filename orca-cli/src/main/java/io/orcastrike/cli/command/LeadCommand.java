@@ -89,9 +89,8 @@ public final class LeadCommand implements Callable<Integer> {
   @Mixin private OutputOptions output = new OutputOptions();
   @Mixin private CommonOptions common = new CommonOptions();
 
-  @SuppressWarnings("NullAway.Init")
-  public // picocli sets the spec
-  LeadCommand(Console console, Configuration configuration) {
+  @SuppressWarnings("NullAway.Init") // picocli sets the spec
+  public LeadCommand(Console console, Configuration configuration) {
     this.console = console;
     this.configuration = configuration;
   }

@@ -82,9 +82,8 @@ public final class RunCommand implements Callable<Integer> {
   @Mixin private MavenOptions maven = new MavenOptions();
   @Mixin private CommonOptions common = new CommonOptions();
 
-  @SuppressWarnings("NullAway.Init")
-  public // picocli sets the spec
-  RunCommand(Console console, Configuration configuration) {
+  @SuppressWarnings("NullAway.Init") // picocli sets the spec
+  public RunCommand(Console console, Configuration configuration) {
     this.console = console;
     this.configuration = configuration;
   }

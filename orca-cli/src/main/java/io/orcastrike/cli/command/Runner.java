@@ -72,7 +72,7 @@ final class Runner {
     }
     Optional<LivePageLauncher> view = LivePageLauncher.open(console, output);
     view.ifPresent(seen -> builder.sink(seen.page()));
-    // Whoever does not ask for it does not load its classes.
+    // Prometheus classes are loaded only if requested.
     try (PrometheusEndpoint metrics =
             output.prometheus == null ? null : PrometheusEndpoint.open(console, output.prometheus);
         LivePageLauncher opened = view.orElse(null);

@@ -54,7 +54,7 @@ public final class CheckList {
     try {
       return Files.readAllLines(Path.of(file)).stream().findFirst();
     } catch (IOException e) {
-      return Optional.empty(); // another system
+      return Optional.empty(); // not Linux
     }
   }
 

@@ -41,7 +41,7 @@ record FilePermissionChecks(Path file, boolean secret) implements Check {
     try {
       return Files.getPosixFilePermissions(file).stream().anyMatch(OPEN::contains);
     } catch (UnsupportedOperationException e) {
-      return false; // a file system without such rights
+      return false; // not a POSIX file system
     }
   }
 

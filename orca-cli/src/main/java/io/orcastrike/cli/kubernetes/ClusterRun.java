@@ -106,7 +106,7 @@ public final class ClusterRun implements AutoCloseable {
           if (isLate) {
             return pod.name();
           }
-          isLate = true; // drones that are not there a second later say why
+          isLate = true; // poll once more, to report why drones are pending
         }
       }
       Thread.sleep(BETWEEN_LOOKS);
@@ -145,7 +145,7 @@ public final class ClusterRun implements AutoCloseable {
             });
     Thread.ofVirtual().start(fetching);
     PodState leader = leader(pod);
-    for (int lines = -1; !leader.hasEnded() || lines < 0; lines = 0) { // -1: from its beginning
+    for (int lines = -1; !leader.hasEnded() || lines < 0; lines = 0) { // -1: the whole log
       if (lines < 0 || !fetching.isDone()) { // else it has ended, and the cluster will soon know
         show(pod, terminal && !leader.hasEnded(), lines);
       }

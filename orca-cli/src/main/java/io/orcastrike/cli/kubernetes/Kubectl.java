@@ -80,7 +80,7 @@ public final class Kubectl {
       Path said = Files.createTempFile("orca-kubectl", ".log");
       try {
         Process process = start(process(arguments).redirectError(said.toFile()));
-        // Not by --request-timeout: with it, a kubectl in a pod ignores the pod's service account.
+        // Avoid --request-timeout: it makes kubectl in a pod ignore the pod's service account.
         CompletableFuture<Process> ended = process.onExit().orTimeout(MAX_SECONDS, SECONDS);
         var unused =
             ended.exceptionally(
@@ -91,7 +91,7 @@ public final class Kubectl {
         try (OutputStream in = process.getOutputStream()) {
           in.write(input.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-          // It has ended without reading, and says why.
+          // It exited without reading; stderr says why.
         }
         String printed =
             new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -132,7 +132,7 @@ public final class RunObjects {
     ArrayNode items = volume.putArray("items");
     files.forEach(
         (path, bytes) -> {
-          String key = "file-" + items.size(); // a key can be no path
+          String key = "file-" + items.size(); // keys cannot be paths
           data.put(key, bytes);
           items.addObject().put("key", key).put("path", path);
         });

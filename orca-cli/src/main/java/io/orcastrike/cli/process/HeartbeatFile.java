@@ -53,8 +53,8 @@ public final class HeartbeatFile implements AutoCloseable {
   static HeartbeatFile start(Path file, BooleanSupplier alive, Duration every) throws CliException {
     HeartbeatFile started = new HeartbeatFile(file.toAbsolutePath(), alive, every);
     try {
-      Files.deleteIfExists(started.file); // of a drone before
-      Files.writeString(started.next, ""); // so that it is known now whether it can be
+      Files.deleteIfExists(started.file); // from an earlier drone
+      Files.writeString(started.next, ""); // fail early if it is not writable
       Files.delete(started.next);
     } catch (IOException e) {
       throw CliException.of(

@@ -46,7 +46,7 @@ public final class LogbackSetup extends ContextAwareBase implements Configurator
     Logger root = loggers.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     root.setLevel(Level.toLevel(System.getProperty(LEVEL), Level.WARN));
     root.addAppender(appender);
-    // They tell as errors what the transport itself retries and reports.
+    // These log failures that the transport already retries and reports.
     loggers.getLogger("io.lettuce").setLevel(Level.ERROR);
     loggers.getLogger("io.netty").setLevel(Level.ERROR);
     loggers

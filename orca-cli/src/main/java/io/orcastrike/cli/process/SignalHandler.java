@@ -113,7 +113,7 @@ public final class SignalHandler implements AutoCloseable {
             return null;
           });
     } catch (ReflectiveOperationException e) {
-      return action; // which handle() then does not take
+      return action; // handle() will reject it
     }
   }
 }

@@ -13,7 +13,7 @@ public final class StartupProperties {
   /** Sets the properties. Call this first. */
   public static void answer() {
     answer("slf4j.provider", LogbackProvider.class.getName());
-    answer("slf4j.internal.verbosity", "WARN"); // else it says that it was told
+    answer("slf4j.internal.verbosity", "WARN"); // else it logs the provider
     answer("picocli.disable.closures", "true"); // else it looks for Groovy
     answer("io.netty.jfr.enabled", "false"); // else the Redis client loads the Flight Recorder
     answer("io.lettuce.core.jfr", "false");

@@ -55,8 +55,8 @@ public final class TimeSlice {
       for (Path thread : threads) {
         shorten(thread, numbers, syscall);
       }
-    } catch (Throwable e) { // what a method handle declares
-      // They stay as they are. Nothing is logged: the command may have still to say how much.
+    } catch (Throwable e) { // declared by MethodHandle
+      // Leave the time slices unchanged. Do not log: the log level may not be set yet.
     }
   }
 

@@ -84,7 +84,7 @@ final class CallWriter {
     if (isLogin && exchange.isPage() && exchange.passwordInputs().isEmpty()) {
       pieces.add(".require(LOGGED_IN)");
     }
-    // The page gives the address, which may have another id each time.
+    // The URL comes from the page, and its id may change each time.
     String name = isLogin ? "log in" : exchange.method() + " " + path(new ArrayList<>());
     pieces.addFirst("user.step(%s)".formatted(quoted(name)));
     StringBuilder code =

@@ -47,7 +47,7 @@ record RecordedForm(
 
   /** Returns the shortest unique suffix of the form's CSS path. */
   private static String selector(FormElement form) {
-    // jsoup writes the number of a child in the digits of the locale, and cannot read those.
+    // jsoup writes child indexes in the locale's digits, but cannot parse them.
     String path =
         Pattern.compile("\\p{Nd}")
             .matcher(form.cssSelector())

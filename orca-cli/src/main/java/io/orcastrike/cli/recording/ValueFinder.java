@@ -147,7 +147,7 @@ final class ValueFinder {
         }
       }
     } catch (IOException e) {
-      // It is no JSON after all, and is searched as text.
+      // Not JSON after all, so it is searched as text.
     }
     return Optional.empty();
   }

@@ -89,7 +89,7 @@ final class Variables {
       row.put(name, value);
       return "it.row(users).text(%s)".formatted(quoted(name));
     }
-    // A password such as "admin" is a name and a path, too.
+    // A password like "admin" may also be a name or path.
     boolean isRepeated = secretsByValue.containsKey(value) && ValueFinder.isGenerated(value);
     return correlate(call, field)
         .orElseGet(

@@ -48,7 +48,7 @@ record Visit(List<Exchange> exchanges, Map<String, Integer> leftOut, boolean isS
         leftOut.merge("pictures, scripts and styles", 1, Integer::sum);
       } else if (!isWanted && !pages.isEmpty()) {
         leftOut.merge("calls to " + each.uri().getHost(), 1, Integer::sum);
-      } else if (!each.method().equals("OPTIONS")) { // which browsers send by themselves
+      } else if (!each.method().equals("OPTIONS")) { // browsers send these on their own
         kept.add(each);
       }
     }

@@ -76,7 +76,7 @@ final class BuildProcess {
     console.screen().line("orca: " + doing + console.screenLook().text(" …", " ..."));
     try {
       Path log = Files.createTempFile("orca-" + program, ".log");
-      log.toFile().deleteOnExit(); // should a signal end this process meanwhile
+      log.toFile().deleteOnExit(); // in case a signal kills this process
       try {
         int exitCode = start(folder, command, environment, log);
         String text = new String(Files.readAllBytes(log), Charset.defaultCharset());

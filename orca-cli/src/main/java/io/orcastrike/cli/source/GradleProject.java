@@ -54,7 +54,7 @@ final class GradleProject extends TestProject {
               + " old, or no network",
           "cd %s && gradle classes".formatted(ShellQuoting.quote(folder.toString())));
     }
-    // Folders are there only for what the project has: sources, or resources.
+    // An output folder exists only if there are sources or resources for it.
     return Stream.of(answer.get().substring(ANSWER.length()).split(File.pathSeparator, -1))
         .map(Path::of)
         .filter(Files::exists)

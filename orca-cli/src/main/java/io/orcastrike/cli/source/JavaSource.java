@@ -64,7 +64,7 @@ public final class JavaSource {
     }
     List<Path> libraries = libraries();
     List<Path> classPath = new ArrayList<>(libraries);
-    classPath.add(file.toAbsolutePath().normalize().getParent()); // for the files of feeders
+    classPath.add(file.toAbsolutePath().normalize().getParent()); // for feeder files
     return TestFiles.compiled(file, compile(libraries), classPath, className)::find;
   }
 
@@ -111,7 +111,7 @@ public final class JavaSource {
   }
 
   private List<Path> libraries() throws CliException {
-    List<String> dependencies = named(DEPENDENCIES); // as JBang writes them
+    List<String> dependencies = named(DEPENDENCIES); // JBang syntax
     for (String each : dependencies) {
       if (!Coordinates.isCoordinates(each)) {
         throw CliException.of(

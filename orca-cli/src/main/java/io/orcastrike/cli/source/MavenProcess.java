@@ -58,7 +58,7 @@ final class MavenProcess {
         if (!String.valueOf(e.getMessage()).contains("io.orcastrike:")) {
           throw e;
         }
-        // Maven misses what was just put there: it has another local repository by now.
+        // Maven cannot find Orca's artifacts: its local repository has changed.
       }
     }
     provideOrca(LocalRepository.of(this, root, module));

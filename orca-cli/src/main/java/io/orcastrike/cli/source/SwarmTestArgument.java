@@ -143,7 +143,7 @@ public record SwarmTestArgument(
     if (address == null
         || (Coordinates.isCoordinates(given)
             && !Files.exists(console.directory().resolve(address.file())))) {
-      return given; // which the loader says more about
+      return given; // the loader reports any error
     }
     Path file = console.directory().resolve(address.file()).toAbsolutePath().normalize();
     return file + address.className().map(name -> "#" + name).orElse("");

@@ -220,7 +220,7 @@ public final class LiveBlock {
                   millis(series.judged(), 99),
                   TerminalText.threeDigits(series.count() / seconds));
       if (!line.fits(piece)) {
-        break; // a faster one that does fit is not the next
+        break; // do not skip to a faster one that fits
       }
       line.add(piece);
       separator = look.text(" · ", " | ");

@@ -49,7 +49,7 @@ public final class ProgressLog implements ResultSink {
 
   @Override
   public void ended(RunReport report) {
-    // the summary tells
+    // left to the summary
   }
 
   static String line(Progress progress) {

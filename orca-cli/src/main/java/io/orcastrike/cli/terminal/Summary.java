@@ -121,8 +121,7 @@ public final class Summary {
       lines.add("  " + String.join("  ", rest));
     }
     long due = report.timeline().stream().mapToLong(Interval::target).sum();
-    // After the load nothing is due any more: waiting for the last to end is no part of the
-    // average.
+    // Nothing is due after the load ends, so the average excludes the drain time.
     double elapsed = report.elapsed().toNanos() / 1e9;
     double planned = report.info().planned().toNanos() / 1e9;
     boolean steered = report.steering().stream().anyMatch(SteeringEvent::accepted);

@@ -43,7 +43,7 @@ final class TerminalDisplay implements AutoCloseable {
       return new TerminalDisplay(
           TerminalBuilder.builder()
               .systemOutput(SystemOutput.SysErr)
-              .nativeSignals(false) // they are the command's own
+              .nativeSignals(false) // the command handles them
               .color(look.color())
               .build());
     } catch (IOException e) {
@@ -59,7 +59,7 @@ final class TerminalDisplay implements AutoCloseable {
     attributes.setLocalFlag(LocalFlag.ECHO, false);
     attributes.setControlChar(ControlChar.VMIN, 0);
     attributes.setControlChar(ControlChar.VTIME, 1);
-    terminal.setAttributes(attributes); // JLine's raw mode has no signals any more
+    terminal.setAttributes(attributes); // JLine's raw mode disables signals
   }
 
   /** Returns the next key; negative on timeout. */
@@ -143,7 +143,7 @@ final class TerminalDisplay implements AutoCloseable {
     terminal.puts(Capability.clr_eos);
     terminal.flush();
     size = now;
-    display = display(terminal, size); // the other one believes its cursor to be where it was
+    display = display(terminal, size); // the old one has a stale cursor position
   }
 
   private static Display display(Terminal terminal, Size size) {

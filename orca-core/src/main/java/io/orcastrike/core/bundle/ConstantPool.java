@@ -53,7 +53,7 @@ final class ConstantPool {
       places[i] = at;
       int kind = classFile[at];
       at += 1 + length(kind, at + 1);
-      i += kind == 5 || kind == 6 ? 1 : 0; // a long or double takes two places
+      i += kind == 5 || kind == 6 ? 1 : 0; // a long or double takes two slots
     }
     if (at > classFile.length) {
       throw new IOException("a class file must not end within its constants");

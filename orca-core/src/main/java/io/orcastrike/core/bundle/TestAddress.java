@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * @param className empty: the only test there is
  */
 public record TestAddress(Path file, Optional<String> className) {
-  // At most one character before the colon is a drive of Windows, as in C:\tests\shop.jar.
+  // A single character before the colon is a Windows drive, as in C:\tests\shop.jar.
   private static final Pattern WITH_CLASS =
       Pattern.compile("(.{2,})[#:]([\\p{L}_$][\\p{L}\\p{N}_$.]*)");
 

@@ -166,7 +166,7 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
     try {
       ClassPathResource content = containers.find(name);
       return content == null ? null : content.open();
-    } catch (IOException | IllegalStateException e) { // as the JDK's: unreadable is not there
+    } catch (IOException | IllegalStateException e) { // as in the JDK: treat as missing
       return null;
     }
   }

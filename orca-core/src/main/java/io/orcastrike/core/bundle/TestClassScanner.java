@@ -109,7 +109,7 @@ final class TestClassScanner {
     if (before != null) {
       return before;
     }
-    known.put(name, Kin.ORPHAN); // a class that descends from itself
+    known.put(name, Kin.ORPHAN); // guards against cyclic inheritance
     Kin kin = find(name, generation + 1);
     known.put(name, kin);
     return kin;
@@ -152,7 +152,7 @@ final class TestClassScanner {
       ClassFileHeader header = ClassFileHeader.of(bytes);
       return header.name().equals(name) ? header : null;
     } catch (IOException e) {
-      return null; // no class file, so no candidate
+      return null; // not a class file, so skip it
     }
   }
 }

@@ -50,7 +50,7 @@ final class TestPackages {
         loader.makePackage(name, titles, titles.isSealed() ? from.location() : null);
         return;
       } catch (IllegalArgumentException e) {
-        known = loader.definedPackage(name); // another thread was first
+        known = loader.definedPackage(name); // another thread won
       }
     }
     if (known != null

@@ -228,7 +228,7 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
           return true;
         }
       } catch (InterruptedException e) {
-        // stopped, which ends the loop, or steered, which does not concern what is due already
+        // stopping ends the loop; steering does not affect arrivals that are already due
       }
     }
     return false;

@@ -28,7 +28,7 @@ final class InFlight {
   /** Adds an iteration of a user who has entered; false when closed. */
   boolean begin(IterationRun iteration) {
     iteration.owner().begins(iteration);
-    // Whoever closes looks at the users afterwards: one of the two sees the other.
+    // Closing sets the flag, then scans the users, so one side sees the other.
     if (closed) {
       end(iteration);
       return false;

@@ -70,7 +70,7 @@ final class IterationDriver implements WorkloadDriver {
       admitted.incrementAndGet();
       run.counts().planned(iteration.isWarmUp(), now);
       iteration.run(now, now);
-      Thread.interrupted(); // the author's code may have left it set
+      Thread.interrupted(); // test code may have left the flag set
     }
   }
 

@@ -81,7 +81,7 @@ public final class IterationRun implements Iteration {
     try {
       scenario.body().run(this);
     } catch (Throwable e) {
-      // Whatever an author's code throws is a result of the iteration.
+      // Anything test code throws is the iteration's result.
       failure = e;
     }
     if (ended.compareAndSet(false, true)) {
@@ -137,7 +137,7 @@ public final class IterationRun implements Iteration {
       recorder.slow(number, user.number(), outcome, start, end, response, service, trail);
     }
     if (failure != null && counted.isNew(failure)) {
-      recorder.error(trail.step(), failure, trail.trace()); // one that is cut is within a step
+      recorder.error(trail.step(), failure, trail.trace()); // may be interrupted mid-step
     }
   }
 

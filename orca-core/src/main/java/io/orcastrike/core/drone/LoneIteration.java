@@ -53,7 +53,7 @@ public final class LoneIteration implements AutoCloseable {
   public static LoneIteration first(Schedule schedule, int scenario) {
     long number = 0;
     while (schedule.scenarioOf(number) != scenario) {
-      number++; // each comes within as many numbers as the weights sum to
+      number++; // bounded by the sum of the weights
     }
     return new LoneIteration(schedule, number);
   }

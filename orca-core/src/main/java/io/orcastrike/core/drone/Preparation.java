@@ -190,7 +190,7 @@ public final class Preparation {
     }
     try {
       loaded.test().prepare(test);
-      // Afterwards, as a client that was opened may have warmed the engine up with itself.
+      // After prepare, since opening a client may already have warmed up the engine.
       settings.warmUp().warm(test.plan());
       settings.warmUp().rest(test.plan());
     } catch (Exception | Error e) {
@@ -207,7 +207,7 @@ public final class Preparation {
   }
 
   private void cleanUp(DroneTestContext test) throws InterruptedException {
-    // What interrupted the preparation is not meant for the cleaning up.
+    // An interrupt aimed at the preparation must not affect cleanup.
     Thread.interrupted();
     test.cleanUp().ifPresent(text -> LOG.warn("drone {}: {}", settings.name(), text));
   }

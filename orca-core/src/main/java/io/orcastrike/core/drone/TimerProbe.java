@@ -46,7 +46,7 @@ final class TimerProbe implements Runnable {
         if (!stopped) {
           recorder.probe(now, now - due);
         }
-        due += EVERY; // also while late: what it would have seen meanwhile counts
+        due += EVERY; // even when late, so that missed probes still count
       }
     } catch (InterruptedException e) {
       // stop() wakes this thread, which ends here

@@ -43,7 +43,7 @@ public final class User {
   }
 
   /** Returns the user's resource for a key, creating it if absent. */
-  @SuppressWarnings("unchecked") // a key's maker makes things of one type
+  @SuppressWarnings("unchecked") // each key always maps to one type
   synchronized <T extends AutoCloseable> T keep(Object key, Supplier<T> maker) {
     for (Kept each = kept; each != null; each = each.before) {
       if (each.key.equals(key)) {
@@ -74,7 +74,7 @@ public final class User {
       try {
         thing.close();
       } catch (Exception e) {
-        // The iterations are over and counted, and there may be as many of these as users.
+        // Debug only: the iterations are already counted, and this may occur for every user.
         LOG.debug("what user {} kept could not be closed: {}", number, thing, e);
       }
     }

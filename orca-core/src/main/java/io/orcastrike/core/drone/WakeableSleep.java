@@ -45,7 +45,7 @@ final class WakeableSleep {
         slept = true;
       }
     } catch (InterruptedException e) {
-      // woken, or what remained of an iteration that was cut
+      // woken, or an interrupt left over from an iteration
     } finally {
       naps.remove(nap);
     }
@@ -53,7 +53,7 @@ final class WakeableSleep {
       return slept;
     }
     while (nap.state.get() != AWAKE) {
-      Thread.onSpinWait(); // the interrupt is under way, and must not meet the author's code
+      Thread.onSpinWait(); // an interrupt is coming and must not reach test code
     }
     Thread.interrupted();
     return false;

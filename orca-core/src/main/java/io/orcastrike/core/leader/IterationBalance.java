@@ -41,7 +41,7 @@ public final class IterationBalance {
       CountAggregator sums = told.get(drone);
       Message.FinalReport last = lasts.get(drone);
       boolean complete = last != null && last.sums().equals(sums.build());
-      // What a lost drone did not reach was due all the same.
+      // Iterations a lost drone did not reach were still due.
       Map<String, Long> notReached =
           last == null || lost.contains(drone) ? Map.of() : last.notReached();
       Map<String, Totals> totals = new LinkedHashMap<>();

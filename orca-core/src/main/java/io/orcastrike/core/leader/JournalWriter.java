@@ -87,7 +87,7 @@ public class JournalWriter implements AutoCloseable {
   public void close() throws IOException {
     try (JournalFile first = journal;
         JournalFile second = intervals) {
-      // both are closed, whatever becomes of the other
+      // closes both, even if one fails
     }
   }
 }

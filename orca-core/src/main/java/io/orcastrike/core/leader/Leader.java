@@ -449,7 +449,7 @@ public final class Leader {
             threshold ->
                 endOnce(Verdict.FAILED, "threshold %s ended the run early".formatted(threshold)));
     if (elapsed > steered.durationWithGrace(elapsed).toNanos() + MAX_OVERDUE) {
-      // Also when it was stopped before, and that did not help.
+      // Also applies if an earlier stop had no effect.
       end(new StopReason(Verdict.NOT_COMPLETED, "the run did not end in time", true));
     }
     if (clock.nanos() >= progressAt) {

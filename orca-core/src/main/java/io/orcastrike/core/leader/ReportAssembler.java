@@ -340,7 +340,7 @@ public final class ReportAssembler {
 
   private void addAskedWarnings() {
     if (lasts.isEmpty()) {
-      return; // what prepare would have asked for is not known
+      return; // unknown which parameters prepare would have read
     }
     Set<String> asked = new TreeSet<>(test.asked());
     lasts.values().forEach(last -> asked.addAll(last.asked()));
@@ -358,7 +358,7 @@ public final class ReportAssembler {
 
     static String orca() {
       Class<?> here = Versions.class;
-      // The packages of a named module have no version, the module has.
+      // In a named module, the version is on the module, not the package.
       ModuleDescriptor module = here.getModule().getDescriptor();
       @Nullable String version =
           module == null

@@ -130,7 +130,7 @@ public final class RunSinks {
       addNew(warnings, feed.calls().join(max));
       Delivery delivery = feed.delivery();
       deliveries.add(delivery);
-      // Else it is told where deliveries are, and changes nothing of what was measured.
+      // Otherwise the gap is only listed under deliveries and does not affect the verdict.
       if (!delivery.complete() && feed.isRequired() && JUDGED.contains(report.verdict())) {
         isShort = true;
         reasons.add("%s is missing data: %s".formatted(delivery.sink(), delivery.text()));

@@ -163,7 +163,7 @@ final class SinkRunner {
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception | Error e) {
-      // An error too is the sink's own: it must not end the thread before the run's end.
+      // Catch Errors too: a sink must not kill this thread before the run ends.
       String warning =
           "sink %s failed at the run's %s: %s".formatted(sink.name(), call.what, e.getMessage());
       LOG.warn(warning, e);

@@ -128,7 +128,7 @@ final class PoissonArrivals implements PlannedArrivals {
           "arrivals must be at most %s times the plan's, were more".formatted(MAX_BLOCKS_BEYOND));
     }
     if (blocks >= before.length) {
-      before = counted(before, blocks); // by whomever: they all count the same
+      before = counted(before, blocks); // all threads compute the same counts
     }
   }
 

@@ -137,7 +137,7 @@ public final class CountAggregator {
     long started = complete ? told.started() : Math.max(told.started(), told.ended());
     long interrupted = complete ? told.interrupted() : started - told.succeeded() - told.failed();
     long known = started + told.dropped().total() + notReached;
-    // More than planned is known where it learned too late of a change of the load.
+    // A drone can exceed its plan if it learned of a load change too late.
     long all = Math.max(known, planned.orElse(known));
     return TotalsBuilder.builder()
         .planned(all)

@@ -31,7 +31,7 @@ public final class ErrorSamples {
       int wordOfA = endOfWord(a, i) - i;
       int wordOfB = endOfWord(b, j) - j;
       boolean isNumber = hasDigit(a, i, wordOfA) && hasDigit(b, j, wordOfB);
-      int length = Math.max(1, wordOfA); // between words are single characters
+      int length = Math.max(1, wordOfA); // a separator is one character
       if (!isNumber && (wordOfA != wordOfB || !a.regionMatches(i, b, j, length))) {
         return false;
       }

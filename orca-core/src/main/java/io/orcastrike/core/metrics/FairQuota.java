@@ -37,7 +37,7 @@ final class FairQuota<T> {
 
   /** Admits an item with at least this size if possible, and tells whether it is admitted. */
   boolean admits(int from, T thing, long large) {
-    // Asks once more after a refusal: others may have brought it just before.
+    // Check again after a refusal: another contributor may just have added it.
     return holds(thing, large)
         || (refused.contains(from) ? holds(thing, large) : add(from, thing, large));
   }

@@ -101,7 +101,7 @@ public final class RunAggregator {
     if (snapshot.from() >= covered) {
       seconds.computeIfAbsent(snapshot.from(), second -> new MetricsAggregator()).add(snapshot);
     } else {
-      // Nothing before the covered second may change what was judged; the totals hold it.
+      // Late data must not change seconds already judged; the totals include it.
       seconds.computeIfAbsent(covered, second -> new MetricsAggregator()).add(snapshot);
     }
     if (snapshot.to() - snapshot.from() > 1) {

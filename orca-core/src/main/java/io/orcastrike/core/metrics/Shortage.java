@@ -52,7 +52,7 @@ public enum Shortage {
     try {
       return find(failure);
     } catch (RuntimeException | Error e) {
-      return Optional.empty(); // an author's exception may fail when it is asked
+      return Optional.empty(); // a test's exception may throw when inspected
     }
   }
 

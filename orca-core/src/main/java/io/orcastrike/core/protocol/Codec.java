@@ -139,8 +139,8 @@ public final class Codec {
 
   private static byte[] bytes(Object written) {
     try {
-      // Not writeValueAsBytes, which refuses half a surrogate pair, as cut or hostile names have
-      // it; here it becomes a question mark.
+      // writeValueAsBytes rejects unpaired surrogates, which truncated or hostile names may
+      // contain. Here they become question marks.
       return JSON.writeValueAsString(written).getBytes(StandardCharsets.UTF_8);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException("a message must be writable, was not: " + written, e);

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 public final class CodecException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  @SuppressWarnings("serial") // never written
+  @SuppressWarnings("serial") // never serialized
   private final @Nullable Header from;
 
   CodecException(String message) {

@@ -71,7 +71,7 @@ final class DroneRegistry {
       switch (envelope.message()) {
         case Message.Join join -> join(process, join, now);
         case Message.Refuse refuse -> refuse(process, refuse, now);
-        default -> {} // says something else
+        default -> {} // not relevant here
       }
     }
     return find(process);

@@ -135,7 +135,7 @@ final class DroneSession {
       case Message.Acknowledgement answer -> answered(from, answer, now);
       case Message.Start start when isNewer(from) -> start(start, now);
       case Message.LeaderHeartbeat heartbeat when isNewer(from) -> heartbeat(heartbeat, now);
-      default -> {} // older than what is known, or not for drones
+      default -> {} // stale, or not meant for drones
     }
   }
 
@@ -343,7 +343,7 @@ final class DroneSession {
       return; // without the leader's clock nobody can tell when T0 is
     }
     if (start.t0() <= now.wall() + offset.nanos()) {
-      // Too late for this start; the leader is to know at once that we are there for the next.
+      // Too late for this start; tell the leader at once that we are ready for the next.
       state = State.JOINED;
       repeatAt = now.nanos();
     } else {
@@ -367,7 +367,7 @@ final class DroneSession {
         effects.add(new Effect.Abort(""));
       }
       leave(now);
-      // Said last: it means that the drone has cleaned up.
+      // Sent last: it means that the drone has cleaned up.
       sayReleased(now);
       return;
     }
@@ -392,9 +392,7 @@ final class DroneSession {
       lapse("the leader gave it up as lost");
       return;
     }
-    steer(
-        heartbeat.steering(),
-        now); // first: of a lost drone's load only what it cannot have reached
+    steer(heartbeat.steering(), now); // first, to take over only load a lost drone cannot have run
     for (; lossesKnown < heartbeat.losses().size(); lossesKnown++) {
       effects.add(new Effect.TakeOver(heartbeat.losses().get(lossesKnown)));
     }
@@ -408,7 +406,7 @@ final class DroneSession {
       }
       effects.add(new Effect.ChangeLoad(change));
       if (maxFactor > 0 && change.factor() > maxFactor) {
-        // The leader knows the limit and keeps it by itself; this is for one that does not.
+        // The leader normally enforces the limit; this guards against one that does not.
         lapse(
             String.format(
                 Locale.ROOT,

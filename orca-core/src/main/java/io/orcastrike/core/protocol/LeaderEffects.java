@@ -55,7 +55,7 @@ final class LeaderEffects {
    */
   void answer(Header to, @Nullable RegisteredDrone peer, boolean isOutside, ClockReading now) {
     Membership view = peer == null ? Membership.WELCOME : peer.view();
-    // Not before the team goes is a drone not needed: until then it may have to be formed anew.
+    // A drone is surplus only once the team starts: until then the team may be re-formed.
     if (view == Membership.WELCOME && isOutside) {
       view = Membership.NOT_NEEDED;
     }

@@ -245,7 +245,7 @@ public final class LeaderStateMachine {
       effects.answer(from, null, going, now);
       return;
     }
-    // Batches have their own order; one that overtakes a sign of life must not make it old.
+    // Batches are ordered separately; one that overtakes a heartbeat must not make it stale.
     boolean news = !(envelope.message() instanceof Message.Batch) && peer.isNews(from);
     if (envelope.message() instanceof Message.Batch batch) {
       takeBatch(envelope, batch, true);
@@ -309,14 +309,14 @@ public final class LeaderStateMachine {
 
   private void start(ClockReading now) {
     if (isLate(now)) {
-      // The silent are left out until they are heard of again, and the team is formed anew.
+      // Leave out silent drones until they are heard from again, and re-form the team.
       team.unconfirmed(t0).forEach(peer -> registry.leaveOut(peer, now));
       team = Team.NONE;
       state = State.ANNOUNCING;
       announce(now);
     } else if (now.nanos() >= repeatAt) {
       repeatAt = now.nanos() + timing.repeat().toNanos();
-      // Only to the silent: a large team's list to all of a large team is too much to repeat.
+      // Resend only to unconfirmed drones: broadcasting a large team's list is too costly.
       Message.Start message = new Message.Start(team.members(), t0);
       team.unconfirmed(t0).forEach(peer -> effects.sayTo(peer.process, message, now));
     }

@@ -47,7 +47,7 @@ public final class ErrorRecorder {
     ErrorKey key = reader.key(scenario, step, error);
     String message = reader.message(error);
     boolean isFirst = count(key, message, trace);
-    // Asked for once, and not under the lock: it is the author's code, and may take long.
+    // Called once, outside the lock: it is test code and may be slow.
     String response = isFirst ? reader.response(error) : "";
     if (!response.isEmpty()) {
       lock.lock();

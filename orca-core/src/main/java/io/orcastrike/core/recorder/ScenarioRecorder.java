@@ -43,7 +43,7 @@ public final class ScenarioRecorder {
           };
       SeriesRecorder cell = cells[index];
       if (cell == null) {
-        // Two threads get the same cell from the recorder, so it does not matter who writes it.
+        // A benign race: both threads get the same cell from the recorder.
         cell = recorder.cell(new SeriesKey(workload, scenario, step, outcome, warm));
         cells[index] = cell;
       }
@@ -114,7 +114,7 @@ public final class ScenarioRecorder {
       long serviceNanos,
       StepRecorder trail) {
     StepRecorder.Told told = trail.told(outcome, startNanos, endNanos);
-    slowest.add( // the leader knows the drone's place
+    slowest.add( // the leader knows the drone's index
         SlowIterationBuilder.builder()
             .workload(workload)
             .scenario(scenario)

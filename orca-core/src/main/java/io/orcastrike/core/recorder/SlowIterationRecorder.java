@@ -27,7 +27,7 @@ final class SlowIterationRecorder {
     lock.lock();
     try {
       if (!admits(iteration.responseMicros())) {
-        return; // others were quicker to say that they were slower
+        return; // slower iterations were recorded meanwhile
       }
       slowest.add(iteration);
       fresh.add(iteration);

@@ -36,7 +36,7 @@ public final class StepRecorder {
   }
 
   /** The last step that has not ended; written last, so that it publishes all else. */
-  @SuppressWarnings("unused") // by OPEN
+  @SuppressWarnings("unused") // via OPEN
   private @Nullable Mark open;
 
   private final Longest own = new Longest();
@@ -236,7 +236,7 @@ public final class StepRecorder {
           Stream.concat(
                   running.stream().map(mark -> step(mark, outcome, now - mark.begin, start)),
                   Stream.concat(own.stream(), beside.ended.stream())
-                      .filter(mark -> !running.contains(mark)) // one that ends now
+                      .filter(mark -> !running.contains(mark)) // may just have ended
                       .map(mark -> step(mark, mark.outcome, mark.tookNanos, start)))
               .sorted(Comparator.comparingLong(SlowIteration.Step::tookMicros).reversed())
               .limit(SlowIteration.MAX_STEPS)

@@ -56,7 +56,7 @@ final class SignedMessage {
       checked.update(signed(channel, message));
       return checked.verify(signature);
     } catch (GeneralSecurityException e) {
-      return false; // a signature of the wrong form is none
+      return false; // a malformed signature is invalid
     }
   }
 

@@ -53,7 +53,7 @@ final class CookieParser {
       case "domain" -> domain(Cookie.lower(value));
       case "max-age" -> maxAge(value);
       case "expires" -> expires = CookieDate.of(value);
-      default -> {} // HttpOnly, SameSite and those to come say nothing to us
+      default -> {} // ignore HttpOnly, SameSite and unknown attributes
     }
   }
 

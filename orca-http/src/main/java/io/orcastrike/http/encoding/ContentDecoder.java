@@ -38,7 +38,7 @@ public final class ContentDecoder {
   private static InputStream decoded(InputStream body, String encoding) throws IOException {
     PushbackInputStream peeked =
         new PushbackInputStream(body, 1) {
-          // Several members are one body: some JDKs look for the next one only if told so.
+          // Some JDKs read the next gzip member only if available() is positive.
           @Override
           public int available() {
             return 1;
@@ -46,7 +46,7 @@ public final class ContentDecoder {
         };
     int first = peeked.read();
     if (first < 0) {
-      return peeked; // an empty body, as of HEAD and 304
+      return peeked; // empty body, as for HEAD and 304
     }
     peeked.unread(first);
     try {

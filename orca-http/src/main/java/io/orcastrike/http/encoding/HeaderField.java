@@ -20,7 +20,7 @@ public record HeaderField(String name, String value) {
     for (int i = 0; i < value.length(); i++) {
       char c = value.charAt(i);
       if (c != '\t' && (c < ' ' || c == 0x7f || c > 0xff)) {
-        // The value may be a secret, so it is not told.
+        // Omit the value: it may be a secret.
         throw new IllegalArgumentException(
             String.format(
                 Locale.ROOT,

@@ -78,7 +78,7 @@ public final class Json {
       for (JsonToken next = token; next != null; next = depth == 0 ? null : found.nextToken()) {
         depth += next.isStructStart() ? 1 : next.isStructEnd() ? -1 : 0;
         if (next.isNumeric()) {
-          copy.writeNumber(found.getText()); // as it came: 1.10 is not 1.1
+          copy.writeNumber(found.getText()); // verbatim: 1.10 is not 1.1
         } else {
           copy.copyCurrentEvent(found);
         }

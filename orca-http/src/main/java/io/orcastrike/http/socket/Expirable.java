@@ -38,7 +38,7 @@ public abstract class Expirable {
     if (seen == NEVER || nanoTime - seen < 0) {
       return;
     }
-    // First, so that who is done just now and asks afterwards is not told that all is well.
+    // Set first, so that a caller that finishes right now still sees the timeout.
     overdue = true;
     if (DUE.compareAndSet(this, seen, NEVER)) {
       end();

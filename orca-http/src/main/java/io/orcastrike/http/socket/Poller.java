@@ -43,7 +43,7 @@ public final class Poller implements AutoCloseable {
     selector.close();
   }
 
-  @SuppressWarnings("ThreadPriorityCheck") // whom it has woken up goes on first
+  @SuppressWarnings("ThreadPriorityCheck") // yields to the threads it woke
   private void poll() {
     try (this) {
       while (true) {
@@ -52,7 +52,7 @@ public final class Poller implements AutoCloseable {
         }
       }
     } catch (ClosedSelectorException e) {
-      // as it should end
+      // normal shutdown
     } catch (IOException e) {
       throw new UncheckedIOException("the system does not say what has come", e);
     }
@@ -62,7 +62,7 @@ public final class Poller implements AutoCloseable {
     try {
       ((PolledSocket) key.attachment()).serve(key);
     } catch (CancelledKeyException e) {
-      // it was closed just now, and who waited knows
+      // just closed; any waiter already knows
     }
   }
 }

@@ -39,7 +39,7 @@ public final class PollerPool implements AutoCloseable {
       try {
         poller.close();
       } catch (IOException e) {
-        // it has nothing to wait for
+        // shutting down anyway
       }
     }
   }

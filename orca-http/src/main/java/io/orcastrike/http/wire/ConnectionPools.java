@@ -63,7 +63,7 @@ final class ConnectionPools implements Connections {
     @Nullable ConnectionPool pool = pools.get(origin);
     if (pool == null) {
       pool = pools.computeIfAbsent(origin, to -> wire.pool(to, limit));
-      if (closed) { // perhaps after close() saw them all
+      if (closed) { // close() may have missed this pool
         pool.close();
       }
     }

@@ -48,7 +48,7 @@ record Framing(long length, boolean isChunked, boolean isPersistent) {
       throw new MalformedResponseException(
           "Transfer-Encoding must be chunked, was \"%s\"".formatted(String.join(", ", codings)));
     }
-    // With a length beside it, or from a server of old, somebody between may see it otherwise.
+    // With Content-Length too, or on HTTP/1.0, a proxy may frame it differently: do not reuse.
     return new Framing(-1, true, persistent && length < 0 && minor > 0);
   }
 

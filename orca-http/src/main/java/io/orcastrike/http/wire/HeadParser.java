@@ -59,7 +59,7 @@ final class HeadParser {
               "a response must begin with a status, was empty lines");
         }
       } else if (next == '\r' && at + 1 == to) {
-        scanned = at - from; // what follows it decides
+        scanned = at - from; // the next byte decides
         return false;
       } else if (next == 0 || (next == '\r' && bytes[at + 1] != '\n')) {
         throw malformed("a line must not hold a bare CR or NUL", bytes, from + line, at);
@@ -163,7 +163,7 @@ final class HeadParser {
     }
     int before = from + bounds[end - 1];
     Arrays.fill(bytes, before, text, (byte) ' ');
-    if (bounds[end - 2] == bounds[end - 1]) { // nothing stood in the first line
+    if (bounds[end - 2] == bounds[end - 1]) { // no value on the first line
       bounds[end - 2] = text - from;
     }
     bounds[end - 1] = trimmed(bytes, text, lineEnd) - from;

@@ -119,7 +119,7 @@ final class HttpConnection extends Expirable {
         pool.give(this);
         return;
       } catch (IOException e) {
-        // its poller has ended, and so shall it
+        // its poller has stopped, so close it
       }
     }
     pool.lose(this);

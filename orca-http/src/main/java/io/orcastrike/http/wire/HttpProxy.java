@@ -43,7 +43,7 @@ public record HttpProxy(Origin address, String login) {
           Origin.of("http", authority.substring(authority.lastIndexOf('@') + 1)), login);
     } catch (URISyntaxException e) {
       throw new IllegalArgumentException(
-          rule + "; other characters as %40"); // what it quotes is secret
+          rule + "; other characters as %40"); // e may quote a password
     }
   }
 

@@ -111,7 +111,7 @@ final class RequestOutputStream extends OutputStream {
       return;
     }
     if (to == dataAt) {
-      to -= SIZE.length; // an empty chunk would be the last
+      to -= SIZE.length; // an empty chunk would end the body
       return;
     }
     byte[] size = HexFormat.of().toHexDigits((short) (to - dataAt)).getBytes(ISO_8859_1);

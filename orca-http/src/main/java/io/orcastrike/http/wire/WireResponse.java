@@ -66,7 +66,7 @@ public final class WireResponse implements AutoCloseable {
     if (left > max) {
       throw tooLarge(max, left + " bytes");
     }
-    // A length is somebody's word: memory beyond some is taken when the bytes have come.
+    // The declared length is untrusted: past a limit, allocate only as bytes arrive.
     byte[] all = new byte[left < 0 ? FIRST_BYTES : (int) Math.min(left, TRUSTED_LENGTH)];
     int size = 0;
     while (!body.isEnded()) {

@@ -92,7 +92,7 @@ public final class Buckets {
       if (distance >= 1 && distance <= 8 && counts[i] < 32) {
         to.write((distance - 1) << 5 | (int) counts[i]);
       } else {
-        to.write(0); // no bucket has no values
+        to.write(0); // escape: no count is 0
         writeNumber(to, distance);
         writeNumber(to, counts[i]);
       }

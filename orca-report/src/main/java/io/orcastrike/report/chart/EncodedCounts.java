@@ -51,7 +51,7 @@ final class EncodedCounts {
         count = number;
         return true;
       }
-      next += number == 0 ? 1 : (int) -number; // below 0: so many empty ones
+      next += number == 0 ? 1 : (int) -number; // negative: run of empty buckets
     }
     return false;
   }

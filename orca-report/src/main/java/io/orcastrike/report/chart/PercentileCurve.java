@@ -34,7 +34,7 @@ public final class PercentileCurve {
   }
 
   private static void draw(SvgChart plot, Line line, double nines) {
-    // Beyond one value in all there is nothing to know.
+    // N values resolve no percentile beyond 1 in N.
     double end = Math.min(nines, Math.log10((double) Math.max(1, line.times().count())));
     int points = line.times().isEmpty() ? 0 : (int) (end * POINTS_A_DECADE) + 1;
     double[] xs = new double[points];

@@ -70,7 +70,7 @@ public final class SvgChart {
         path.append(isDown ? 'L' : 'M').append(figure(across(xs[i])));
         path.append(' ').append(figure(down(ys[i])));
         if (!isDown && (i + 1 == xs.length || !Double.isFinite(ys[i + 1]))) {
-          path.append("h1"); // a point of its own is seen too
+          path.append("h1"); // makes a lone point visible
         }
       }
       isDown = isPoint;

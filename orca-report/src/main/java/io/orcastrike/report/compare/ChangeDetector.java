@@ -153,7 +153,7 @@ final class ChangeDetector {
 
   private void addLatencies(SeriesKey key, List<Integer> percents, double deviations) {
     if (!before.hasSucceeded(key) || !after.hasSucceeded(key)) {
-      return; // the errors say it
+      return; // reported as errors
     }
     for (int percent : percents) {
       LatencySample was = before.times(key, percent);

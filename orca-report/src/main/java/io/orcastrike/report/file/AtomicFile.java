@@ -19,7 +19,7 @@ final class AtomicFile {
       throw new IOException("a result must have a file name, was " + file);
     }
     Files.createDirectories(folder);
-    // Not a temporary file, which others could not read.
+    // Avoid createTempFile: only its owner could read it.
     String unique = Long.toHexString(ThreadLocalRandom.current().nextLong());
     Path part = folder.resolve("." + file.getFileName() + "." + unique + ".part");
     try {

@@ -14,7 +14,7 @@ public final class MarkdownFormatter {
       } else if (character == '&') {
         safe.append("&amp;");
       } else if (character == '@') {
-        safe.append("&#64;"); // a name after it would be told
+        safe.append("&#64;"); // avoids @mentions
       } else if (Character.isISOControl(character)) {
         safe.append(' ');
       } else {

@@ -44,7 +44,7 @@ final class LiveServer implements AutoCloseable {
     access = LiveAccess.at(server.getAddress().getPort());
     server.setExecutor(threads);
     server.createContext("/", this::serve);
-    // Its own thread is a daemon if the one that starts it is, as virtual threads are.
+    // Start from a virtual thread, so that the server's thread inherits daemon status.
     CompletableFuture.runAsync(server::start, threads).join();
   }
 
@@ -68,7 +68,7 @@ final class LiveServer implements AutoCloseable {
         default -> answer(exchange, 404, "there is nothing here");
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // the server closes
+      Thread.currentThread().interrupt(); // shutting down
     }
   }
 

@@ -31,7 +31,7 @@ final class LoadSection {
   /** Returns the average rates of a run as text. */
   static String rates(RunReport report) {
     long due = report.timeline().stream().mapToLong(Interval::target).sum();
-    // After the load nothing is due any more: waiting for the last to end is no part of it.
+    // Nothing is due after the load ends, so the rate excludes the drain time.
     double elapsed = report.elapsed().toNanos() / 1e9;
     double seconds = Math.min(elapsed, report.info().planned().toNanos() / 1e9);
     if (seconds <= 0) {

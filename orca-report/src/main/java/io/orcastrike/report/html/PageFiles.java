@@ -43,7 +43,7 @@ final class PageFiles {
 
   static String script(boolean isLive) {
     StringBuilder script = new StringBuilder();
-    // The licence that uPlot asks to be kept with each copy of it.
+    // uPlot's licence must accompany every copy.
     script.append("/*! uPlot\n").append(read("uplot/LICENSE").strip()).append("\n*/\n");
     script.append(read("uplot/uPlot.iife.min.js")).append('\n');
     script.append("(function () {\n'use strict';\n");

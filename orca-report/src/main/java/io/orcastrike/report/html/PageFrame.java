@@ -24,7 +24,7 @@ final class PageFrame {
   static PageFrame begin(HtmlWriter html, String title, boolean isLive) {
     PageFrame frame = new PageFrame(html, PageFiles.script(isLive));
     String style = PageFiles.style();
-    // Nothing but what stands in the page, named by its hash: that works from a disk too.
+    // Allow only inline content, by hash. This also works for a local file.
     String policy =
         "default-src 'none'; script-src %s; style-src %s; img-src data:; base-uri 'none';"
                 .formatted(PageFiles.hash(frame.script), PageFiles.hash(style))

@@ -98,7 +98,7 @@ public final class ReportPage {
       throw new IOException("a page must have a file name, was " + file);
     }
     Files.createDirectories(folder);
-    // Not a temporary file, which others could not read.
+    // Avoid createTempFile: only its owner could read it.
     String unique = Long.toHexString(ThreadLocalRandom.current().nextLong());
     Path part = folder.resolve(".report." + unique + ".part");
     try {

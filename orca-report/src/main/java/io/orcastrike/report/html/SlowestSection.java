@@ -21,7 +21,7 @@ final class SlowestSection {
   static void write(HtmlWriter html, RunReport report) {
     List<SlowIteration> slowest = report.slowest();
     if (slowest.isEmpty()) {
-      return; // none ended, or the result is of an earlier version
+      return; // none ended, or an older version wrote the result
     }
     html.begin("section", "id", "slowest").element("h2", "Slowest iterations");
     HtmlTable table =

@@ -55,7 +55,7 @@ record TimeBreakdown(String scenario, double meanMicros, List<Part> parts) {
       }
     }
     add(parts, "other steps", ChartColor.GREY, others);
-    // Steps that ran at the same time take more together than the iteration did.
+    // Concurrent steps can add up to more than the iteration's duration.
     add(parts, "outside of steps", ChartColor.GREY, whole.totalServiceMicros() / iterations - all);
     return new TimeBreakdown(whole.scenario(), whole.totalResponseMicros() / iterations, parts);
   }

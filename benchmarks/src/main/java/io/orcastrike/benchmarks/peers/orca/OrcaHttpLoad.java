@@ -14,7 +14,7 @@ import io.orcastrike.http.HttpBuilder;
  * <p>Used as the drone uses a test.
  */
 public final class OrcaHttpLoad implements LoadTest {
-  @SuppressWarnings("NullAway.Init") // a drone prepares first
+  @SuppressWarnings("NullAway.Init") // set in prepare
   private Http http;
 
   @Override

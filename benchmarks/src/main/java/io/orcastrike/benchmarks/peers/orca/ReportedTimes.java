@@ -35,7 +35,7 @@ public final class ReportedTimes {
   }
 
   private static void print(String part, JsonNode succeeded) {
-    // Of users there is no response time, since nobody was due.
+    // Looping users have no due times, so no response time.
     JsonNode times =
         succeeded.get(succeeded.at("/responseMs/count").asLong() > 0 ? "responseMs" : "serviceMs");
     System.out.println(part + " requests " + succeeded.at("/serviceMs/count").asLong());

@@ -172,7 +172,7 @@ public final class JmsTransport implements Transport {
         }
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // nobody does: the thread is this object's own
+      Thread.currentThread().interrupt(); // not expected: the thread is private
     } finally {
       lock.unlock();
     }

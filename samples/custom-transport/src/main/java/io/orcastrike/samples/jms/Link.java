@@ -77,7 +77,7 @@ final class Link {
 
   /** Receives a channel from now on: the broker has confirmed it when this returns. */
   void hear(String channel) throws JMSException {
-    // A session may be changed by another thread than its own only while nothing is delivered.
+    // Another thread may modify a session only while delivery is stopped.
     connection.stop();
     MessageConsumer consumer = in.createConsumer(in.createTopic(TopicNames.of(channel)));
     consumer.setMessageListener(message -> receive(channel, message));

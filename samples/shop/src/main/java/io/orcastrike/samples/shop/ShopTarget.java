@@ -27,8 +27,8 @@ public final class ShopTarget implements AutoCloseable {
   private static final String SESSION = "session=";
 
   static {
-    // The JDK's server reads these once in a process. By its defaults it closes connections beyond
-    // 200 idle ones, and those idle for 30 s, at the moment a client may be sending on them.
+    // The JDK's server reads these once per process. By default it closes idle connections
+    // beyond 200 or after 30 s, possibly just as a client is sending on them.
     setDefault("sun.net.httpserver.maxIdleConnections", 100_000);
     setDefault("sun.net.httpserver.idleInterval", 300);
   }

@@ -62,7 +62,7 @@ public final class ShopTest implements LoadTest {
     Duration window = ofSeconds(Math.min(5, duration.toSeconds()));
     Plan.Builder plan = Plan.named("shop");
     String target = parameters.text("target", "");
-    if (!target.isEmpty()) { // else each run starts a shop of its own, on a port that is free
+    if (!target.isEmpty()) { // otherwise each run starts its own shop on a free port
       plan.target(target);
     }
     return plan.load(
@@ -70,7 +70,7 @@ public final class ShopTest implements LoadTest {
             arrivalRate(perSecond(0))
                 .rampTo(perSecond(rate), ramp)
                 .hold(duration.minus(ramp))
-                .maxInFlight(maxInFlight, QUEUE) // who has to queue for the shop counts that time
+                .maxInFlight(maxInFlight, QUEUE) // queueing counts as response time
                 .warmUp(duration.dividedBy(10)))
         .scenario("browse", 8, this::browse)
         .scenario("checkout", 2, this::checkout)
@@ -96,7 +96,7 @@ public final class ShopTest implements LoadTest {
     if (!given.isEmpty()) {
       return Map.of("target", given);
     }
-    // The chart for Kubernetes says at which address the drones reach this process.
+    // The Helm chart sets the address at which drones reach this process.
     String host = Objects.requireNonNullElse(System.getenv("POD_IP"), "127.0.0.1");
     ShopTarget started = ShopTarget.start(new InetSocketAddress(host, 0), Behaviour.of(parameters));
     ownTarget = started;
