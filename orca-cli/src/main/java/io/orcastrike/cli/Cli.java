@@ -94,7 +94,8 @@ final class Cli {
     line.setDefaultValueProvider(configuration);
     line.setOut(new PrintWriter(console.out(), true, console.out().charset()));
     line.setColorScheme(
-        CommandLine.Help.defaultColorScheme(console.outLook().color() ? Ansi.ON : Ansi.OFF));
+        CommandLine.Help.defaultColorScheme(
+            console.outCapabilities().color() ? Ansi.ON : Ansi.OFF));
     line.setUsageHelpAutoWidth(false).setUsageHelpWidth(100);
     line.setParameterExceptionHandler((exception, args) -> misused(exception));
     return line;

@@ -33,8 +33,9 @@ class GoldenTest {
     "200, ascii",
     "200, colour",
   })
-  void theBlockOfARunWithTroubles(int width, String look) throws Exception {
-    block("block-%s-%s.txt".formatted(width, look), Examples.progress(), width, look);
+  void theBlockOfARunWithTroubles(int width, String capabilities) throws Exception {
+    block(
+        "block-%s-%s.txt".formatted(width, capabilities), Examples.progress(), width, capabilities);
   }
 
   @ParameterizedTest
@@ -61,8 +62,8 @@ class GoldenTest {
 
   @ParameterizedTest
   @CsvSource({"unicode", "ascii", "colour"})
-  void theSummaryOfARunWithTroubles(String look) throws Exception {
-    summary("summary-%s.txt".formatted(look), Examples.report(), look);
+  void theSummaryOfARunWithTroubles(String capabilities) throws Exception {
+    summary("summary-%s.txt".formatted(capabilities), Examples.report(), capabilities);
   }
 
   @Test
@@ -85,17 +86,18 @@ class GoldenTest {
     summary("summary-big.txt", SampleReports.big(), "unicode");
   }
 
-  private static void block(String file, Progress progress, int width, String look)
+  private static void block(String file, Progress progress, int width, String capabilities)
       throws Exception {
-    Golden.assertIs(file, lines(LiveBlock.lines(Examples.INFO, progress, LOOKS.get(look), width)));
+    Golden.assertIs(
+        file, lines(LiveBlock.lines(Examples.INFO, progress, LOOKS.get(capabilities), width)));
   }
 
-  private static void summary(String file, RunReport report, String look) throws Exception {
+  private static void summary(String file, RunReport report, String capabilities) throws Exception {
     Golden.assertIs(
         file,
         Summary.text(
                 report,
-                LOOKS.get(look),
+                LOOKS.get(capabilities),
                 List.of("a file could not be written"),
                 "why\n  because",
                 List.of(Path.of("out/result.json")),

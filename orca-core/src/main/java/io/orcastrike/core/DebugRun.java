@@ -31,17 +31,18 @@ import java.util.Optional;
  *
  * <p>Immutable.
  *
- * @param scenes in plan order; empty if the load could not start
+ * @param results in plan order; empty if the load could not start
  * @param failure why the load could not start, as a run would report it; empty if it could
  * @param warnings problems that would occur later in a real run, and failures during cleanup
  */
-public record DebugRun(List<Scene> scenes, Optional<String> failure, List<String> warnings) {
+public record DebugRun(
+    List<ScenarioResult> results, Optional<String> failure, List<String> warnings) {
   /** Long, because the author may be using a debugger. */
   private static final Duration MAX_TIME = Duration.ofHours(1);
 
   /** Copies the lists. */
   public DebugRun {
-    scenes = List.copyOf(scenes);
+    results = List.copyOf(results);
     warnings = List.copyOf(warnings);
   }
 
@@ -52,7 +53,7 @@ public record DebugRun(List<Scene> scenes, Optional<String> failure, List<String
    *
    * @param errors as a run reports them, including those that did not end the iteration
    */
-  public record Scene(
+  public record ScenarioResult(
       String workload,
       String scenario,
       Duration duration,
@@ -60,7 +61,7 @@ public record DebugRun(List<Scene> scenes, Optional<String> failure, List<String
       List<ErrorGroup> errors,
       List<IterationEvent> events) {
     /** Copies the lists. */
-    public Scene {
+    public ScenarioResult {
       errors = List.copyOf(errors);
       events = List.copyOf(events);
     }
@@ -76,7 +77,7 @@ public record DebugRun(List<Scene> scenes, Optional<String> failure, List<String
   public static DebugRun of(Orca.Builder asked) throws TestNotFoundException, InterruptedException {
     try (TestBundle found = asked.loader.find(asked.test)) {
       TestLifecycle leader = plan(asked, found);
-      List<Scene> scenes = new ArrayList<>();
+      List<ScenarioResult> results = new ArrayList<>();
       List<String> warnings = new ArrayList<>(leader.plan().tooFewRows());
       Optional<String> failure = Optional.empty();
       try {
@@ -87,7 +88,7 @@ public record DebugRun(List<Scene> scenes, Optional<String> failure, List<String
               PlanDigest.refusal(
                   leader.plan().canonical(), PlanDigest.of(drone.plan().canonical()));
           if (failure.isEmpty()) {
-            play(drone, scenes);
+            play(drone, results);
           }
         } finally {
           drone.cleanUp().ifPresent(warnings::add);
@@ -98,7 +99,7 @@ public record DebugRun(List<Scene> scenes, Optional<String> failure, List<String
       } finally {
         leader.tearDown().ifPresent(warnings::add);
       }
-      return new DebugRun(scenes, failure, warnings);
+      return new DebugRun(results, failure, warnings);
     }
   }
 
@@ -116,8 +117,8 @@ public record DebugRun(List<Scene> scenes, Optional<String> failure, List<String
 
   private static DroneTestContext prepare(Orca.Builder asked, Message.Announcement announce)
       throws Preparation.RefusedException, InterruptedException {
-    try (LocalDrones nobody = LocalDrones.none()) {
-      DroneSettings drone = nobody.settings(asked, 1, DroneWarmUp.none(asked.clock));
+    try (LocalDrones noDrones = LocalDrones.none()) {
+      DroneSettings drone = noDrones.settings(asked, 1, DroneWarmUp.none(asked.clock));
       Preparation preparation = new Preparation(drone, "", announce);
       try {
         return preparation.result();
@@ -128,15 +129,17 @@ public record DebugRun(List<Scene> scenes, Optional<String> failure, List<String
     }
   }
 
-  private static void play(DroneTestContext test, List<Scene> scenes) throws InterruptedException {
+  private static void play(DroneTestContext test, List<ScenarioResult> results)
+      throws InterruptedException {
     for (Schedule schedule : test.plan().schedules()) {
       for (int place = 0; place < schedule.workload().scenarios().size(); place++) {
-        scenes.add(play(schedule, place, test.loaded().classLoader(), test.errors()));
+        results.add(play(schedule, place, test.loaded().classLoader(), test.errors()));
       }
     }
   }
 
-  private static Scene play(Schedule schedule, int place, ClassLoader tests, ErrorReader reader)
+  private static ScenarioResult play(
+      Schedule schedule, int place, ClassLoader tests, ErrorReader reader)
       throws InterruptedException {
     Scenario scenario = schedule.workload().scenarios().get(place);
     try (StandaloneIteration iteration =
@@ -146,7 +149,7 @@ public record DebugRun(List<Scene> scenes, Optional<String> failure, List<String
           TestCodeRunner.call(
               "orca-iteration", tests, MAX_TIME, () -> false, () -> scenario.body().run(iteration));
       Duration duration = Duration.ofNanos(System.nanoTime() - begin);
-      return new Scene(
+      return new ScenarioResult(
           schedule.workload().name(),
           scenario.name(),
           duration,

@@ -89,11 +89,11 @@ public record DroneLimits(
   /** Describes the limits for the drone's operator. */
   @Override
   public String toString() {
-    List<String> said = new ArrayList<>();
-    said.add(targets.isEmpty() ? "anywhere" : "to " + targetsText());
-    maxRate.ifPresent(rate -> said.add("at most " + text(rate)));
-    maxUsers.ifPresent(users -> said.add(String.format(Locale.ROOT, "at most %,d users", users)));
-    maxDuration.ifPresent(time -> said.add("for at most " + text(time)));
-    return String.join(", ", said);
+    List<String> parts = new ArrayList<>();
+    parts.add(targets.isEmpty() ? "anywhere" : "to " + targetsText());
+    maxRate.ifPresent(rate -> parts.add("at most " + text(rate)));
+    maxUsers.ifPresent(users -> parts.add(String.format(Locale.ROOT, "at most %,d users", users)));
+    maxDuration.ifPresent(time -> parts.add("for at most " + text(time)));
+    return String.join(", ", parts);
   }
 }

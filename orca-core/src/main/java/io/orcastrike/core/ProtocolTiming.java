@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
  * @param lease how long after the leader sent its last answer a drone may start iterations
  * @param unacknowledged how long a drone continues its load without an acknowledgement; also how
  *     long to wait for an aborted drone to end
- * @param busAway how long the leader may miss its own heartbeats on the transport before it ends
+ * @param maxOutage how long the leader may miss its own heartbeats on the transport before it ends
  *     the run
  * @param suspectAfterHeartbeats the number of leader heartbeats after which a silent drone counts
  *     as late
@@ -42,7 +42,7 @@ public record ProtocolTiming(
     Duration unanswered,
     Duration lease,
     Duration unacknowledged,
-    Duration busAway,
+    Duration maxOutage,
     int suspectAfterHeartbeats,
     int lostAfterHeartbeats,
     Duration keep,
@@ -62,7 +62,7 @@ public record ProtocolTiming(
           .unanswered(Duration.ofSeconds(30))
           .lease(Duration.ofSeconds(30))
           .unacknowledged(Duration.ofSeconds(60))
-          .busAway(Duration.ofSeconds(60))
+          .maxOutage(Duration.ofSeconds(60))
           .suspectAfterHeartbeats(5)
           .lostAfterHeartbeats(15)
           .keep(Duration.ofMinutes(10))
@@ -83,7 +83,7 @@ public record ProtocolTiming(
           .unanswered(SWARM.unacknowledged)
           .lease(SWARM.unacknowledged)
           .unacknowledged(SWARM.unacknowledged)
-          .busAway(SWARM.busAway)
+          .maxOutage(SWARM.maxOutage)
           .suspectAfterHeartbeats(SWARM.suspectAfterHeartbeats)
           .lostAfterHeartbeats(SWARM.lostAfterHeartbeats)
           .keep(Duration.ofSeconds(1))
@@ -115,7 +115,7 @@ public record ProtocolTiming(
         .unanswered(scale.apply(unanswered))
         .lease(scale.apply(lease))
         .unacknowledged(scale.apply(unacknowledged))
-        .busAway(scale.apply(busAway))
+        .maxOutage(scale.apply(maxOutage))
         .suspectAfterHeartbeats(suspectAfterHeartbeats)
         .lostAfterHeartbeats(lostAfterHeartbeats)
         .keep(scale.apply(keep))

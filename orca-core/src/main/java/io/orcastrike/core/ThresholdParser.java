@@ -74,12 +74,12 @@ public final class ThresholdParser {
   }
 
   private Threshold threshold() {
-    Metric looksAt = metric();
-    if (failuresToo && !(looksAt instanceof Metric.Latency)) {
+    Metric parsed = metric();
+    if (failuresToo && !(parsed instanceof Metric.Latency)) {
       throw wrong("include failures only where it looks at a time");
     }
     return new Threshold(
-        looksAt,
+        parsed,
         comparison,
         value(),
         Optional.ofNullable(bound.group(3)).map(all -> time(bound.group(4), bound.group(5))),

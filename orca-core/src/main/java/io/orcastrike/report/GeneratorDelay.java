@@ -72,10 +72,10 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
    *
    * @param maxLag delays up to this limit cause no warnings
    */
-  public List<String> told(List<SeriesStats> all, Duration maxLag) {
-    List<String> told = new ArrayList<>();
+  public List<String> warnings(List<SeriesStats> all, Duration maxLag) {
+    List<String> warnings = new ArrayList<>();
     if (isWithin(maxLag)) {
-      return told;
+      return warnings;
     }
     for (SeriesStats series : all) {
       SeriesKey key = series.key();
@@ -83,7 +83,7 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
         long p95 = series.response().percentile(95);
         long own = Math.min(p95, micros(series, 95, all));
         if (own > MAX_SILENT_MICROS && own > p95 / 10) {
-          told.add(
+          warnings.add(
               String.format(
                   Locale.ROOT,
                   "%s: p95 %,d ms, up to %,d of it the generator's",
@@ -93,7 +93,7 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
         }
       }
     }
-    return told;
+    return warnings;
   }
 
   /** Returns the start delay caused by the drone, as opposed to waiting for the in-flight limit. */

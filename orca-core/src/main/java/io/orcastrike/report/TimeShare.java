@@ -20,13 +20,13 @@ public record TimeShare(String scenario, String step, double share) {
 
   /** Returns the shares of a run, the largest first; none where no time was measured. */
   public static List<TimeShare> of(List<SeriesStats> run) {
-    Map<String, Spent> scenarios = new LinkedHashMap<>();
+    Map<String, ScenarioTime> scenarios = new LinkedHashMap<>();
     for (SeriesStats series : run) {
       if (!series.key().warmUp()) {
-        scenarios.computeIfAbsent(series.key().scenario(), name -> new Spent()).add(series);
+        scenarios.computeIfAbsent(series.key().scenario(), name -> new ScenarioTime()).add(series);
       }
     }
-    double all = scenarios.values().stream().mapToDouble(Spent::total).sum();
+    double all = scenarios.values().stream().mapToDouble(ScenarioTime::total).sum();
     List<TimeShare> shares = new ArrayList<>();
     scenarios.forEach(
         (scenario, spent) ->
@@ -41,7 +41,7 @@ public record TimeShare(String scenario, String step, double share) {
   }
 
   /** The time of a scenario in microseconds. */
-  private static final class Spent {
+  private static final class ScenarioTime {
     private final Map<String, Double> steps = new LinkedHashMap<>();
     private double iterations;
 

@@ -37,7 +37,7 @@ public enum Validity {
           yield INCOMPLETE;
         }
         GeneratorDelay delay = GeneratorDelay.of(report.drones());
-        yield delay.told(report.series(), report.info().maxLag()).isEmpty() ? AS_PLANNED : LATE;
+        yield delay.warnings(report.series(), report.info().maxLag()).isEmpty() ? AS_PLANNED : LATE;
       }
     };
   }

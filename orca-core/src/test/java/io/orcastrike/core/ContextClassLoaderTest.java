@@ -128,7 +128,7 @@ class ContextClassLoaderTest {
   void isTheTestsOwnInARehearsal() throws Exception {
     ClassLoader before = Thread.currentThread().getContextClassLoader();
     DebugRun debugRun = DebugRun.of(Orca.test(files::find, "watcher"));
-    assertThat(debugRun.scenes()).hasSize(3).allMatch(scene -> scene.failure().isEmpty());
+    assertThat(debugRun.results()).hasSize(3).allMatch(result -> result.failure().isEmpty());
     assertThat(noted).hasSameElementsAs(EVERYWHERE);
     assertThat(Thread.currentThread().getContextClassLoader()).isSameAs(before);
   }

@@ -112,10 +112,10 @@ public final class ElasticsearchSink implements IntervalSink {
     if (outbox == null) {
       open(report.info()); // the load never began
     }
-    EventDocuments told = events == null ? new EventDocuments(run) : events;
+    EventDocuments eventDocuments = events == null ? new EventDocuments(run) : events;
     BulkBuffer last = Objects.requireNonNull(outbox);
     last.add(new SummaryDocuments(run, report).all());
-    last.add(told.ended(report));
+    last.add(eventDocuments.ended(report));
     last.send();
     counts.ended();
   }

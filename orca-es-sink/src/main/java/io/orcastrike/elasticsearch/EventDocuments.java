@@ -22,7 +22,7 @@ import java.util.Set;
  */
 final class EventDocuments {
   private final RunDocuments run;
-  private final Set<String> told = new HashSet<>();
+  private final Set<String> written = new HashSet<>();
 
   EventDocuments(RunDocuments run) {
     this.run = run;
@@ -81,7 +81,7 @@ final class EventDocuments {
   }
 
   private void addNew(List<Document> documents, Document document) {
-    if (told.add(document.id())) {
+    if (written.add(document.id())) {
       documents.add(document);
     }
   }

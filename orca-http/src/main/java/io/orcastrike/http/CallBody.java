@@ -74,7 +74,7 @@ sealed interface CallBody extends RequestBody {
   }
 
   /** A streamed body of unknown length, which can be written only once. */
-  record Written(BodyWriter writer) implements CallBody {
+  record Streamed(BodyWriter writer) implements CallBody {
     @Override
     public OptionalLong length() {
       return OptionalLong.empty();

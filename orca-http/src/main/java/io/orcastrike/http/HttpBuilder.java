@@ -103,32 +103,32 @@ public final class HttpBuilder {
   }
 
   /** Sets how long to wait for a free connection when all are in use; 30 s by default. */
-  public HttpBuilder waitTimeout(Duration longest) {
-    wait = longest;
+  public HttpBuilder waitTimeout(Duration timeout) {
+    wait = timeout;
     return this;
   }
 
   /** Sets the connect timeout; 10 s by default. */
-  public HttpBuilder connectTimeout(Duration longest) {
-    connect = longest;
+  public HttpBuilder connectTimeout(Duration timeout) {
+    connect = timeout;
     return this;
   }
 
   /** Sets the TLS handshake timeout; 10 s by default. */
-  public HttpBuilder tlsTimeout(Duration longest) {
-    tls = longest;
+  public HttpBuilder tlsTimeout(Duration timeout) {
+    tls = timeout;
     return this;
   }
 
   /** Sets how long to wait for the response headers after sending; 30 s by default. */
-  public HttpBuilder firstByteTimeout(Duration longest) {
-    firstByte = longest;
+  public HttpBuilder firstByteTimeout(Duration timeout) {
+    firstByte = timeout;
     return this;
   }
 
   /** Sets how long to wait for the next bytes of a body; 30 s by default. */
-  public HttpBuilder bodyTimeout(Duration longest) {
-    body = longest;
+  public HttpBuilder bodyTimeout(Duration timeout) {
+    body = timeout;
     return this;
   }
 

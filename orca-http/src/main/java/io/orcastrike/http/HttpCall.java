@@ -149,7 +149,7 @@ public final class HttpCall {
 
   /** Streams the body from a writer, with chunked encoding. */
   public HttpCall body(BodyWriter writer, String type) {
-    return body(new CallBody.Written(writer), type);
+    return body(new CallBody.Streamed(writer), type);
   }
 
   private HttpCall body(CallBody content, String type) {

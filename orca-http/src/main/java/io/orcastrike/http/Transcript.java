@@ -17,7 +17,7 @@ final class Transcript {
   static final int MAX_CHARACTERS = 1_000_000;
 
   /** How many characters are inspected to tell text from binary. */
-  private static final int LOOKED_AT = 1_000;
+  private static final int MAX_SCANNED = 1_000;
 
   /** Matches authorization headers, whose encoded credentials would escape secret masking. */
   private static final Pattern AUTHORIZATION =
@@ -57,8 +57,8 @@ final class Transcript {
   /** Returns the start of a body as text, or only its length if it is binary. */
   static String text(byte[] body, int maxBytes, Charset charset) {
     String text = new String(body, 0, Math.min(body.length, maxBytes), charset);
-    long odd = text.chars().limit(LOOKED_AT).filter(Transcript::isOdd).count();
-    return odd * 10 > Math.min(text.length(), LOOKED_AT)
+    long odd = text.chars().limit(MAX_SCANNED).filter(Transcript::isOdd).count();
+    return odd * 10 > Math.min(text.length(), MAX_SCANNED)
         ? String.format(Locale.ROOT, "(%,d bytes that are not text)", body.length)
         : text;
   }

@@ -128,11 +128,11 @@ public final class OrcaRunner {
     };
   }
 
-  private static AssertionError inPlaceOf(AssertionError error, AssertionError told) {
-    told.setStackTrace(error.getStackTrace());
+  private static AssertionError inPlaceOf(AssertionError error, AssertionError replacement) {
+    replacement.setStackTrace(error.getStackTrace());
     for (Throwable suppressed : error.getSuppressed()) {
-      told.addSuppressed(suppressed);
+      replacement.addSuppressed(suppressed);
     }
-    return told;
+    return replacement;
   }
 }

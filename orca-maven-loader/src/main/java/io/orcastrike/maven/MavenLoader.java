@@ -210,8 +210,8 @@ public final class MavenLoader implements TestLoader {
      *
      * @throws IllegalArgumentException unless it is from 1 ms to 1 day
      */
-    public Builder timeout(Duration longest) {
-      timeout = checked("timeout", longest);
+    public Builder timeout(Duration max) {
+      timeout = checked("timeout", max);
       return this;
     }
 
@@ -220,8 +220,8 @@ public final class MavenLoader implements TestLoader {
      *
      * @throws IllegalArgumentException unless it is from 1 ms to 1 day
      */
-    public Builder deadline(Duration longest) {
-      deadline = checked("deadline", longest);
+    public Builder deadline(Duration max) {
+      deadline = checked("deadline", max);
       return this;
     }
 

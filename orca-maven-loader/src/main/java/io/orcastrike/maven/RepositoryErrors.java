@@ -32,13 +32,13 @@ final class RepositoryErrors {
    * @param otherwise the text to use if no repository reported an error
    */
   TestNotFoundException trouble(String what, String otherwise) {
-    Optional<RepositoryError> telling =
+    Optional<RepositoryError> mostSpecific =
         byRepository.values().stream().min(Comparator.comparing(RepositoryError::kind));
-    return telling.isEmpty()
+    return mostSpecific.isEmpty()
         ? TestNotFoundException.of(
             what, otherwise, "what a POM says is not right", "mvn dependency:tree")
         : TestNotFoundException.of(
-            what, this, telling.get().kind().cause, telling.get().kind().remedy);
+            what, this, mostSpecific.get().kind().cause, mostSpecific.get().kind().remedy);
   }
 
   /** Builds the exception, with the likely cause to report if the file is simply missing. */

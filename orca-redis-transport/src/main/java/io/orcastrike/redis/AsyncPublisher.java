@@ -23,7 +23,7 @@ final class AsyncPublisher {
   private final RedisReplies answers;
   private final Duration maxWait;
   private final Semaphore room = new Semaphore(MAX_BYTES);
-  private final AtomicReference<@Nullable IOException> untold = new AtomicReference<>();
+  private final AtomicReference<@Nullable IOException> unreported = new AtomicReference<>();
 
   AsyncPublisher(RedisReplies answers, Duration maxWait) {
     this.answers = answers;
@@ -47,14 +47,14 @@ final class AsyncPublisher {
               (receivers, failure) -> {
                 room.release(bytes);
                 if (failure != null) {
-                  untold.compareAndSet(null, answers.explained(failure));
+                  unreported.compareAndSet(null, answers.explained(failure));
                 }
               });
     } catch (RedisException e) {
       room.release(bytes);
       throw answers.explained(e);
     }
-    IOException earlier = untold.getAndSet(null);
+    IOException earlier = unreported.getAndSet(null);
     if (earlier != null) {
       throw earlier;
     }

@@ -106,7 +106,7 @@ final class ConnectionMonitor implements AutoCloseable {
   private void connect() throws IOException {
     RedisConnection next = connector.connect();
     ended.drainPermits();
-    next.tell(readers, ended::release);
+    next.addListeners(readers, ended::release);
     try {
       readers.moveTo(next);
     } catch (IOException e) {

@@ -59,7 +59,7 @@ final class RedisConnection implements AutoCloseable {
   }
 
   /** Registers listeners for messages and disconnects. */
-  void tell(RedisPubSubListener<String, byte[]> messages, Runnable ended) {
+  void addListeners(RedisPubSubListener<String, byte[]> messages, Runnable ended) {
     RedisConnectionStateListener listener =
         new RedisConnectionStateListener() {
           @Override
@@ -108,8 +108,8 @@ final class RedisConnection implements AutoCloseable {
     CompletionStage<Map<String, Object>> hello = hello();
     CompletionStage<String> pong = receiving.async().ping();
     boolean isBehind = largeUnderWay.get() > 0;
-    Duration patience = isBehind ? timing.answerBehindMessage() : timing.answer();
-    Object role = answers.await(hello, patience).get("role");
+    Duration timeout = isBehind ? timing.answerBehindMessage() : timing.answer();
+    Object role = answers.await(hello, timeout).get("role");
     answers.await(pong, timing.answerBehindMessage());
     if (masterOnly && !(role instanceof byte[] name && Arrays.equals(name, MASTER))) {
       throw answers.replica();

@@ -53,7 +53,7 @@ final class RedisConnector {
 
   private List<HostAndPort> hosts() throws IOException {
     return switch (address.place()) {
-      case RedisTopology.One one -> List.of(one.host());
+      case RedisTopology.Standalone one -> List.of(one.host());
       case RedisTopology.Service service -> lookup.hosts(service.name());
       case RedisTopology.Sentinels sentinels -> shuffled(sentinels.hosts());
       case RedisTopology.Cluster cluster -> shuffled(cluster.hosts());

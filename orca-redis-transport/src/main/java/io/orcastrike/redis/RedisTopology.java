@@ -12,7 +12,7 @@ sealed interface RedisTopology {
   int SENTINEL_PORT = 26_379;
 
   /** One server. */
-  record One(HostAndPort host) implements RedisTopology {
+  record Standalone(HostAndPort host) implements RedisTopology {
     @Override
     public String toString() {
       return "://" + host;
@@ -60,7 +60,7 @@ sealed interface RedisTopology {
       return Optional.empty();
     }
     if (kind == null) {
-      return HostAndPort.of(names, PORT).map(One::new);
+      return HostAndPort.of(names, PORT).map(Standalone::new);
     }
     return kind.equals("+srv")
         ? ServiceName.of(names).map(Service::new)

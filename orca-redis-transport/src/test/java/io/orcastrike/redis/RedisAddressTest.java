@@ -39,7 +39,7 @@ class RedisAddressTest {
   @Test
   void knowsWhatAnswers() {
     assertThat(RedisAddress.of("redis://a").place())
-        .isEqualTo(new RedisTopology.One(new HostAndPort("a", 6379)));
+        .isEqualTo(new RedisTopology.Standalone(new HostAndPort("a", 6379)));
     assertThat(RedisAddress.of("redis-cluster://a").place())
         .isEqualTo(new RedisTopology.Cluster(List.of(new HostAndPort("a", 6379))));
     assertThat(RedisAddress.of("redis+srv://_redis._tcp.a").place())

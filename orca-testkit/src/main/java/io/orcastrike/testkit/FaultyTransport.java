@@ -15,7 +15,7 @@ import java.util.Random;
  * <p>Safe for use by many threads.
  */
 public final class FaultyTransport implements Transport {
-  private final Transport bus;
+  private final Transport delegate;
   private final Random random;
   private volatile boolean cut;
   private volatile double lost;
@@ -24,11 +24,11 @@ public final class FaultyTransport implements Transport {
   /**
    * Wraps a transport, initially without faults.
    *
-   * @param bus the underlying transport, closed with this one
+   * @param delegate the underlying transport, closed with this one
    * @param seed the random seed for losses
    */
-  public FaultyTransport(Transport bus, long seed) {
-    this.bus = bus;
+  public FaultyTransport(Transport delegate, long seed) {
+    this.delegate = delegate;
     this.random = new Random(seed);
   }
 
@@ -70,26 +70,26 @@ public final class FaultyTransport implements Transport {
   @Override
   public void publish(String channel, byte[] message) throws IOException {
     if (!loses()) {
-      bus.publish(channel, message);
+      delegate.publish(channel, message);
     }
   }
 
   @Override
   public Subscription subscribe(String... channels) throws IOException {
-    return new Delayed(bus.subscribe(channels));
+    return new Delayed(delegate.subscribe(channels));
   }
 
   @Override
   public void close() {
-    bus.close();
+    delegate.close();
   }
 
   /** A message that is under way, and when it arrives by {@link System#nanoTime()}. */
-  private static final class Late {
+  private static final class DelayedMessage {
     final byte[] message;
     final long due;
 
-    Late(byte[] message, long due) {
+    DelayedMessage(byte[] message, long due) {
       this.message = message;
       this.due = due;
     }
@@ -100,7 +100,7 @@ public final class FaultyTransport implements Transport {
     private static final int MAX_LATE = 16_384;
 
     private final Subscription arriving;
-    private final Deque<Late> late = new ArrayDeque<>();
+    private final Deque<DelayedMessage> late = new ArrayDeque<>();
 
     Delayed(Subscription arriving) {
       this.arriving = arriving;
@@ -111,7 +111,7 @@ public final class FaultyTransport implements Transport {
       long end = System.nanoTime() + timeout.toNanos();
       while (true) {
         long now = System.nanoTime();
-        Late first = late.peek();
+        DelayedMessage first = late.peek();
         if (first != null && first.due - now <= 0) {
           late.remove();
           return Optional.of(first.message);
@@ -136,7 +136,7 @@ public final class FaultyTransport implements Transport {
 
     private void take(byte[] message) {
       if (!loses()) {
-        late.add(new Late(message, System.nanoTime() + delay.toNanos()));
+        late.add(new DelayedMessage(message, System.nanoTime() + delay.toNanos()));
       }
     }
 

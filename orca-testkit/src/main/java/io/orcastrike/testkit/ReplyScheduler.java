@@ -9,11 +9,11 @@ import java.util.concurrent.TimeUnit;
  * oldest request is answered first.
  */
 final class ReplyScheduler implements AutoCloseable {
-  private final DelayQueue<Due> waiting = new DelayQueue<>();
+  private final DelayQueue<ScheduledReply> waiting = new DelayQueue<>();
   private final Thread thread =
       Thread.ofPlatform().name("truth-replies").daemon().unstarted(this::sendWhenDue);
 
-  private record Due(long number, long nanos, Runnable action) implements Delayed {
+  private record ScheduledReply(long number, long nanos, Runnable action) implements Delayed {
     @Override
     public long getDelay(TimeUnit unit) {
       return unit.convert(nanos - System.nanoTime(), TimeUnit.NANOSECONDS);
@@ -21,7 +21,7 @@ final class ReplyScheduler implements AutoCloseable {
 
     @Override
     public int compareTo(Delayed other) {
-      Due that = (Due) other;
+      ScheduledReply that = (ScheduledReply) other;
       int byTime = Long.signum(nanos - that.nanos);
       return byTime == 0 ? Long.compare(number, that.number) : byTime;
     }
@@ -36,7 +36,7 @@ final class ReplyScheduler implements AutoCloseable {
     if (dueNanos <= System.nanoTime()) {
       action.run();
     } else {
-      waiting.add(new Due(number, dueNanos, action));
+      waiting.add(new ScheduledReply(number, dueNanos, action));
     }
   }
 

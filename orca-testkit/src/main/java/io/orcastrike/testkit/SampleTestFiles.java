@@ -110,7 +110,7 @@ public record SampleTestFiles(Path source, Path classes, Path library) {
     if (compiler == null) {
       throw new IOException("the contract of loaders must run on a JDK, this has no compiler");
     }
-    ByteArrayOutputStream said = new ByteArrayOutputStream();
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
     String classPath =
         String.join(
             System.getProperty("path.separator"),
@@ -118,9 +118,9 @@ public record SampleTestFiles(Path source, Path classes, Path library) {
             System.getProperty("java.class.path"));
     int result =
         compiler.run(
-            null, said, said, "-proc:none", "-d", "" + to, "-cp", classPath, source.toString());
+            null, output, output, "-proc:none", "-d", "" + to, "-cp", classPath, source.toString());
     if (result != 0) {
-      throw new IOException("does not compile: " + said.toString(StandardCharsets.UTF_8));
+      throw new IOException("does not compile: " + output.toString(StandardCharsets.UTF_8));
     }
   }
 

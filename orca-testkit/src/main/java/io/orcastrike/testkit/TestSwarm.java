@@ -60,8 +60,8 @@ public final class TestSwarm implements AutoCloseable {
   /** Starts drones that run a test from the class path, on their own transport. */
   public static TestSwarm of(int drones, Supplier<? extends LoadTest> test) throws IOException {
     ClassPathLoader loader = new ClassPathLoader(test);
-    InProcessTransport bus = new InProcessTransport();
-    return of(drones, loader, loader.name(), () -> bus);
+    InProcessTransport shared = new InProcessTransport();
+    return of(drones, loader, loader.name(), () -> shared);
   }
 
   /**
@@ -69,13 +69,13 @@ public final class TestSwarm implements AutoCloseable {
    *
    * @param loader of the leader and of all drones
    * @param test the test's address for the loader
-   * @param bus called once for the leader and once for each drone
+   * @param connection called once for the leader and once for each drone
    */
-  public static TestSwarm of(int drones, TestLoader loader, String test, Connection bus)
+  public static TestSwarm of(int drones, TestLoader loader, String test, Connection connection)
       throws IOException {
-    TestSwarm swarm = new TestSwarm(loader, test, new FaultyTransport(bus.connect(), 0));
+    TestSwarm swarm = new TestSwarm(loader, test, new FaultyTransport(connection.connect(), 0));
     for (int number = 1; number <= drones; number++) {
-      FaultyTransport link = new FaultyTransport(bus.connect(), number);
+      FaultyTransport link = new FaultyTransport(connection.connect(), number);
       swarm.drones.add(TestDrone.start("drone-" + number, link, loader));
     }
     return swarm;

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 public abstract class TransportContract {
   /** How long to wait for an expected event. */
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private static final int MAX_REPEATS = 2;
 
@@ -269,7 +269,7 @@ public abstract class TransportContract {
     Future<Optional<byte[]>> reader = readerOf(inbox);
     close.run();
 
-    assertThat(reader.get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEmpty();
+    assertThat(reader.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isEmpty();
     assertThat(inbox.next(Duration.ofHours(1))).isEmpty();
     inbox.close();
   }
@@ -282,7 +282,7 @@ public abstract class TransportContract {
   }
 
   private static void awaitThatWaits(Thread reader) {
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     while (reader.getState() != Thread.State.TIMED_WAITING && System.nanoTime() < end) {
       Thread.onSpinWait();
     }
@@ -343,7 +343,7 @@ public abstract class TransportContract {
           all.add(publishers.submit(() -> publishMany(number * each, each)));
         }
         for (Future<?> one : all) {
-          one.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+          one.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         }
       }
       Set<Integer> heard = new TreeSet<>();
@@ -393,7 +393,7 @@ public abstract class TransportContract {
       Optional<byte[]> carried = Optional.empty();
       for (int i = 0; i < MAX_REPEATS && carried.isEmpty(); i++) {
         here.publish(channel, message);
-        carried = inbox.next(PATIENCE);
+        carried = inbox.next(TIMEOUT);
       }
       assertThat(carried).hasValueSatisfying(received -> assertThat(received).isEqualTo(message));
     }
@@ -405,8 +405,8 @@ public abstract class TransportContract {
   }
 
   private static byte[] next(Transport.Subscription inbox) throws InterruptedException {
-    Optional<byte[]> message = inbox.next(PATIENCE);
-    assertThat(message).as("a message within %s", PATIENCE).isPresent();
+    Optional<byte[]> message = inbox.next(TIMEOUT);
+    assertThat(message).as("a message within %s", TIMEOUT).isPresent();
     return message.get();
   }
 

@@ -36,7 +36,7 @@ final class Baseline {
 
   private static final int MAX_NAME_LENGTH = 60;
 
-  private record Kept(Path file, RunReport report) {}
+  private record StoredRun(Path file, RunReport report) {}
 
   private final Path folder;
   private final List<String> troubles = new ArrayList<>();
@@ -49,7 +49,7 @@ final class Baseline {
   Optional<RunReport> measureOf(RunReport report) {
     List<RunReport> runs =
         kept(report).stream()
-            .map(Kept::report)
+            .map(StoredRun::report)
             .sorted(Comparator.comparingLong(Baseline::slowness))
             .toList();
     return runs.isEmpty() ? Optional.empty() : Optional.of(runs.get((runs.size() - 1) / 2));
@@ -66,8 +66,8 @@ final class Baseline {
   void keep(RunReport report) throws IOException {
     String run = safe(report.info().runId());
     ResultJson.write(folder.resolve(prefix(report.info()) + run + ".json"), report);
-    List<Kept> kept = kept(report);
-    for (Kept tooMany : kept.subList(Math.min(MAX_RUNS, kept.size()), kept.size())) {
+    List<StoredRun> kept = kept(report);
+    for (StoredRun tooMany : kept.subList(Math.min(MAX_RUNS, kept.size()), kept.size())) {
       Files.deleteIfExists(tooMany.file);
     }
   }
@@ -83,14 +83,14 @@ final class Baseline {
   }
 
   /** Returns the runs of the same plan and load, the latest first. */
-  private List<Kept> kept(RunReport like) {
-    List<Kept> kept = new ArrayList<>();
+  private List<StoredRun> kept(RunReport like) {
+    List<StoredRun> kept = new ArrayList<>();
     for (Path file : files(like.info())) {
       read(file)
           .filter(report -> isGood(report) && isSameLoad(report, like))
-          .ifPresent(report -> kept.add(new Kept(file, report)));
+          .ifPresent(report -> kept.add(new StoredRun(file, report)));
     }
-    kept.sort(Comparator.comparing((Kept each) -> each.report.info().startedAt()).reversed());
+    kept.sort(Comparator.comparing((StoredRun each) -> each.report.info().startedAt()).reversed());
     return kept;
   }
 

@@ -48,7 +48,7 @@ final class BaselineCheck {
     Optional<Comparison> comparison =
         measure.map(before -> RunComparer.runs(before, report, settings));
     if (measure.isPresent() && comparison.isPresent()) {
-      tell(measure.get(), report, comparison.get(), files);
+      printComparison(measure.get(), report, comparison.get(), files);
     }
     keep(report, comparison.map(Comparison::outcome));
     return report.verdict() == Verdict.PASSED && comparison.isPresent()
@@ -56,10 +56,12 @@ final class BaselineCheck {
         : report.verdict().exitCode();
   }
 
-  private void tell(RunReport before, RunReport report, Comparison comparison, Path files) {
-    TerminalCapabilities look = output.json ? console.screenLook() : console.outLook();
-    ComparisonText text = new ComparisonText(before, report, comparison, look);
-    say(output.quiet ? text.headline() : "%n%s".formatted(text.text().stripTrailing()));
+  private void printComparison(
+      RunReport before, RunReport report, Comparison comparison, Path files) {
+    TerminalCapabilities capabilities =
+        output.json ? console.screenCapabilities() : console.outCapabilities();
+    ComparisonText text = new ComparisonText(before, report, comparison, capabilities);
+    print(output.quiet ? text.headline() : "%n%s".formatted(text.text().stripTrailing()));
     if (GitHubAnnotations.runs(console.environment())) {
       GitHubAnnotations.annotation(report, comparison).ifPresent(console.screen()::line);
     }
@@ -103,12 +105,12 @@ final class BaselineCheck {
 
   private void note(String text) {
     if (!output.quiet) {
-      say("%nbaseline: ".formatted() + text);
+      print("%nbaseline: ".formatted() + text);
     }
   }
 
   /** Prints to standard output, or to standard error with {@code --json}. */
-  private void say(String text) {
+  private void print(String text) {
     if (output.json) {
       text.lines().forEach(console.screen()::line);
     } else {

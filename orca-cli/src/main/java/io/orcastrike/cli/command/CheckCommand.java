@@ -139,12 +139,12 @@ public final class CheckCommand implements Callable<Integer> {
   private List<String> lines(LoadedBundle loaded, io.orcastrike.api.Parameters given) {
     Plan plan = loaded.test().plan(given);
     Preview preview = Preview.of(plan, scale, TextChart.WIDTH, loaded.classLoader());
-    TerminalCapabilities look = console.outLook();
+    TerminalCapabilities capabilities = console.outCapabilities();
     List<String> lines = new ArrayList<>();
     lines.add(
         "%s  %s, %s"
             .formatted(
-                TextStyle.BOLD.on(TerminalText.harmless(plan.name()), look),
+                TextStyle.BOLD.on(TerminalText.harmless(plan.name()), capabilities),
                 loaded.test().getClass().getName(),
                 NumberFormatter.clock(plan.duration())));
     if (!plan.targets().isEmpty()) {
@@ -156,20 +156,22 @@ public final class CheckCommand implements Callable<Integer> {
       lines.add(
           "%s  in %s, expected %s"
               .formatted(
-                  TextStyle.BOLD.on(TerminalText.harmless(workload.name()), look),
+                  TextStyle.BOLD.on(TerminalText.harmless(workload.name()), capabilities),
                   workload.unit(),
                   workload.planned().isPresent()
                       ? TerminalText.count(workload.planned().getAsLong()) + " iterations"
                       : "as many iterations as the users can run"));
       lines.add("  " + mix(plan.workloads().get(i)));
-      lines.addAll(TextChart.lines(workload, look));
+      lines.addAll(TextChart.lines(workload, capabilities));
       workload
           .tooFewRows()
-          .forEach(text -> lines.add("  " + TextStyle.BAD.on(TerminalText.harmless(text), look)));
+          .forEach(
+              text ->
+                  lines.add("  " + TextStyle.BAD.on(TerminalText.harmless(text), capabilities)));
     }
     if (!plan.thresholds().isEmpty()) {
       lines.add("");
-      lines.add(TextStyle.BOLD.on("thresholds", look));
+      lines.add(TextStyle.BOLD.on("thresholds", capabilities));
       plan.thresholds().forEach(each -> lines.add("  " + TerminalText.harmless(each.toString())));
     }
     lines.add("");

@@ -82,7 +82,7 @@ public final class CompareCommand implements Callable<Integer> {
     console.print(
         json
             ? ComparisonJson.text(first, second, comparison)
-            : new ComparisonText(first, second, comparison, console.outLook()).text());
+            : new ComparisonText(first, second, comparison, console.outCapabilities()).text());
     return comparison.outcome().exitCode();
   }
 }

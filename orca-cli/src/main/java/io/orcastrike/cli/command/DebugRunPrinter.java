@@ -8,7 +8,7 @@ import io.orcastrike.cli.terminal.TerminalText;
 import io.orcastrike.cli.terminal.TextStyle;
 import io.orcastrike.cli.terminal.TextTable;
 import io.orcastrike.core.DebugRun;
-import io.orcastrike.core.DebugRun.Scene;
+import io.orcastrike.core.DebugRun.ScenarioResult;
 import io.orcastrike.core.IterationEvent;
 import io.orcastrike.core.Orca;
 import io.orcastrike.report.ErrorGroup;
@@ -19,7 +19,7 @@ import java.time.Duration;
 /** Runs each scenario once and prints every step. */
 final class DebugRunPrinter {
   private final Console console;
-  private final TerminalCapabilities look;
+  private final TerminalCapabilities capabilities;
   private final boolean verbose;
 
   /**
@@ -29,7 +29,7 @@ final class DebugRunPrinter {
    */
   DebugRunPrinter(Console console, boolean verbose) {
     this.console = console;
-    this.look = console.outLook().whole();
+    this.capabilities = console.outCapabilities().whole();
     this.verbose = verbose;
   }
 
@@ -40,34 +40,35 @@ final class DebugRunPrinter {
    */
   int run(Orca.Builder asked) throws CliException, TestNotFoundException, InterruptedException {
     DebugRun debugRun = DebugRun.of(asked);
-    debugRun.scenes().forEach(this::print);
+    debugRun.results().forEach(this::print);
     debugRun.warnings().forEach(warning -> console.screen().line("warning: " + warning));
     if (debugRun.failure().isPresent()) {
       throw new CliException(Verdict.NOT_PREPARED, debugRun.failure().get(), null);
     }
-    boolean allSucceeded = debugRun.scenes().stream().allMatch(scene -> scene.failure().isEmpty());
+    boolean allSucceeded =
+        debugRun.results().stream().allMatch(result -> result.failure().isEmpty());
     return (allSucceeded ? Verdict.PASSED : Verdict.FAILED).exitCode();
   }
 
-  private void print(Scene scene) {
-    TextTable table = new TextTable(look, "", "", "").left(0, 2);
-    scene.events().forEach(event -> add(event, table));
+  private void print(ScenarioResult result) {
+    TextTable table = new TextTable(capabilities, "", "", "").left(0, 2);
+    result.events().forEach(event -> add(event, table));
     StringBuilder text = new StringBuilder();
-    text.append(mark(scene.failure().isEmpty()))
+    text.append(mark(result.failure().isEmpty()))
         .append("  ")
-        .append(TerminalText.harmless(scene.workload() + " / " + scene.scenario()))
+        .append(TerminalText.harmless(result.workload() + " / " + result.scenario()))
         .append("  ")
-        .append(millis(scene.duration()))
+        .append(millis(result.duration()))
         .append(" ms%n".formatted());
     table.lines().forEach(line -> text.append("   ").append(line).append("%n".formatted()));
-    scene.errors().forEach(error -> add(error, text));
+    result.errors().forEach(error -> add(error, text));
     console.print(text.toString());
   }
 
   private void add(ErrorGroup error, StringBuilder to) {
-    ErrorText text = new ErrorText(error, look, 0);
+    ErrorText text = new ErrorText(error, capabilities, 0);
     to.append("%n     %s%n".formatted(ErrorText.where(error.key())));
-    to.append("     %s%n".formatted(TextStyle.BAD.on(text.message(), look)));
+    to.append("     %s%n".formatted(TextStyle.BAD.on(text.message(), capabilities)));
     text.more().forEach(line -> to.append("     %s%n".formatted(line)));
   }
 
@@ -104,8 +105,8 @@ final class DebugRunPrinter {
 
   private String mark(boolean succeeded) {
     return succeeded
-        ? TextStyle.GOOD.on(look.text("✓", "ok"), look)
-        : TextStyle.BAD.on(look.text("✗", "FAILED"), look);
+        ? TextStyle.GOOD.on(capabilities.text("✓", "ok"), capabilities)
+        : TextStyle.BAD.on(capabilities.text("✗", "FAILED"), capabilities);
   }
 
   private static String millis(Duration duration) {

@@ -92,12 +92,13 @@ public final class DoctorCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CliException, InterruptedException {
     LogbackSetup.verbose(common.verbose);
-    List<Finding> found = checks().look();
+    List<Finding> found = checks().run();
     boolean trouble = found.stream().anyMatch(finding -> finding.level() == Finding.Level.TROUBLE);
     console.print(
         json
             ? document(found, trouble) + System.lineSeparator()
-            : String.join(System.lineSeparator(), FindingsText.lines(found, console.outLook()))
+            : String.join(
+                    System.lineSeparator(), FindingsText.lines(found, console.outCapabilities()))
                 + System.lineSeparator());
     return (trouble ? Verdict.NO_QUORUM : Verdict.PASSED).exitCode();
   }

@@ -151,11 +151,11 @@ public final class FindCommand implements Callable<Integer> {
   }
 
   /** Creates a run, locally or on a swarm. */
-  private interface Where {
+  private interface RunFactory {
     Orca.Builder run(CapacityFiles files) throws CliException;
   }
 
-  private int find(TestLoader loader, String name, Where where)
+  private int find(TestLoader loader, String name, RunFactory where)
       throws CliException, InterruptedException {
     Plan plan = plan(loader, name);
     List<Threshold> thresholds = options.thresholds(plan);
@@ -199,7 +199,7 @@ public final class FindCommand implements Callable<Integer> {
             search.conclude(
                 thresholds.stream().map(Threshold::toString).toList(), trials.trials()));
     files.write(result, trials.best());
-    tell(result, trials, files, warning);
+    printResult(result, trials, files, warning);
     return exitCode(result.outcome(), trials);
   }
 
@@ -226,7 +226,7 @@ public final class FindCommand implements Callable<Integer> {
         .collect(Collectors.toSet());
   }
 
-  private void tell(
+  private void printResult(
       CapacitySearchResult result,
       TrialRunner trials,
       CapacityFiles files,
@@ -237,12 +237,13 @@ public final class FindCommand implements Callable<Integer> {
       ended.ifPresent(console.screen()::line);
       files.troubles().forEach(trouble -> console.screen().line("warning: " + trouble));
     } else if (output.quiet) {
-      console.print(CapacityText.brief(result, console.outLook(), ended, files.written()));
+      console.print(CapacityText.brief(result, console.outCapabilities(), ended, files.written()));
     } else {
       List<String> warnings = new ArrayList<>(files.troubles());
       warning.ifPresent(warnings::add);
       console.print(
-          CapacityText.whole(result, console.outLook(), ended, warnings, files.written(), next()));
+          CapacityText.whole(
+              result, console.outCapabilities(), ended, warnings, files.written(), next()));
     }
   }
 

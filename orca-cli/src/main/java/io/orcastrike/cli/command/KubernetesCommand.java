@@ -146,7 +146,7 @@ public final class KubernetesCommand {
                   TIME.format(Instant.now()),
                   HexFormat.of().toHexDigits((short) ThreadLocalRandom.current().nextInt()));
       Path folder = Optional.ofNullable(out).orElse(Path.of("orca-out", name));
-      boolean terminal = console.screenLook().terminal();
+      boolean terminal = console.screenCapabilities().terminal();
       Kubectl kubectl = new Kubectl(context, namespace);
       try (ClusterRun run = new ClusterRun(kubectl, console, name)) {
         RunObjects objects = objects(name).drones(drones).both(maven.words()).lead(load.words());
@@ -159,7 +159,7 @@ public final class KubernetesCommand {
         Path place = console.directory().resolve(folder);
         EarlierFiles.moveAway(place);
         int exitCode = run.follow(run.awaitLeader(), terminal, place);
-        tell(folder);
+        printResult(folder);
         return exitCode;
       } catch (IOException e) {
         throw new CliException(Verdict.NOT_COMPLETED, String.valueOf(e.getMessage()), e);
@@ -218,7 +218,7 @@ public final class KubernetesCommand {
       return value == null || value.isEmpty() ? "" : " " + name + " " + ShellQuoting.quote(value);
     }
 
-    private void tell(Path folder) throws IOException {
+    private void printResult(Path folder) throws IOException {
       Path place = console.directory().resolve(folder);
       Path result = place.resolve("result.json");
       if (!Files.exists(result)) {
@@ -246,7 +246,7 @@ public final class KubernetesCommand {
                       + option("--namespace", namespace)
                       + option("--secret", secret),
                   load.flags(report.info().seed()));
-      console.print(Summary.text(report, console.outLook(), List.of(), "", files, next));
+      console.print(Summary.text(report, console.outCapabilities(), List.of(), "", files, next));
     }
   }
 }

@@ -71,14 +71,14 @@ final class PrometheusEndpoint implements AutoCloseable {
 
   /** Creates the sink for the endpoint's single run. */
   ResultSink sink() {
-    return new Shown(MicrometerSink.to(registry));
+    return new CompletionSink(MicrometerSink.to(registry));
   }
 
   /** Notes when the meters are final. */
-  private final class Shown implements ResultSink {
+  private final class CompletionSink implements ResultSink {
     private final ResultSink meters;
 
-    Shown(ResultSink meters) {
+    CompletionSink(ResultSink meters) {
       this.meters = meters;
     }
 

@@ -64,8 +64,8 @@ final class Runner {
     builder.secrets(new TestEnvironment(console.environment())).folder(files::begin).sink(files);
     output.sinks.sinks(console, files::folder).forEach(builder::sink);
     Optional<LiveTerminal> live = Optional.empty();
-    if (!output.quiet && console.screenLook().terminal()) {
-      live = Optional.of(LiveTerminal.open(console.screen(), console.screenLook()));
+    if (!output.quiet && console.screenCapabilities().terminal()) {
+      live = Optional.of(LiveTerminal.open(console.screen(), console.screenCapabilities()));
       builder.sink(live.get());
     } else if (!output.quiet) {
       builder.sink(new ProgressLog(console.screen()));
@@ -86,7 +86,7 @@ final class Runner {
       live.ifPresent(terminal -> terminal.steers(run));
       try (SignalHandler signals = SignalHandler.end(run, console.screen())) {
         RunReport report = run.await();
-        tell(report, files, next(report, files, next), lesson.apply(report));
+        printResult(report, files, next(report, files, next), lesson.apply(report));
         Path folder = files.folder(report.info().runId());
         return baseline
             .map(check -> check.exitCode(report, folder))
@@ -119,16 +119,21 @@ final class Runner {
     }
   }
 
-  private void tell(RunReport report, RunFiles files, String next, String lesson) {
+  private void printResult(RunReport report, RunFiles files, String next, String lesson) {
     if (output.json) {
       console.print(ResultJson.text(report));
       files.troubles().forEach(trouble -> console.screen().line("warning: " + trouble));
     } else {
       String text =
           output.quiet
-              ? Summary.brief(report, console.outLook(), files.written())
+              ? Summary.brief(report, console.outCapabilities(), files.written())
               : Summary.text(
-                  report, console.outLook(), files.troubles(), lesson, files.written(), next);
+                  report,
+                  console.outCapabilities(),
+                  files.troubles(),
+                  lesson,
+                  files.written(),
+                  next);
       console.print(onGitHub() ? GitHubAnnotations.inert(text) : text);
     }
     if (onGitHub()) {

@@ -101,16 +101,16 @@ final class SwarmConnector {
       throws CliException, InterruptedException {
     RedisAddress address = address();
     long begin = System.nanoTime();
-    for (String told = ""; ; Thread.sleep(BETWEEN_TRIES)) {
+    for (String lastPrinted = ""; ; Thread.sleep(BETWEEN_TRIES)) {
       try {
         return RedisTransport.connect(address);
       } catch (RefusedException e) {
         throw unreachable(address, e);
       } catch (IOException e) {
         String reason = String.valueOf(e.getMessage());
-        if (!reason.equals(told)) {
+        if (!reason.equals(lastPrinted)) {
           console.screen().line("waiting for the Redis: " + reason);
-          told = reason;
+          lastPrinted = reason;
         }
         if (max != null && System.nanoTime() - begin >= max.toNanos()) {
           String text = "no Redis, and so no run, within " + DurationConverter.text(max);

@@ -86,8 +86,8 @@ final class TrialRunner implements SignalHandler.Target {
     files.begin(number);
     Orca.Builder builder = runs.at(rate, files);
     output.sinks.sinks(console, files::folder).forEach(builder::sink);
-    if (!output.quiet && console.screenLook().terminal()) {
-      builder.sink(LiveTerminal.open(console.screen(), console.screenLook()));
+    if (!output.quiet && console.screenCapabilities().terminal()) {
+      builder.sink(LiveTerminal.open(console.screen(), console.screenCapabilities()));
     }
     Run run = Runner.start(builder, test);
     current = run;

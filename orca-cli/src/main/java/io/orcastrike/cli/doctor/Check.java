@@ -10,5 +10,5 @@ public interface Check {
    * Runs the check. Problems are returned as findings, not thrown. Called once, on any thread;
    * blocks for seconds at most.
    */
-  List<Finding> look() throws InterruptedException;
+  List<Finding> run() throws InterruptedException;
 }

@@ -27,7 +27,7 @@ import java.util.Optional;
  * <p>Used by one thread at a time.
  */
 public final class CheckList {
-  private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
   private final List<Check> all = new ArrayList<>();
 
@@ -60,7 +60,7 @@ public final class CheckList {
 
   /** Adds a swarm's Redis. */
   public CheckList redis(RedisAddress address, RedisAcl.Role role, String namespace) {
-    all.add(new TimeLimitedCheck("redis", PATIENCE, new RedisChecks(address, role, namespace)));
+    all.add(new TimeLimitedCheck("redis", TIMEOUT, new RedisChecks(address, role, namespace)));
     return this;
   }
 
@@ -72,7 +72,7 @@ public final class CheckList {
 
   /** Adds a repository that tests come from. */
   public CheckList repository(String id, URI url) {
-    all.add(new TimeLimitedCheck("repository " + id, PATIENCE, new RepositoryCheck(id, url)));
+    all.add(new TimeLimitedCheck("repository " + id, TIMEOUT, new RepositoryCheck(id, url)));
     return this;
   }
 
@@ -88,15 +88,15 @@ public final class CheckList {
 
   /** Adds a sink, which is closed after its check. */
   public CheckList sink(String address, IntervalSink sink) {
-    all.add(new TimeLimitedCheck("sink", PATIENCE, new SinkCheck(address, sink)));
+    all.add(new TimeLimitedCheck("sink", TIMEOUT, new SinkCheck(address, sink)));
     return this;
   }
 
   /** Runs all checks in order. */
-  public List<Finding> look() throws InterruptedException {
+  public List<Finding> run() throws InterruptedException {
     List<Finding> found = new ArrayList<>();
     for (Check check : all) {
-      found.addAll(check.look());
+      found.addAll(check.run());
     }
     return found;
   }

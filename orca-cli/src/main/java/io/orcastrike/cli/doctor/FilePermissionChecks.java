@@ -18,7 +18,7 @@ record FilePermissionChecks(Path file, boolean secret) implements Check {
       Set.of(PosixFilePermission.OTHERS_READ, PosixFilePermission.GROUP_READ);
 
   @Override
-  public List<Finding> look() {
+  public List<Finding> run() {
     String check = secret ? "signing key" : "trusted key";
     try {
       String kind =
@@ -49,7 +49,7 @@ record FilePermissionChecks(Path file, boolean secret) implements Check {
   record PolicyCheck(Path allowed) implements Check {
 
     @Override
-    public List<Finding> look() {
+    public List<Finding> run() {
       try {
         return List.of(
             Files.getPosixFilePermissions(allowed).contains(PosixFilePermission.OTHERS_WRITE)

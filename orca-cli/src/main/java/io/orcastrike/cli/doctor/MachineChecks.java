@@ -21,7 +21,7 @@ record MachineChecks(long heap, long memory) implements Check {
   private static final double MAX_SHARE = 0.9;
 
   @Override
-  public List<Finding> look() {
+  public List<Finding> run() {
     String figure =
         String.format(
             Locale.ROOT,
@@ -52,7 +52,7 @@ record MachineChecks(long heap, long memory) implements Check {
     private static final int ADVISED = 25;
 
     @Override
-    public List<Finding> look() {
+    public List<Finding> run() {
       return List.of(
           feature >= ADVISED
               ? Finding.ok("java", version)
@@ -79,7 +79,7 @@ record MachineChecks(long heap, long memory) implements Check {
             + " nofile=65536 of a container";
 
     @Override
-    public List<Finding> look() {
+    public List<Finding> run() {
       if (limit < 0) {
         return List.of(Finding.ok("open files", "not known on this system"));
       }
@@ -103,7 +103,7 @@ record MachineChecks(long heap, long memory) implements Check {
     private static final int ENOUGH = 20_000;
 
     @Override
-    public List<Finding> look() {
+    public List<Finding> run() {
       String[] ends = range.orElse("").strip().split("\\s+", -1);
       if (ends.length != 2 || !ends[0].matches("\\d{1,5}") || !ends[1].matches("\\d{1,5}")) {
         return List.of(Finding.ok("ports", "not known on this system"));
@@ -130,7 +130,7 @@ record MachineChecks(long heap, long memory) implements Check {
   record ProcessorsCheck(int processors, Optional<String> cpuMax) implements Check {
 
     @Override
-    public List<Finding> look() {
+    public List<Finding> run() {
       Optional<Double> quota = cpuMax.flatMap(ProcessorsCheck::quota);
       String figure =
           "%s%s"
@@ -175,7 +175,7 @@ record MachineChecks(long heap, long memory) implements Check {
         "ORCA_JAVA_OPTS=-Djava.io.tmpdir=… names another folder";
 
     @Override
-    public List<Finding> look() {
+    public List<Finding> run() {
       try {
         Path file = Files.createTempFile(folder, "orca-doctor", "");
         Files.delete(file);

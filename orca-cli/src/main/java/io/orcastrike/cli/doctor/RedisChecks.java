@@ -19,15 +19,15 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
   private static final int CLOCKS = 5;
 
   @Override
-  public List<Finding> look() {
+  public List<Finding> run() {
     List<Finding> found = new ArrayList<>();
     try (RedisProbe probe = RedisProbe.connect(address)) {
       found.add(Finding.ok("redis", "%s is of version %s".formatted(address, probe.version())));
-      found.addAll(new RoundTripCheck(probe.roundTrips(PINGS)).look());
-      found.addAll(new RightsCheck(role, namespace, probe.forbidden(role, namespace)).look());
-      found.addAll(new ClockCheck(probe.clock(CLOCKS)).look());
-      found.addAll(new PersistenceCheck(probe.info("persistence"), probe.setting("save")).look());
-      found.addAll(new BufferCheck(probe.setting("client-output-buffer-limit")).look());
+      found.addAll(new RoundTripCheck(probe.roundTrips(PINGS)).run());
+      found.addAll(new RightsCheck(role, namespace, probe.forbidden(role, namespace)).run());
+      found.addAll(new ClockCheck(probe.clock(CLOCKS)).run());
+      found.addAll(new PersistenceCheck(probe.info("persistence"), probe.setting("save")).run());
+      found.addAll(new BufferCheck(probe.setting("client-output-buffer-limit")).run());
     } catch (IOException e) {
       found.add(
           Finding.trouble(
@@ -50,7 +50,7 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
     private static final long ENOUGH = 32L << 20;
 
     @Override
-    public List<Finding> look() {
+    public List<Finding> run() {
       Matcher parts = PUBSUB.matcher(limits.orElse(""));
       if (!parts.find()) {
         return List.of(
@@ -87,7 +87,7 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
     private static final String REMEDY = "let both machines set their clocks: chronyc tracking";
 
     @Override
-    public List<Finding> look() {
+    public List<Finding> run() {
       if (clock.isEmpty()) {
         return List.of(Finding.ok("clock", "not known, this user may not ask for TIME"));
       }
@@ -119,7 +119,7 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
   record PersistenceCheck(Optional<List<String>> info, Optional<String> save) implements Check {
 
     @Override
-    public List<Finding> look() {
+    public List<Finding> run() {
       if (info.isEmpty()) {
         return List.of(
             Finding.ok(
@@ -152,7 +152,7 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
       implements Check {
 
     @Override
-    public List<Finding> look() {
+    public List<Finding> run() {
       String name = role.name().toLowerCase(Locale.ROOT);
       if (forbidden.isEmpty()) {
         return List.of(
@@ -176,7 +176,7 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
     private static final Duration STALLED = Duration.ofMillis(500);
 
     @Override
-    public List<Finding> look() {
+    public List<Finding> run() {
       List<Duration> sorted = times.stream().sorted().toList();
       Duration median = sorted.get(sorted.size() / 2);
       Duration max = sorted.getLast();

@@ -12,10 +12,10 @@ import java.util.List;
 
 /** Checks that a test repository is reachable. Does not check credentials. */
 record RepositoryCheck(String id, URI url) implements Check {
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   @Override
-  public List<Finding> look() throws InterruptedException {
+  public List<Finding> run() throws InterruptedException {
     String check = "repository " + id;
     if ("file".equals(url.getScheme())) {
       return List.of(
@@ -23,10 +23,10 @@ record RepositoryCheck(String id, URI url) implements Check {
               ? Finding.ok(check, "is the folder " + Path.of(url))
               : Finding.trouble(check, "there is no folder " + Path.of(url), "correct its URL"));
     }
-    try (HttpClient client = HttpClient.newBuilder().connectTimeout(PATIENCE).build()) {
+    try (HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
       HttpRequest request =
           HttpRequest.newBuilder(url)
-              .timeout(PATIENCE)
+              .timeout(TIMEOUT)
               .method("HEAD", HttpRequest.BodyPublishers.noBody())
               .build();
       int status = client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();

@@ -11,7 +11,7 @@ import java.util.List;
 record SinkCheck(String address, IntervalSink sink) implements Check {
 
   @Override
-  public List<Finding> look() throws InterruptedException {
+  public List<Finding> run() throws InterruptedException {
     try (sink) {
       sink.check();
       return List.of(Finding.ok("sink", address + " is set up and lets us ask"));

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeoutException;
 record TimeLimitedCheck(String name, Duration max, Check check) implements Check {
 
   @Override
-  public List<Finding> look() throws InterruptedException {
-    FutureTask<List<Finding>> task = new FutureTask<>(check::look);
+  public List<Finding> run() throws InterruptedException {
+    FutureTask<List<Finding>> task = new FutureTask<>(check::run);
     Thread.ofPlatform().daemon().name("orca-doctor-" + name).start(task);
     try {
       return task.get(max.toMillis(), TimeUnit.MILLISECONDS);

@@ -38,7 +38,7 @@ public final class ClusterRun implements AutoCloseable {
   private final Console console;
   private final String name;
   private final AtomicBoolean isDeleted = new AtomicBoolean();
-  private final Set<String> told = new HashSet<>();
+  private final Set<String> printed = new HashSet<>();
 
   /** Creates a run. The caller must close it, which deletes its objects from the cluster. */
   public ClusterRun(Kubectl kubectl, Console console, String name) {
@@ -88,7 +88,7 @@ public final class ClusterRun implements AutoCloseable {
     while (System.nanoTime() < end) {
       List<PodState> pods = pods();
       for (PodState pod : pods) {
-        if (!pod.obstacle().isEmpty() && told.add(pod.name() + pod.obstacle())) {
+        if (!pod.obstacle().isEmpty() && printed.add(pod.name() + pod.obstacle())) {
           console.screen().line(pod.name() + ": " + pod.obstacle());
         }
         if (pod.lacksImage()) {

@@ -77,9 +77,9 @@ public final class Kubectl {
    */
   String call(String input, String... arguments) throws CliException, InterruptedException {
     try {
-      Path said = Files.createTempFile("orca-kubectl", ".log");
+      Path stderr = Files.createTempFile("orca-kubectl", ".log");
       try {
-        Process process = start(process(arguments).redirectError(said.toFile()));
+        Process process = start(process(arguments).redirectError(stderr.toFile()));
         // Avoid --request-timeout: it makes kubectl in a pod ignore the pod's service account.
         CompletableFuture<Process> ended = process.onExit().orTimeout(MAX_SECONDS, SECONDS);
         var unused =
@@ -100,11 +100,11 @@ public final class Kubectl {
               arguments[0],
               ended.isCompletedExceptionally()
                   ? "no answer within %s s".formatted(MAX_SECONDS)
-                  : Files.readString(said).strip());
+                  : Files.readString(stderr).strip());
         }
         return printed;
       } finally {
-        Files.deleteIfExists(said);
+        Files.deleteIfExists(stderr);
       }
     } catch (IOException e) {
       throw new CliException(Verdict.NO_QUORUM, "kubectl cannot be used: " + e, e);

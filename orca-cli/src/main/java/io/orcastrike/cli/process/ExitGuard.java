@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  * a pass.
  */
 public final class ExitGuard implements AutoCloseable {
-  private static final long PATIENCE_SECONDS = 30;
+  private static final long TIMEOUT_SECONDS = 30;
   private static final String EXIT = "the test called System.exit or Runtime.halt";
 
   private final Screen screen;
-  private final CountDownLatch told = new CountDownLatch(1);
+  private final CountDownLatch reported = new CountDownLatch(1);
   private final Thread hook = new Thread(this::exiting, "orca-exit");
   private volatile @Nullable Run run;
 
@@ -41,7 +41,7 @@ public final class ExitGuard implements AutoCloseable {
   /** Lets the process exit once the result is printed. */
   @Override
   public void close() {
-    told.countDown();
+    reported.countDown();
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException e) {
@@ -57,7 +57,7 @@ public final class ExitGuard implements AutoCloseable {
     }
     begun.abort(Verdict.NOT_COMPLETED, EXIT);
     try {
-      told.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      reported.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -21,7 +21,7 @@ public final class LivenessMonitor {
   private static final long MAX_NANOS = 5_000_000_000L;
 
   private final Clock clock;
-  private final Set<Asking> inboxes = ConcurrentHashMap.newKeySet();
+  private final Set<MonitoredSubscription> inboxes = ConcurrentHashMap.newKeySet();
   private volatile BooleanSupplier connected = () -> false;
 
   public LivenessMonitor(Clock clock) {
@@ -35,7 +35,7 @@ public final class LivenessMonitor {
 
   Transport of(Transport transport, BooleanSupplier connected) {
     this.connected = connected;
-    return new Watched(transport);
+    return new MonitoredTransport(transport);
   }
 
   /** Tells whether the drone is connected and all its loops have polled recently. */
@@ -46,10 +46,10 @@ public final class LivenessMonitor {
         && inboxes.stream().allMatch(inbox -> now - inbox.asked < MAX_NANOS);
   }
 
-  private final class Watched implements Transport {
+  private final class MonitoredTransport implements Transport {
     private final Transport transport;
 
-    Watched(Transport transport) {
+    MonitoredTransport(Transport transport) {
       this.transport = transport;
     }
 
@@ -60,7 +60,7 @@ public final class LivenessMonitor {
 
     @Override
     public Subscription subscribe(String... channels) throws IOException {
-      Asking inbox = new Asking(transport.subscribe(channels));
+      MonitoredSubscription inbox = new MonitoredSubscription(transport.subscribe(channels));
       inboxes.add(inbox);
       return inbox;
     }
@@ -71,11 +71,11 @@ public final class LivenessMonitor {
     }
   }
 
-  private final class Asking implements Transport.Subscription {
+  private final class MonitoredSubscription implements Transport.Subscription {
     private final Transport.Subscription subscription;
     private volatile long asked = clock.nanos();
 
-    Asking(Transport.Subscription subscription) {
+    MonitoredSubscription(Transport.Subscription subscription) {
       this.subscription = subscription;
     }
 

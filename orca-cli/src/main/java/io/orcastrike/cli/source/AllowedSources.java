@@ -39,12 +39,12 @@ public record AllowedSources(List<Path> paths, List<String> groups) {
 
   /** Describes what the drone may run. */
   public String describe(boolean inline) {
-    List<String> said = new ArrayList<>();
-    groups.forEach(group -> said.add("tests of " + group));
-    paths.forEach(path -> said.add("tests from " + path));
+    List<String> parts = new ArrayList<>();
+    groups.forEach(group -> parts.add("tests of " + group));
+    paths.forEach(path -> parts.add("tests from " + path));
     if (inline) {
-      said.add("whatever a leader hands out");
+      parts.add("whatever a leader hands out");
     }
-    return said.isEmpty() ? "nothing: see --allow" : String.join(", ", said);
+    return parts.isEmpty() ? "nothing: see --allow" : String.join(", ", parts);
   }
 }

@@ -33,9 +33,9 @@ final class BuildProcess {
   /** What a tool has printed. */
   record Output(int exitCode, List<String> lines) {
     /** Returns the first matching lines, for an error message. */
-    String excerpt(Predicate<String> says) {
+    String excerpt(Predicate<String> isRelevant) {
       return lines.stream()
-          .filter(line -> !line.isBlank() && says.test(line))
+          .filter(line -> !line.isBlank() && isRelevant.test(line))
           .distinct()
           .limit(MAX_LINES)
           .map(line -> "   " + TerminalText.harmless(line))
@@ -73,7 +73,7 @@ final class BuildProcess {
    */
   Output run(Path folder, List<String> command, Map<String, String> environment, String doing)
       throws CliException, InterruptedException {
-    console.screen().line("orca: " + doing + console.screenLook().text(" …", " ..."));
+    console.screen().line("orca: " + doing + console.screenCapabilities().text(" …", " ..."));
     try {
       Path log = Files.createTempFile("orca-" + program, ".log");
       log.toFile().deleteOnExit(); // in case a signal kills this process

@@ -13,12 +13,12 @@ import java.util.OptionalDouble;
 /** Formats the result of a capacity search, answer first. */
 public final class CapacityText {
   private final CapacitySearchResult result;
-  private final TerminalCapabilities look;
+  private final TerminalCapabilities capabilities;
   private final List<String> lines = new ArrayList<>();
 
-  private CapacityText(CapacitySearchResult result, TerminalCapabilities look) {
+  private CapacityText(CapacitySearchResult result, TerminalCapabilities capabilities) {
     this.result = result;
-    this.look = look;
+    this.capabilities = capabilities;
   }
 
   /**
@@ -29,20 +29,22 @@ public final class CapacityText {
    */
   public static String whole(
       CapacitySearchResult result,
-      TerminalCapabilities look,
+      TerminalCapabilities capabilities,
       Optional<String> ended,
       List<String> warnings,
       List<Path> files,
       String next) {
-    CapacityText text = new CapacityText(result, look);
+    CapacityText text = new CapacityText(result, capabilities);
     text.addAnswer(ended);
     text.add(
         "thresholds", result.capacity().thresholds().stream().map(TerminalText::harmless).toList());
     if (!result.capacity().trials().isEmpty()) {
       text.title("trials, by rate");
-      text.lines.addAll(TrialText.curve(result.capacity().trials(), look));
+      text.lines.addAll(TrialText.curve(result.capacity().trials(), capabilities));
     }
-    text.add("warnings", warnings.stream().map(each -> TextStyle.DOUBTFUL.on(each, look)).toList());
+    text.add(
+        "warnings",
+        warnings.stream().map(each -> TextStyle.DOUBTFUL.on(each, capabilities)).toList());
     text.add("files", files.stream().map(Path::toString).toList());
     text.add("next", List.of(next));
     return text.text();
@@ -51,10 +53,10 @@ public final class CapacityText {
   /** Returns the answer and the files only. */
   public static String brief(
       CapacitySearchResult result,
-      TerminalCapabilities look,
+      TerminalCapabilities capabilities,
       Optional<String> ended,
       List<Path> files) {
-    CapacityText text = new CapacityText(result, look);
+    CapacityText text = new CapacityText(result, capabilities);
     text.addAnswer(ended);
     files.forEach(file -> text.lines.add(file.toString()));
     return text.text();
@@ -68,7 +70,7 @@ public final class CapacityText {
     lines.add(
         "%s  %s  %s"
             .formatted(
-                paint().on(result.outcome().name().replace('_', ' '), look),
+                paint().on(result.outcome().name().replace('_', ' '), capabilities),
                 TerminalText.harmless(result.plan()),
                 answer()));
     if (!result.capacity().trials().isEmpty()) {
@@ -114,6 +116,6 @@ public final class CapacityText {
 
   private void title(String text) {
     lines.add("");
-    lines.add(TextStyle.BOLD.on(text, look));
+    lines.add(TextStyle.BOLD.on(text, capabilities));
   }
 }

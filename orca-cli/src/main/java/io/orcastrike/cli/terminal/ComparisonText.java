@@ -14,7 +14,7 @@ import java.util.Set;
 
 /** Formats a comparison of two runs. GitHub Actions commands in names are neutralized. */
 public record ComparisonText(
-    RunReport before, RunReport after, Comparison comparison, TerminalCapabilities look) {
+    RunReport before, RunReport after, Comparison comparison, TerminalCapabilities capabilities) {
   private static final int MAX_ROWS = 60;
   private static final int MAX_CHARACTERS = 60;
 
@@ -33,7 +33,7 @@ public record ComparisonText(
     }
     if (!comparison.setUp().isEmpty()) {
       lines.add("");
-      lines.add(TextStyle.BOLD.on("what differs in the set-up", look));
+      lines.add(TextStyle.BOLD.on("what differs in the set-up", capabilities));
       lines.addAll(setUp());
     }
     return GitHubAnnotations.inert(
@@ -44,7 +44,8 @@ public record ComparisonText(
   public String headline() {
     return "%s  %s  run %s against %s"
         .formatted(
-            paint(comparison.outcome()).on(comparison.outcome().name().replace('_', ' '), look),
+            paint(comparison.outcome())
+                .on(comparison.outcome().name().replace('_', ' '), capabilities),
             TerminalText.harmless(after.info().plan()),
             after.info().runId(),
             before.info().runId());
@@ -59,11 +60,12 @@ public record ComparisonText(
           .forEach(key -> scenarios.add(key.with(io.orcastrike.report.Outcome.SUCCEEDED, false)));
     }
     TextTable table =
-        new TextTable(look, "latency in ms", "p50 before", "after", "p95 before", "after").left(0);
+        new TextTable(capabilities, "latency in ms", "p50 before", "after", "p95 before", "after")
+            .left(0);
     for (SeriesKey key : scenarios.stream().limit(MAX_ROWS).toList()) {
       table.row(
           TextStyle.PLAIN,
-          look.brief(key.scenario(), MAX_CHARACTERS),
+          capabilities.brief(key.scenario(), MAX_CHARACTERS),
           percentile(before, key, 50),
           percentile(after, key, 50),
           percentile(before, key, 95),
@@ -78,13 +80,13 @@ public record ComparisonText(
   }
 
   private List<String> setUp() {
-    TextTable table = new TextTable(look, "", "before", "after").left(0, 1, 2);
+    TextTable table = new TextTable(capabilities, "", "before", "after").left(0, 1, 2);
     for (Difference each : comparison.setUp()) {
       table.row(
           TextStyle.PLAIN,
-          look.brief(each.what(), MAX_CHARACTERS),
-          look.brief(each.before().isEmpty() ? "-" : each.before(), MAX_CHARACTERS),
-          look.brief(each.after().isEmpty() ? "-" : each.after(), MAX_CHARACTERS));
+          capabilities.brief(each.what(), MAX_CHARACTERS),
+          capabilities.brief(each.before().isEmpty() ? "-" : each.before(), MAX_CHARACTERS),
+          capabilities.brief(each.after().isEmpty() ? "-" : each.after(), MAX_CHARACTERS));
     }
     return table.lines();
   }

@@ -14,16 +14,16 @@ import java.util.Map;
  * @param screen for progress, logs, hints and all that a test prints
  * @param environment variables
  * @param directory the base of relative paths
- * @param outLook how text may look on {@code out}
- * @param screenLook how text may look on the screen
+ * @param outCapabilities how text may look on {@code out}
+ * @param screenCapabilities how text may look on the screen
  */
 public record Console(
     PrintStream out,
     Screen screen,
     Map<String, String> environment,
     Path directory,
-    TerminalCapabilities outLook,
-    TerminalCapabilities screenLook) {
+    TerminalCapabilities outCapabilities,
+    TerminalCapabilities screenCapabilities) {
 
   public static Console ofThisProcess() {
     Charset outCharset = System.out.charset();
@@ -41,7 +41,8 @@ public record Console(
   /** Returns a console that does not truncate results, if {@code isSo}. */
   public Console whole(boolean isSo) {
     return isSo
-        ? new Console(out, screen, environment, directory, outLook.whole(), screenLook)
+        ? new Console(
+            out, screen, environment, directory, outCapabilities.whole(), screenCapabilities)
         : this;
   }
 

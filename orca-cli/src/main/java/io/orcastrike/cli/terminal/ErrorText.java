@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Formats an error group. On a terminal, lines are truncated to {@code columns}. */
-public record ErrorText(ErrorGroup group, TerminalCapabilities look, int columns) {
+public record ErrorText(ErrorGroup group, TerminalCapabilities capabilities, int columns) {
 
   /** Returns where in a test errors came from. */
   public static String where(ErrorKey key) {
@@ -16,15 +16,17 @@ public record ErrorText(ErrorGroup group, TerminalCapabilities look, int columns
   }
 
   public String message() {
-    return look.brief(group.message(), columns);
+    return capabilities.brief(group.message(), columns);
   }
 
   /** Returns the other messages and the response: one line each on a terminal, else in full. */
   public List<String> more() {
     List<String> lines = new ArrayList<>();
-    group.samples().stream().skip(1).forEach(each -> lines.add(look.brief("or: " + each, columns)));
-    if (look.terminal()) {
-      lines.add(look.brief(group.response().replaceAll("\\s+", " "), columns));
+    group.samples().stream()
+        .skip(1)
+        .forEach(each -> lines.add(capabilities.brief("or: " + each, columns)));
+    if (capabilities.terminal()) {
+      lines.add(capabilities.brief(group.response().replaceAll("\\s+", " "), columns));
     } else {
       group.response().lines().map(TerminalText::harmless).forEach(lines::add);
     }

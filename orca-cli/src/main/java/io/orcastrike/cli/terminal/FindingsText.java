@@ -14,22 +14,22 @@ public final class FindingsText {
 
   private FindingsText() {}
 
-  public static List<String> lines(List<Finding> findings, TerminalCapabilities look) {
+  public static List<String> lines(List<Finding> findings, TerminalCapabilities capabilities) {
     List<String> lines = new ArrayList<>();
     for (Finding finding : findings) {
       String level = finding.level().name().toLowerCase(Locale.ROOT);
       String head =
           "  "
-              + paint(finding.level()).on(level, look)
+              + paint(finding.level()).on(level, capabilities)
               + " ".repeat(LEVEL - level.length())
               + padded(TerminalText.harmless(finding.check()));
-      indented(head, TextStyle.PLAIN, finding.figure(), look, lines);
+      indented(head, TextStyle.PLAIN, finding.figure(), capabilities, lines);
       if (!finding.remedy().isEmpty()) {
         indented(
-            " ".repeat(2 + LEVEL) + padded(look.text("→", "->")),
+            " ".repeat(2 + LEVEL) + padded(capabilities.text("→", "->")),
             TextStyle.BOLD,
             finding.remedy(),
-            look,
+            capabilities,
             lines);
       }
     }
@@ -37,11 +37,15 @@ public final class FindingsText {
   }
 
   private static void indented(
-      String head, TextStyle paint, String text, TerminalCapabilities look, List<String> lines) {
+      String head,
+      TextStyle paint,
+      String text,
+      TerminalCapabilities capabilities,
+      List<String> lines) {
     int begin = 2 + LEVEL + CHECK;
     String before = head;
     for (String line : TerminalText.wrapped(text, WIDTH - begin, MAX_LINES)) {
-      lines.add(before + paint.on(line, look));
+      lines.add(before + paint.on(line, capabilities));
       before = " ".repeat(begin);
     }
   }

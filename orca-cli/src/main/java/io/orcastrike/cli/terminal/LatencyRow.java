@@ -59,11 +59,11 @@ record LatencyRow(StepSummary summary, double seconds) {
                 });
   }
 
-  void addTo(TextTable table, TerminalCapabilities look) {
+  void addTo(TextTable table, TerminalCapabilities capabilities) {
     boolean whole = summary.isIteration();
     String name = whole ? summary.scenario() : "  " + summary.step();
     String stepKind = summary.isWaiting() ? "waiting" : "service";
-    row(table, look.brief(name, 36), whole ? "response" : stepKind, judged(), true);
+    row(table, capabilities.brief(name, 36), whole ? "response" : stepKind, judged(), true);
     if (whole && !isOnTime()) {
       row(table, "", "service", summary.service(), false);
     }

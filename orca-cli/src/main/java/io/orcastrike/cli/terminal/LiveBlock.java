@@ -26,20 +26,20 @@ public final class LiveBlock {
   private final RunInfo info;
   private final ProgressSummary now;
   private final Progress progress;
-  private final TerminalCapabilities look;
+  private final TerminalCapabilities capabilities;
   private final int width;
 
-  private LiveBlock(RunInfo info, Progress progress, TerminalCapabilities look, int width) {
+  private LiveBlock(RunInfo info, Progress progress, TerminalCapabilities capabilities, int width) {
     this.info = info;
     this.progress = progress;
     this.now = new ProgressSummary(progress);
-    this.look = look;
+    this.capabilities = capabilities;
     this.width = width;
   }
 
   public static List<String> lines(
-      RunInfo info, Progress progress, TerminalCapabilities look, int width) {
-    LiveBlock block = new LiveBlock(info, progress, look, width);
+      RunInfo info, Progress progress, TerminalCapabilities capabilities, int width) {
+    LiveBlock block = new LiveBlock(info, progress, capabilities, width);
     List<String> lines = new ArrayList<>();
     lines.add(block.head());
     lines.add(block.load());
@@ -60,7 +60,7 @@ public final class LiveBlock {
             : Math.min(1, (double) progress.elapsed().toNanos() / progress.planned().toNanos());
     String percent = " %s %%".formatted((int) (share * 100));
     TerminalLine line =
-        new TerminalLine(look, width)
+        new TerminalLine(capabilities, width)
             .add("orca  ", TextStyle.BOLD)
             .add(TerminalText.brief(info.plan(), 24))
             .add("  run " + brief(info.runId()))
@@ -70,7 +70,7 @@ public final class LiveBlock {
     }
     int bar = Math.min(Math.max(48, width * 2 / 5), line.left() - 2 - percent.length());
     if (bar >= 8) {
-      line.add("  ").add(Bar.progress(share, bar, look), TextStyle.BAR);
+      line.add("  ").add(Bar.progress(share, bar, capabilities), TextStyle.BAR);
     }
     return line.add(percent).toString();
   }
@@ -81,7 +81,7 @@ public final class LiveBlock {
   }
 
   private String load() {
-    TerminalLine line = new TerminalLine(look, width).label("load");
+    TerminalLine line = new TerminalLine(capabilities, width).label("load");
     line.add("target %s/s".formatted(TerminalText.rate(now.target())));
     line.add("   achieved %s/s".formatted(TerminalText.rate(now.achieved())));
     line.add("   in flight %s".formatted(TerminalText.count(now.inFlight())));
@@ -91,7 +91,7 @@ public final class LiveBlock {
     }
     line.add(steered(), TextStyle.DOUBTFUL);
     int max = Math.min(width > 120 ? 60 : 30, line.left() - 4);
-    String spark = Bar.sparkline(now.recentRates(Math.max(0, max)), look);
+    String spark = Bar.sparkline(now.recentRates(Math.max(0, max)), capabilities);
     return line.add("   ")
         .tab(Math.min(66, width - spark.length()))
         .add(spark, TextStyle.BAR)
@@ -104,13 +104,13 @@ public final class LiveBlock {
     String rate =
         load.factor() == 1
             ? ""
-            : look.text("   rate ×", "   rate x") + TerminalText.factor(load.factor());
+            : capabilities.text("   rate ×", "   rate x") + TerminalText.factor(load.factor());
     return load.paused() ? rate + "   paused  " : rate + (rate.isEmpty() ? "" : "  ");
   }
 
   private String latency() {
     Distribution response = now.response();
-    TerminalLine line = new TerminalLine(look, width).label("latency");
+    TerminalLine line = new TerminalLine(capabilities, width).label("latency");
     if (response.isEmpty()) {
       return line.add("nothing has succeeded yet").toString();
     }
@@ -124,7 +124,7 @@ public final class LiveBlock {
   }
 
   private String errors() {
-    TerminalLine line = new TerminalLine(look, width).label("errors");
+    TerminalLine line = new TerminalLine(capabilities, width).label("errors");
     line.add(
         TerminalText.percent(now.errorRate()), now.failed() > 0 ? TextStyle.BAD : TextStyle.PLAIN);
     if (now.failed() > 0) {
@@ -143,7 +143,7 @@ public final class LiveBlock {
         break;
       }
       line.add(piece);
-      separator = look.text(" · ", " | ");
+      separator = capabilities.text(" · ", " | ");
     }
     boolean none = progress.totals().dropped().total() == 0;
     return line.add(dropped, none ? TextStyle.PLAIN : TextStyle.DOUBTFUL).toString();
@@ -156,7 +156,7 @@ public final class LiveBlock {
             .sorted(Comparator.comparingInt((ThresholdResult each) -> rank(each.state())))
             .toList();
     List<String> lines = new ArrayList<>();
-    TerminalLine line = new TerminalLine(look, width).label("threshold");
+    TerminalLine line = new TerminalLine(capabilities, width).label("threshold");
     boolean empty = true;
     for (int i = 0; i < sorted.size(); i++) {
       ThresholdMark judged = new ThresholdMark(sorted.get(i));
@@ -164,16 +164,16 @@ public final class LiveBlock {
       String text = " " + text(judged);
       boolean last = lines.size() == MAX_THRESHOLD_LINES - 1;
       String gap = empty ? "" : "   ";
-      if (!empty && !line.fits(gap + judged.mark(look) + text + (last ? more : ""))) {
+      if (!empty && !line.fits(gap + judged.mark(capabilities) + text + (last ? more : ""))) {
         if (last) {
           line.add(more, TextStyle.DIM);
           break;
         }
         lines.add(line.toString());
-        line = new TerminalLine(look, width).label("");
+        line = new TerminalLine(capabilities, width).label("");
         gap = "";
       }
-      line.add(gap).add(judged.mark(look), judged.paint());
+      line.add(gap).add(judged.mark(capabilities), judged.paint());
       line.add(line.fits(text) ? text : TerminalText.brief(text, Math.max(4, line.left())));
       empty = false;
     }
@@ -208,7 +208,7 @@ public final class LiveBlock {
       return "";
     }
     double seconds = Math.max(1, progress.elapsed().toMillis() / 1e3);
-    TerminalLine line = new TerminalLine(look, width).label("slowest");
+    TerminalLine line = new TerminalLine(capabilities, width).label("slowest");
     String separator = "";
     for (SeriesStats series : slowest) {
       String name = series.key().isIteration() ? series.key().scenario() : series.key().step();
@@ -223,7 +223,7 @@ public final class LiveBlock {
         break; // do not skip to a faster one that fits
       }
       line.add(piece);
-      separator = look.text(" · ", " | ");
+      separator = capabilities.text(" · ", " | ");
     }
     return line.toString();
   }
@@ -231,8 +231,8 @@ public final class LiveBlock {
   private String drones() {
     DroneHealth worst = now.worstHealth();
     boolean made = progress.invalid().isEmpty();
-    String load = look.text("   → ", "   -> ") + (made ? "as planned" : "not as planned");
-    TerminalLine line = new TerminalLine(look, width - load.length()).label("drones");
+    String load = capabilities.text("   → ", "   -> ") + (made ? "as planned" : "not as planned");
+    TerminalLine line = new TerminalLine(capabilities, width - load.length()).label("drones");
     line.add("%s working".formatted(now.working()));
     line.add(
         "  %s late".formatted(now.late()), now.late() > 0 ? TextStyle.DOUBTFUL : TextStyle.PLAIN);
@@ -240,7 +240,7 @@ public final class LiveBlock {
     line.add("   lag p99 %s ms".formatted(TerminalText.millis(now.lagP99())));
     line.add(String.format(Locale.ROOT, "   cpu max %.0f %%", worst.cpuShare() * 100));
     line.add(String.format(Locale.ROOT, "   gc max %.1f %%", worst.gcShare() * 100));
-    return line + (made ? TextStyle.GOOD : TextStyle.BAD).on(load, look);
+    return line + (made ? TextStyle.GOOD : TextStyle.BAD).on(load, capabilities);
   }
 
   /**
@@ -257,7 +257,7 @@ public final class LiveBlock {
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < rows.size(); i++) {
       TerminalLine line =
-          new TerminalLine(look, width).label("").add(rows.get(i), TextStyle.DOUBTFUL);
+          new TerminalLine(capabilities, width).label("").add(rows.get(i), TextStyle.DOUBTFUL);
       lines.add(line.add(i == rows.size() - 1 ? more : "", TextStyle.DIM).toString());
     }
     return lines;

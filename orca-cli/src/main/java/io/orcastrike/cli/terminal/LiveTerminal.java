@@ -26,7 +26,7 @@ public final class LiveTerminal implements ResultSink {
   private static final int MAX_LINES_KEPT = 1_000;
 
   private final Screen screen;
-  private final TerminalCapabilities look;
+  private final TerminalCapabilities capabilities;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final Deque<String> above = new ArrayDeque<>();
@@ -38,14 +38,14 @@ public final class LiveTerminal implements ResultSink {
   private boolean ending;
   private long linesLost;
 
-  private LiveTerminal(Screen screen, TerminalCapabilities look) {
+  private LiveTerminal(Screen screen, TerminalCapabilities capabilities) {
     this.screen = screen;
-    this.look = look;
+    this.capabilities = capabilities;
   }
 
   /** Opens the terminal now, on another thread, so that opening does not compete with the load. */
-  public static LiveTerminal open(Screen screen, TerminalCapabilities look) {
-    LiveTerminal terminal = new LiveTerminal(screen, look);
+  public static LiveTerminal open(Screen screen, TerminalCapabilities capabilities) {
+    LiveTerminal terminal = new LiveTerminal(screen, capabilities);
     terminal.drawing = Thread.ofPlatform().daemon().name("orca-terminal").start(terminal::draw);
     return terminal;
   }
@@ -130,10 +130,10 @@ public final class LiveTerminal implements ResultSink {
   }
 
   private void draw() {
-    try (TerminalDisplay canvas = TerminalDisplay.open(look)) {
+    try (TerminalDisplay canvas = TerminalDisplay.open(capabilities)) {
       boolean listening = false;
       for (boolean more = true; more; ) {
-        Drawing next = next();
+        Frame next = next();
         canvas.print(next.above());
         more = next.more();
         if (more) {
@@ -158,9 +158,10 @@ public final class LiveTerminal implements ResultSink {
   }
 
   private List<String> lines(RunInfo run, Progress progress, int width, boolean listening) {
-    List<String> lines = new ArrayList<>(LiveBlock.lines(run, progress, look, width));
+    List<String> lines = new ArrayList<>(LiveBlock.lines(run, progress, capabilities, width));
     if (listening && lines.size() < TerminalDisplay.MAX_LINES) {
-      lines.add(new TerminalLine(look, width).add(SteeringKeys.HINT, TextStyle.DIM).toString());
+      lines.add(
+          new TerminalLine(capabilities, width).add(SteeringKeys.HINT, TextStyle.DIM).toString());
     }
     return lines;
   }
@@ -205,7 +206,7 @@ public final class LiveTerminal implements ResultSink {
     }
   }
 
-  private Drawing next() throws InterruptedException {
+  private Frame next() throws InterruptedException {
     lock.lockInterruptibly();
     try {
       while (!dirty && !ending) {
@@ -217,7 +218,7 @@ public final class LiveTerminal implements ResultSink {
     }
   }
 
-  private Drawing take() {
+  private Frame take() {
     lock.lock();
     try {
       List<String> lines = new ArrayList<>(above);
@@ -230,13 +231,13 @@ public final class LiveTerminal implements ResultSink {
       }
       above.clear();
       dirty = false;
-      return new Drawing(lines, info, latest, keys, !ending);
+      return new Frame(lines, info, latest, keys, !ending);
     } finally {
       lock.unlock();
     }
   }
 
-  private record Drawing(
+  private record Frame(
       List<String> above,
       @Nullable RunInfo info,
       @Nullable Progress progress,

@@ -17,12 +17,12 @@ public final class Summary {
   private static final int MAX_ROWS = 20;
 
   private final RunReport report;
-  private final TerminalCapabilities look;
+  private final TerminalCapabilities capabilities;
   private final List<String> lines = new ArrayList<>();
 
-  private Summary(RunReport report, TerminalCapabilities look) {
+  private Summary(RunReport report, TerminalCapabilities capabilities) {
     this.report = report;
-    this.look = look;
+    this.capabilities = capabilities;
   }
 
   /**
@@ -35,20 +35,20 @@ public final class Summary {
    */
   public static String text(
       RunReport report,
-      TerminalCapabilities look,
+      TerminalCapabilities capabilities,
       List<String> warnings,
       String lesson,
       List<Path> files,
       String next) {
-    Summary summary = new Summary(report, look);
-    SummaryHead head = new SummaryHead(report, look);
+    Summary summary = new Summary(report, capabilities);
+    SummaryHead head = new SummaryHead(report, capabilities);
     summary.lines.addAll(head.verdict());
     summary.lines.addAll(head.drones());
     summary.lines.addAll(head.timeShares());
     summary.addThresholds();
     summary.addLoad();
     summary.addLatency();
-    SummaryTables tables = new SummaryTables(report, look);
+    SummaryTables tables = new SummaryTables(report, capabilities);
     summary.add("errors", tables.errors());
     summary.add("checks", tables.checks());
     summary.add("the test's own", tables.own());
@@ -66,9 +66,10 @@ public final class Summary {
   }
 
   /** Returns the verdict and the files only. */
-  public static String brief(RunReport report, TerminalCapabilities look, List<Path> files) {
-    Summary summary = new Summary(report, look);
-    summary.lines.addAll(new SummaryHead(report, look).verdict());
+  public static String brief(
+      RunReport report, TerminalCapabilities capabilities, List<Path> files) {
+    Summary summary = new Summary(report, capabilities);
+    summary.lines.addAll(new SummaryHead(report, capabilities).verdict());
     files.forEach(file -> summary.lines.add(file.toString()));
     return summary.text();
   }
@@ -82,7 +83,7 @@ public final class Summary {
       return;
     }
     title("thresholds");
-    TextTable table = new TextTable(look, "", "", "", "").left(1, 3);
+    TextTable table = new TextTable(capabilities, "", "", "", "").left(1, 3);
     for (ThresholdResult threshold : report.thresholds()) {
       ThresholdMark judged = new ThresholdMark(threshold);
       String breach =
@@ -91,8 +92,8 @@ public final class Summary {
               : "";
       table.row(
           report.verdict() == Verdict.INVALID ? TextStyle.DIM : judged.paint(),
-          judged.mark(look),
-          look.brief(threshold.expression(), 72),
+          judged.mark(capabilities),
+          capabilities.brief(threshold.expression(), 72),
           judged.observed(),
           joined(threshold.marginText(), breach, threshold.explanation()));
     }
@@ -154,11 +155,21 @@ public final class Summary {
     title("latency in ms, of those that succeeded");
     TextTable table =
         new TextTable(
-                look, "", "", "count", "per s", "errors", "p50", "p90", "p95", "p99", "p99.9",
+                capabilities,
+                "",
+                "",
+                "count",
+                "per s",
+                "errors",
+                "p50",
+                "p90",
+                "p95",
+                "p99",
+                "p99.9",
                 "max")
             .left(0, 1);
     List<LatencyRow> shown = LatencyRow.slowest(rows, MAX_ROWS);
-    shown.forEach(row -> row.addTo(table, look));
+    shown.forEach(row -> row.addTo(table, capabilities));
     lines.addAll(table.lines());
     if (shown.stream().anyMatch(LatencyRow::isOnTime)) {
       lines.add("  no line for service: within 10 % or 1 ms of response");
@@ -178,7 +189,7 @@ public final class Summary {
       return;
     }
     title("warnings");
-    lines.addAll(SummaryHead.texts(all, TextStyle.DOUBTFUL, look));
+    lines.addAll(SummaryHead.texts(all, TextStyle.DOUBTFUL, capabilities));
   }
 
   private void addDeliveries() {
@@ -190,7 +201,9 @@ public final class Summary {
         String text = isReason ? "is missing data: see the verdict" : delivery.text();
         lines.add(
             "  "
-                + paint.on("%s  %s".formatted(delivery.sink(), TerminalText.harmless(text)), look));
+                + paint.on(
+                    "%s  %s".formatted(delivery.sink(), TerminalText.harmless(text)),
+                    capabilities));
       }
     }
   }
@@ -211,7 +224,7 @@ public final class Summary {
 
   private void title(String text) {
     lines.add("");
-    lines.add(TextStyle.BOLD.on(text, look));
+    lines.add(TextStyle.BOLD.on(text, capabilities));
   }
 
   private static String joined(String... texts) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** The top of the summary: verdict, validity and where the time went. */
-record SummaryHead(RunReport report, TerminalCapabilities look) {
+record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
   private static final int MAX_TEXTS = 10;
   private static final int MAX_SHARES = 5;
   private static final int MAX_COLUMNS = 98;
@@ -24,22 +24,23 @@ record SummaryHead(RunReport report, TerminalCapabilities look) {
     lines.add(
         "%s  %s  run %s  %s s, %s drone%s"
             .formatted(
-                paint(report.verdict()).on(report.verdict().name().replace('_', ' '), look),
+                paint(report.verdict()).on(report.verdict().name().replace('_', ' '), capabilities),
                 TerminalText.harmless(report.info().plan()),
                 report.info().runId(),
                 TerminalText.threeDigits(report.elapsed().toNanos() / 1e9),
                 drones,
                 drones == 1 ? "" : "s"));
-    lines.addAll(texts(report.reasons(), TextStyle.PLAIN, look));
+    lines.addAll(texts(report.reasons(), TextStyle.PLAIN, capabilities));
     return lines;
   }
 
   /** Returns one line per text, up to a limit. */
-  static List<String> texts(List<String> texts, TextStyle paint, TerminalCapabilities look) {
+  static List<String> texts(
+      List<String> texts, TextStyle paint, TerminalCapabilities capabilities) {
     List<String> lines = new ArrayList<>();
     texts.stream()
         .limit(MAX_TEXTS)
-        .forEach(text -> lines.add("  " + paint.on(TerminalText.harmless(text), look)));
+        .forEach(text -> lines.add("  " + paint.on(TerminalText.harmless(text), capabilities)));
     if (texts.size() > MAX_TEXTS) {
       lines.add("  and %s more in result.json".formatted(texts.size() - MAX_TEXTS));
     }
@@ -69,7 +70,8 @@ record SummaryHead(RunReport report, TerminalCapabilities look) {
             worst.cpuShare() * 100,
             worst.gcShare() * 100);
     Validity validity = Validity.of(report);
-    return List.of(figures + paint(validity).on(look.text("  → ", "  -> ") + validity, look));
+    return List.of(
+        figures + paint(validity).on(capabilities.text("  → ", "  -> ") + validity, capabilities));
   }
 
   private static TextStyle paint(Validity validity) {
@@ -82,7 +84,7 @@ record SummaryHead(RunReport report, TerminalCapabilities look) {
 
   /** Where the time went: the largest shares that fit in a line. */
   List<String> timeShares() {
-    TerminalLine line = new TerminalLine(look, MAX_COLUMNS).add("  time    ");
+    TerminalLine line = new TerminalLine(capabilities, MAX_COLUMNS).add("  time    ");
     String separator = "";
     for (TimeShare share : TimeShare.of(report.series()).stream().limit(MAX_SHARES).toList()) {
       String place = share.step().isEmpty() ? "outside of steps" : share.step();
@@ -97,7 +99,7 @@ record SummaryHead(RunReport report, TerminalCapabilities look) {
         break;
       }
       line.add(piece);
-      separator = look.text(" · ", " | ");
+      separator = capabilities.text(" · ", " | ");
     }
     return separator.isEmpty() ? List.of() : List.of(line.toString());
   }

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The summary's tables. Each is empty if there is nothing to show. */
-record SummaryTables(RunReport report, TerminalCapabilities look) {
+record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
   private static final int MAX_ERRORS = 10;
   private static final int MAX_DRONES = 10;
   private static final int MAX_CHECKS = 20;
@@ -25,7 +25,7 @@ record SummaryTables(RunReport report, TerminalCapabilities look) {
     if (report.errors().isEmpty()) {
       return List.of();
     }
-    TextTable table = new TextTable(look, "count", "share", "seen", "where").left(2, 3);
+    TextTable table = new TextTable(capabilities, "count", "share", "seen", "where").left(2, 3);
     long ended = Math.max(1, report.totals().ended());
     for (ErrorGroup group : report.errors().stream().limit(MAX_ERRORS).toList()) {
       table.row(
@@ -35,8 +35,8 @@ record SummaryTables(RunReport report, TerminalCapabilities look) {
           NumberFormatter.clock(group.firstSecond())
               + "-"
               + NumberFormatter.clock(group.lastSecond()),
-          look.brief(ErrorText.where(group.key()), MAX_COLUMNS / 2));
-      ErrorText text = new ErrorText(group, look, MAX_COLUMNS);
+          capabilities.brief(ErrorText.where(group.key()), MAX_COLUMNS / 2));
+      ErrorText text = new ErrorText(group, capabilities, MAX_COLUMNS);
       table.row(TextStyle.PLAIN, "  " + text.message());
       text.more().forEach(line -> table.row(TextStyle.DIM, "  " + line));
     }
@@ -52,13 +52,13 @@ record SummaryTables(RunReport report, TerminalCapabilities look) {
     if (report.checks().isEmpty()) {
       return List.of();
     }
-    TextTable table = new TextTable(look, "", "", "passed", "failed").left(0, 1);
+    TextTable table = new TextTable(capabilities, "", "", "passed", "failed").left(0, 1);
     List<CheckResult> failed = report.checks().stream().filter(c -> c.failed() > 0).toList();
     for (CheckResult check : failed.stream().limit(MAX_CHECKS).toList()) {
       table.row(
           TextStyle.DOUBTFUL,
-          look.brief(check.scenario(), MAX_NAME),
-          look.brief(check.name(), MAX_NAME),
+          capabilities.brief(check.scenario(), MAX_NAME),
+          capabilities.brief(check.name(), MAX_NAME),
           TerminalText.count(check.passed()),
           TerminalText.count(check.failed()));
     }
@@ -74,18 +74,18 @@ record SummaryTables(RunReport report, TerminalCapabilities look) {
   }
 
   List<String> own() {
-    TextTable table = new TextTable(look, "", "").left(0, 1);
+    TextTable table = new TextTable(capabilities, "", "").left(0, 1);
     for (Map.Entry<String, Long> counter : new TreeMap<>(report.counters()).entrySet()) {
       table.row(
           TextStyle.PLAIN,
-          look.brief(counter.getKey(), MAX_NAME),
+          capabilities.brief(counter.getKey(), MAX_NAME),
           TerminalText.count(counter.getValue()));
     }
     for (var entry : new TreeMap<>(report.distributions()).entrySet()) {
       var values = entry.getValue();
       table.row(
           TextStyle.PLAIN,
-          look.brief(entry.getKey(), MAX_NAME),
+          capabilities.brief(entry.getKey(), MAX_NAME),
           "p50 %s  p95 %s  p99 %s  max %s"
               .formatted(
                   TerminalText.count(values.percentile(50)),
@@ -101,12 +101,13 @@ record SummaryTables(RunReport report, TerminalCapabilities look) {
       return List.of();
     }
     TextTable table =
-        new TextTable(look, "", "started", "lag p99 ms", "lag max ms", "cpu max", "gc max", "")
+        new TextTable(
+                capabilities, "", "started", "lag p99 ms", "lag max ms", "cpu max", "gc max", "")
             .left(0, 6);
     for (DroneResult drone : conspicuous()) {
       table.row(
           drone.state() == DroneResult.State.COMPLETE ? TextStyle.PLAIN : TextStyle.BAD,
-          look.brief(drone.name(), MAX_NAME),
+          capabilities.brief(drone.name(), MAX_NAME),
           TerminalText.count(drone.totals().started()),
           TerminalText.millis(drone.lag().percentile(99)),
           TerminalText.millis(drone.lag().max()),

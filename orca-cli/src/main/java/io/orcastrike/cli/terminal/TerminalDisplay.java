@@ -38,13 +38,13 @@ final class TerminalDisplay implements AutoCloseable {
     this.display = display(terminal, size);
   }
 
-  static TerminalDisplay open(TerminalCapabilities look) {
+  static TerminalDisplay open(TerminalCapabilities capabilities) {
     try {
       return new TerminalDisplay(
           TerminalBuilder.builder()
               .systemOutput(SystemOutput.SysErr)
               .nativeSignals(false) // the command handles them
-              .color(look.color())
+              .color(capabilities.color())
               .build());
     } catch (IOException e) {
       throw new UncheckedIOException("the terminal cannot be used", e);

@@ -7,12 +7,12 @@ package io.orcastrike.cli.terminal;
  */
 final class TerminalLine {
   private final StringBuilder text = new StringBuilder();
-  private final TerminalCapabilities look;
+  private final TerminalCapabilities capabilities;
   private final int width;
   private int used;
 
-  TerminalLine(TerminalCapabilities look, int width) {
-    this.look = look;
+  TerminalLine(TerminalCapabilities capabilities, int width) {
+    this.capabilities = capabilities;
     this.width = width;
   }
 
@@ -24,7 +24,7 @@ final class TerminalLine {
   /** Adds a piece if it fits. */
   TerminalLine add(String piece, TextStyle paint) {
     if (fits(piece)) {
-      text.append(paint.on(piece, look));
+      text.append(paint.on(piece, capabilities));
       used += TerminalText.columns(piece);
     }
     return this;

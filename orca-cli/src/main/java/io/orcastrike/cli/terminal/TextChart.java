@@ -15,7 +15,7 @@ public final class TextChart {
 
   private TextChart() {}
 
-  public static List<String> lines(WorkloadPreview workload, TerminalCapabilities look) {
+  public static List<String> lines(WorkloadPreview workload, TerminalCapabilities capabilities) {
     List<Double> curve = workload.curve();
     double max = curve.stream().mapToDouble(Double::doubleValue).max().orElse(0);
     List<String> lines = new ArrayList<>();
@@ -26,25 +26,26 @@ public final class TextChart {
       lines.add(
           " ".repeat(margin - label.length())
               + label
-              + look.text(" │", " |")
-              + row(curve, max, row, look));
+              + capabilities.text(" │", " |")
+              + row(curve, max, row, capabilities));
     }
     lines.add(
         " ".repeat(margin - 1)
             + "0"
-            + look.text(" └", " +")
-            + look.text("─", "-").repeat(curve.size()));
+            + capabilities.text(" └", " +")
+            + capabilities.text("─", "-").repeat(curve.size()));
     String end = NumberFormatter.clock(workload.duration());
     lines.add(" ".repeat(margin + 2) + "00:00" + " ".repeat(curve.size() - 5 - end.length()) + end);
     return lines;
   }
 
-  private static String row(List<Double> curve, double max, int row, TerminalCapabilities look) {
+  private static String row(
+      List<Double> curve, double max, int row, TerminalCapabilities capabilities) {
     StringBuilder text = new StringBuilder();
     for (double value : curve) {
       double filled = max <= 0 ? 0 : value / max * HEIGHT - row;
       int eighths = (int) Math.round(Math.min(1, Math.max(0, filled)) * 8);
-      text.append(look.unicode() ? EIGHTHS.charAt(eighths) : eighths >= 4 ? '#' : ' ');
+      text.append(capabilities.unicode() ? EIGHTHS.charAt(eighths) : eighths >= 4 ? '#' : ' ');
     }
     return text.toString().stripTrailing();
   }
@@ -58,10 +59,10 @@ public final class TextChart {
     private Bar() {}
 
     /** Returns a bar that is filled to a share, 0 to 1. */
-    static String progress(double share, int width, TerminalCapabilities look) {
+    static String progress(double share, int width, TerminalCapabilities capabilities) {
       double filled = Math.min(1, Math.max(0, share)) * width;
       int whole = (int) filled;
-      if (!look.unicode()) {
+      if (!capabilities.unicode()) {
         return "#".repeat(whole) + "-".repeat(width - whole);
       }
       int eighths = (int) ((filled - whole) * 8);
@@ -72,9 +73,9 @@ public final class TextChart {
     }
 
     /** Returns values as columns of at most eight levels, from zero to the largest. */
-    static String sparkline(List<Double> values, TerminalCapabilities look) {
+    static String sparkline(List<Double> values, TerminalCapabilities capabilities) {
       double max = values.stream().mapToDouble(Double::doubleValue).max().orElse(0);
-      String levels = look.text(LEVELS, ASCII_LEVELS);
+      String levels = capabilities.text(LEVELS, ASCII_LEVELS);
       StringBuilder line = new StringBuilder();
       for (double value : values) {
         int level = max <= 0 ? 0 : (int) Math.round(value / max * (levels.length() - 1));

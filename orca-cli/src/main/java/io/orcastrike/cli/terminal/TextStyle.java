@@ -19,8 +19,8 @@ public enum TextStyle {
     this.begin = Style.on(styles);
   }
 
-  public String on(String text, TerminalCapabilities look) {
-    boolean isPlain = begin.isEmpty() || text.isEmpty() || !look.color();
+  public String on(String text, TerminalCapabilities capabilities) {
+    boolean isPlain = begin.isEmpty() || text.isEmpty() || !capabilities.color();
     return isPlain ? text : begin + text + Style.reset.on();
   }
 }

@@ -14,13 +14,13 @@ import java.util.Set;
 public final class TextTable {
   private record Row(TextStyle paint, List<String> cells) {}
 
-  private final TerminalCapabilities look;
+  private final TerminalCapabilities capabilities;
   private final int columns;
   private final List<Row> rows = new ArrayList<>();
   private final Set<Integer> left = new HashSet<>();
 
-  public TextTable(TerminalCapabilities look, String... titles) {
-    this.look = look;
+  public TextTable(TerminalCapabilities capabilities, String... titles) {
+    this.capabilities = capabilities;
     this.columns = titles.length;
     if (Arrays.stream(titles).anyMatch(title -> !title.isEmpty())) {
       row(TextStyle.DIM, titles);
@@ -46,7 +46,9 @@ public final class TextTable {
         widths[i] = Math.max(widths[i], TerminalText.columns(row.cells().get(i)));
       }
     }
-    return rows.stream().map(row -> row.paint().on(line(row.cells(), widths), look)).toList();
+    return rows.stream()
+        .map(row -> row.paint().on(line(row.cells(), widths), capabilities))
+        .toList();
   }
 
   private String line(List<String> cells, int[] widths) {

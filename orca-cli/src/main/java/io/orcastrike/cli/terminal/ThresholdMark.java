@@ -8,11 +8,11 @@ record ThresholdMark(ThresholdResult result) {
     return result.observedText();
   }
 
-  String mark(TerminalCapabilities look) {
+  String mark(TerminalCapabilities capabilities) {
     return switch (result.state()) {
-      case PASSED -> look.text("✓", "ok");
-      case FAILED -> look.text("✗", "FAILED");
-      case NO_DATA -> look.text("∅", "no data");
+      case PASSED -> capabilities.text("✓", "ok");
+      case FAILED -> capabilities.text("✗", "FAILED");
+      case NO_DATA -> capabilities.text("∅", "no data");
       case UNDECIDED, INCONCLUSIVE -> "?";
     };
   }

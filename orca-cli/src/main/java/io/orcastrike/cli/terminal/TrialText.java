@@ -34,34 +34,35 @@ public final class TrialText {
   }
 
   /** Returns the curve of latency against throughput: all trials, by rate. */
-  static List<String> curve(List<Trial> trials, TerminalCapabilities look) {
+  static List<String> curve(List<Trial> trials, TerminalCapabilities capabilities) {
     long max = trials.stream().mapToLong(Trial::p95Micros).max().orElse(0);
     TextTable table =
-        new TextTable(look, "", "rate/s", "achieved/s", "errors", "p50 ms", "p95", "p99", "p95")
+        new TextTable(
+                capabilities, "", "rate/s", "achieved/s", "errors", "p50 ms", "p95", "p99", "p95")
             .left(7);
     List<Trial> sorted = new ArrayList<>(trials);
     sorted.sort(Comparator.comparingDouble(Trial::rate));
     for (Trial trial : sorted) {
       table.row(
           paint(trial.outcome()),
-          mark(trial.outcome(), look),
+          mark(trial.outcome(), capabilities),
           TerminalText.rate(trial.rate()),
           TerminalText.threeDigits(trial.achieved()),
           TerminalText.percent(trial.errorRate()),
           TerminalText.millis(trial.p50Micros()),
           TerminalText.millis(trial.p95Micros()),
           TerminalText.millis(trial.p99Micros()),
-          Bar.progress(max == 0 ? 0 : (double) trial.p95Micros() / max, BAR, look)
+          Bar.progress(max == 0 ? 0 : (double) trial.p95Micros() / max, BAR, capabilities)
               .replace('╌', ' ')
               .replace('-', ' '));
     }
     return table.lines();
   }
 
-  private static String mark(Outcome outcome, TerminalCapabilities look) {
+  private static String mark(Outcome outcome, TerminalCapabilities capabilities) {
     return switch (outcome) {
-      case KEPT -> look.text("✓", "ok");
-      case BROKEN -> look.text("✗", "FAILED");
+      case KEPT -> capabilities.text("✓", "ok");
+      case BROKEN -> capabilities.text("✗", "FAILED");
       case INVALID -> "?";
     };
   }

@@ -38,7 +38,7 @@ class ReadingsTest {
   @TempDir Path folder;
 
   private static void found(Check check, Level level, String figure) throws Exception {
-    assertThat(check.look())
+    assertThat(check.run())
         .singleElement()
         .satisfies(
             finding -> {
@@ -87,7 +87,7 @@ class ReadingsTest {
 
   @Test
   void temporaryFilesHaveAPlace() throws Exception {
-    assertThat(new TemporaryFolderCheck(folder).look())
+    assertThat(new TemporaryFolderCheck(folder).run())
         .singleElement()
         .extracting(Finding::level)
         .isNotEqualTo(Level.TROUBLE);

@@ -15,8 +15,8 @@ class LiveBlockTest {
   @ParameterizedTest
   @ValueSource(ints = {40, 80, 120, 200})
   void neverGetsWiderThanTheTerminal(int width) {
-    for (TerminalCapabilities look : List.of(UNICODE, ASCII)) {
-      assertThat(LiveBlock.lines(Examples.INFO, Examples.crowded(), look, width))
+    for (TerminalCapabilities capabilities : List.of(UNICODE, ASCII)) {
+      assertThat(LiveBlock.lines(Examples.INFO, Examples.crowded(), capabilities, width))
           .hasSizeLessThanOrEqualTo(14)
           .allMatch(line -> TerminalText.columns(line) <= width);
     }

@@ -105,14 +105,14 @@ class SummaryTest {
     assertThat(text(SampleReports.big(), UNICODE).lines()).hasSizeLessThan(130);
   }
 
-  private static String text(TerminalCapabilities look) {
-    return text(Examples.report(), look);
+  private static String text(TerminalCapabilities capabilities) {
+    return text(Examples.report(), capabilities);
   }
 
-  private static String text(RunReport report, TerminalCapabilities look) {
+  private static String text(RunReport report, TerminalCapabilities capabilities) {
     return Summary.text(
         report,
-        look,
+        capabilities,
         List.of("a file could not be written"),
         "why\n  because",
         List.of(Path.of("out/result.json")),

@@ -12,10 +12,10 @@ public final class SecretMask implements UnaryOperator<String> {
   private static final String MASK = "***";
 
   private final Parameters parameters;
-  private volatile Forms known = new Forms(Set.of(), List.of());
+  private volatile Encodings known = new Encodings(Set.of(), List.of());
 
   /** Secrets and their encoded forms. */
-  private record Forms(Set<Secret> secrets, List<String> texts) {}
+  private record Encodings(Set<Secret> secrets, List<String> texts) {}
 
   public SecretMask(Parameters parameters) {
     this.parameters = parameters;
@@ -32,9 +32,9 @@ public final class SecretMask implements UnaryOperator<String> {
 
   private List<String> secrets() {
     Set<Secret> revealed = parameters.revealed();
-    Forms forms = known;
+    Encodings forms = known;
     if (!forms.secrets().equals(revealed)) {
-      forms = new Forms(revealed, texts(revealed));
+      forms = new Encodings(revealed, texts(revealed));
       known = forms;
     }
     return forms.texts();

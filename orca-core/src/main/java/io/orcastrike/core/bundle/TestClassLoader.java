@@ -128,7 +128,7 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
     return getDefinedPackage(name);
   }
 
-  void makePackage(String name, TestPackages.Titles titles, @Nullable URL sealedBy) {
+  void makePackage(String name, TestPackages.ManifestInfo titles, @Nullable URL sealedBy) {
     definePackage(
         name,
         titles.specification(),

@@ -25,10 +25,10 @@ final class TestClassScanner {
   private final TestClassPath containers;
   private final Map<String, byte[]> compiled;
   private final ClassLoader host;
-  private final Map<String, Kin> known = new HashMap<>(Map.of(LOAD_TEST, Kin.TEST));
+  private final Map<String, Ancestry> known = new HashMap<>(Map.of(LOAD_TEST, Ancestry.TEST));
 
   /** What a class descends from. */
-  private enum Kin {
+  private enum Ancestry {
     TEST,
     OTHER,
     /** A supertype is missing, so the class cannot be loaded. */
@@ -81,7 +81,7 @@ final class TestClassScanner {
     List<String> tests = new ArrayList<>();
     for (String name : classes()) {
       ClassFileHeader header = header(name);
-      if (header != null && header.canBeMade() && kin(header, 0) == Kin.TEST) {
+      if (header != null && header.canBeMade() && kin(header, 0) == Ancestry.TEST) {
         tests.add(name);
       }
     }
@@ -92,49 +92,49 @@ final class TestClassScanner {
     return containers.all().getFirst();
   }
 
-  private Kin kin(ClassFileHeader header, int generation) throws IOException {
-    Kin kin = Kin.OTHER;
+  private Ancestry kin(ClassFileHeader header, int generation) throws IOException {
+    Ancestry kin = Ancestry.OTHER;
     for (String ancestor : header.ancestors()) {
-      Kin its = kin(ancestor, generation);
-      if (its == Kin.ORPHAN) {
+      Ancestry its = kin(ancestor, generation);
+      if (its == Ancestry.ORPHAN) {
         return its;
       }
-      kin = its == Kin.TEST ? its : kin;
+      kin = its == Ancestry.TEST ? its : kin;
     }
     return kin;
   }
 
-  private Kin kin(String name, int generation) throws IOException {
-    Kin before = known.get(name);
+  private Ancestry kin(String name, int generation) throws IOException {
+    Ancestry before = known.get(name);
     if (before != null) {
       return before;
     }
-    known.put(name, Kin.ORPHAN); // guards against cyclic inheritance
-    Kin kin = find(name, generation + 1);
+    known.put(name, Ancestry.ORPHAN); // guards against cyclic inheritance
+    Ancestry kin = find(name, generation + 1);
     known.put(name, kin);
     return kin;
   }
 
-  private Kin find(String name, int generation) throws IOException {
+  private Ancestry find(String name, int generation) throws IOException {
     if (generation > MAX_GENERATIONS) {
-      return Kin.ORPHAN;
+      return Ancestry.ORPHAN;
     }
     String file = name.replace('.', '/') + ".class";
     if (ClassLoader.getPlatformClassLoader().getResource(file) != null) {
-      return Kin.OTHER;
+      return Ancestry.OTHER;
     }
     if (TestClassLoader.isShared(name)) {
       return shared(name);
     }
     ClassFileHeader header = header(name);
-    return header == null ? Kin.ORPHAN : kin(header, generation);
+    return header == null ? Ancestry.ORPHAN : kin(header, generation);
   }
 
-  private Kin shared(String name) {
+  private Ancestry shared(String name) {
     try {
-      return LoadTest.class.isAssignableFrom(host.loadClass(name)) ? Kin.TEST : Kin.OTHER;
+      return LoadTest.class.isAssignableFrom(host.loadClass(name)) ? Ancestry.TEST : Ancestry.OTHER;
     } catch (ClassNotFoundException e) {
-      return Kin.ORPHAN;
+      return Ancestry.ORPHAN;
     }
   }
 

@@ -17,7 +17,7 @@ public final class TestCodeRunner {
   /** Longer messages of exceptions are clipped: they travel to the leader. */
   private static final int MAX_LENGTH = 1_000;
 
-  private static final Duration LOOK = Duration.ofMillis(100);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private TestCodeRunner() {}
 
@@ -76,9 +76,9 @@ public final class TestCodeRunner {
   private static Optional<Throwable> await(
       FutureTask<Boolean> task, Duration within, BooleanSupplier stopped)
       throws InterruptedException, ExecutionException {
-    for (long waited = 0; waited < within.toMillis(); waited += LOOK.toMillis()) {
+    for (long waited = 0; waited < within.toMillis(); waited += POLL_INTERVAL.toMillis()) {
       try {
-        task.get(LOOK.toMillis(), TimeUnit.MILLISECONDS);
+        task.get(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         return Optional.empty();
       } catch (TimeoutException e) {
         if (stopped.getAsBoolean()) {

@@ -80,7 +80,7 @@ public record TestFiles(
    * @param address lets other loaders find the same files
    */
   public TestBundle found(String address, List<LockedFile> lock) {
-    return new Found(this, address, lock);
+    return new FileBundle(this, address, lock);
   }
 
   LoadedBundle open() throws TestNotFoundException {
@@ -135,9 +135,9 @@ public record TestFiles(
     return !compiled.isEmpty() && file.equals(main.toAbsolutePath().normalize().getParent());
   }
 
-  private record Found(TestFiles files, String address, List<LockedFile> lock)
+  private record FileBundle(TestFiles files, String address, List<LockedFile> lock)
       implements TestBundle {
-    Found {
+    FileBundle {
       lock = List.copyOf(lock);
     }
 

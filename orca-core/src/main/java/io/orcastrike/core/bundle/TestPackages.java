@@ -19,7 +19,7 @@ final class TestPackages {
   private final Map<ClassPathEntry, Optional<Manifest>> manifests = new ConcurrentHashMap<>();
 
   /** A package's manifest attributes. */
-  record Titles(
+  record ManifestInfo(
       @Nullable String specification,
       @Nullable String specificationVersion,
       @Nullable String specificationVendor,
@@ -45,7 +45,7 @@ final class TestPackages {
     String name = className.substring(0, dot);
     Package known = loader.definedPackage(name);
     if (known == null) {
-      Titles titles = titles(name, from);
+      ManifestInfo titles = titles(name, from);
       try {
         loader.makePackage(name, titles, titles.isSealed() ? from.location() : null);
         return;
@@ -61,7 +61,7 @@ final class TestPackages {
     }
   }
 
-  private Titles titles(String name, ClassPathEntry from) throws IOException {
+  private ManifestInfo titles(String name, ClassPathEntry from) throws IOException {
     Optional<Manifest> manifest = manifests.get(from);
     if (manifest == null) {
       manifest = Optional.ofNullable(from.manifest());
@@ -72,7 +72,7 @@ final class TestPackages {
         manifest
             .map(known -> known.getAttributes(name.replace('.', '/') + "/"))
             .orElseGet(Attributes::new);
-    return new Titles(
+    return new ManifestInfo(
         value(own, main, Attributes.Name.SPECIFICATION_TITLE),
         value(own, main, Attributes.Name.SPECIFICATION_VERSION),
         value(own, main, Attributes.Name.SPECIFICATION_VENDOR),

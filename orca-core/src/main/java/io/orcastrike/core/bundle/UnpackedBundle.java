@@ -39,7 +39,7 @@ record UnpackedBundle(TestBundle found, Path folder, AtomicInteger users) implem
 
   @Override
   public LoadedBundle open() throws TestNotFoundException {
-    Opened opened = new Opened(found.open(), this);
+    OpenedBundle opened = new OpenedBundle(found.open(), this);
     users.incrementAndGet();
     return opened;
   }
@@ -63,7 +63,8 @@ record UnpackedBundle(TestBundle found, Path folder, AtomicInteger users) implem
     }
   }
 
-  private record Opened(LoadedBundle loaded, UnpackedBundle unpacked) implements LoadedBundle {
+  private record OpenedBundle(LoadedBundle loaded, UnpackedBundle unpacked)
+      implements LoadedBundle {
     @Override
     public LoadTest test() {
       return loaded.test();

@@ -27,7 +27,7 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
   private static final int DEFAULT_IN_FLIGHT = 10_000;
 
   /** The maximum time between checks for updates. */
-  private static final long LOOK = 1_000_000_000L;
+  private static final long POLL_NANOS = 1_000_000_000L;
 
   private final WorkloadRun run;
   private final boolean queues;
@@ -36,7 +36,7 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
   private final ArrivalCursor cursor;
 
   /** Pending updates to the cursor, applied by the driver's thread. */
-  private final Queue<Runnable> news = new ConcurrentLinkedQueue<>();
+  private final Queue<Runnable> updates = new ConcurrentLinkedQueue<>();
 
   private final CountDownLatch done = new CountDownLatch(1);
   private volatile boolean stopping;
@@ -95,14 +95,14 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
 
   @Override
   public void takeOver(Assignment assignment) {
-    news.add(() -> cursor.add(assignment, run.clock().nanos()));
+    updates.add(() -> cursor.add(assignment, run.clock().nanos()));
   }
 
   /** Queues the change and wakes the thread, since the next due time may have moved. */
   @Override
   public void steer(Schedule steered, long instant) {
     long known = run.clock().nanos();
-    news.add(() -> cursor.steer(steered.arrivals(), steered.numbers(), instant, known));
+    updates.add(() -> cursor.steer(steered.arrivals(), steered.numbers(), instant, known));
     thread.interrupt();
   }
 
@@ -124,7 +124,7 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
         }
         boolean atEnd = cursor.isAtEnd();
         long due = atEnd ? run.end() : run.t0() + cursor.dueNanos();
-        if (!waitUntil(due) || !news.isEmpty()) {
+        if (!waitUntil(due) || !updates.isEmpty()) {
           continue;
         }
         if (atEnd || stopping) {
@@ -145,7 +145,7 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
 
   /** Applies pending updates. */
   private void adopt() {
-    for (Runnable each = news.poll(); each != null; each = news.poll()) {
+    for (Runnable each = updates.poll(); each != null; each = updates.poll()) {
       each.run();
     }
     run.excess(cursor.takeEarly());
@@ -165,9 +165,9 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
     long now = run.clock().nanos();
     try {
       if (due > now) {
-        run.clock().sleepUntil(Math.min(due, now + LOOK));
+        run.clock().sleepUntil(Math.min(due, now + POLL_NANOS));
       }
-      return due <= now + LOOK;
+      return due <= now + POLL_NANOS;
     } catch (InterruptedException e) {
       return false;
     }

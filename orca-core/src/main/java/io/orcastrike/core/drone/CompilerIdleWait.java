@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * compilation only when it is done, which can take a second.
  */
 public final class CompilerIdleWait {
-  private static final long LOOK_NANOS = 50_000_000;
+  private static final long POLL_NANOS = 50_000_000;
   private static final long MAX_NANOS = 2_000_000_000;
 
-  /** The compiler counts as idle below this CPU time per {@link #LOOK_NANOS}. */
+  /** The compiler counts as idle below this CPU time per {@link #POLL_NANOS}. */
   private static final long AT_REST_NANOS = 10_000_000;
 
   private CompilerIdleWait() {}
@@ -37,7 +37,7 @@ public final class CompilerIdleWait {
     long after = taken.getAsLong();
     do {
       before = after;
-      clock.sleepUntil(now + LOOK_NANOS);
+      clock.sleepUntil(now + POLL_NANOS);
       now = clock.nanos();
       after = taken.getAsLong();
     } while (after - before >= AT_REST_NANOS && now < end);

@@ -56,7 +56,7 @@ public final class DroneWarmUp {
     try {
       Duration left = length(plan).minus(warmed);
       if (left.isPositive()) {
-        EngineWarmUp.run(left, clock, DroneWarmUp::sayToNobody);
+        EngineWarmUp.run(left, clock, DroneWarmUp::roundTrip);
         warmed = warmed.plus(left);
       }
     } finally {
@@ -68,7 +68,7 @@ public final class DroneWarmUp {
   void warm(Scenario.Body body, Duration length) throws InterruptedException {
     lock.lockInterruptibly();
     try {
-      EngineWarmUp.run(body, length, clock, DroneWarmUp::sayToNobody);
+      EngineWarmUp.run(body, length, clock, DroneWarmUp::roundTrip);
       warmed = warmed.plus(length);
     } finally {
       lock.unlock();
@@ -100,7 +100,7 @@ public final class DroneWarmUp {
     }
   }
 
-  private static void sayToNobody(MetricsSnapshot snapshot) {
-    CodecWarmUp.sayToNobody(new Message.Batch(1, 1, snapshot, true, null));
+  private static void roundTrip(MetricsSnapshot snapshot) {
+    CodecWarmUp.roundTrip(new Message.Batch(1, 1, snapshot, true, null));
   }
 }

@@ -105,7 +105,7 @@ public final class IterationRun implements Iteration {
   void cut(Outcome asked, String reason) {
     if (ended.compareAndSet(false, true)) {
       Outcome outcome = pausing ? Outcome.INTERRUPTED : asked;
-      record(outcome, outcome == Outcome.FAILED ? new CutException(reason) : null);
+      record(outcome, outcome == Outcome.FAILED ? new CutOffException(reason) : null);
     }
     Thread running = thread;
     if (running != null) {
@@ -280,10 +280,10 @@ public final class IterationRun implements Iteration {
   }
 
   /** The error recorded for an iteration that was cut off. */
-  static final class CutException extends Exception {
+  static final class CutOffException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    CutException(String message) {
+    CutOffException(String message) {
       super(message, null, false, false);
     }
   }

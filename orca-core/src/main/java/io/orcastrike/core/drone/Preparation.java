@@ -34,7 +34,7 @@ public final class Preparation {
   private static final Logger LOG = LoggerFactory.getLogger(Preparation.class);
   private static final Duration MAX_WAITING = Duration.ofSeconds(10);
   private static final Duration MAX_WAITING_FOR_BUNDLE = Duration.ofSeconds(30);
-  private static final Duration LOOK = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private final DroneSettings settings;
   private final String run;
@@ -161,7 +161,7 @@ public final class Preparation {
     try (Transport.Subscription inbox = settings.transport().subscribe(channel)) {
       needsBundle = true;
       while (settings.clock().nanos() < until) {
-        Optional<byte[]> bundle = inbox.next(LOOK);
+        Optional<byte[]> bundle = inbox.next(POLL_INTERVAL);
         if (bundle.isPresent() && address.isOf(bundle.get())) {
           return bundle;
         }

@@ -59,8 +59,8 @@ public final class UnsentBatches {
     for (Path file : files(run)) {
       try (JournalFile journal = JournalFile.open(file)) {
         for (byte[] entry = journal.next(); entry != null; entry = journal.next()) {
-          if (codec.decodeEntry(entry) instanceof JournalEntry.Said said) {
-            all.add(said.envelope());
+          if (codec.decodeEntry(entry) instanceof JournalEntry.LoggedMessage logged) {
+            all.add(logged.envelope());
           }
         }
       } catch (CodecException e) {
@@ -93,7 +93,7 @@ public final class UnsentBatches {
               .resolve(NAME + run + "-" + held.getFirst().header().sender());
       try (JournalFile journal = JournalFile.create(file)) {
         for (Envelope envelope : held) {
-          journal.append(codec.encode(new JournalEntry.Said(envelope)));
+          journal.append(codec.encode(new JournalEntry.LoggedMessage(envelope)));
         }
         journal.sync();
       }

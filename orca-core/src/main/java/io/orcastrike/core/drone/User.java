@@ -17,9 +17,9 @@ public final class User {
   private volatile @Nullable IterationRun running;
 
   /** The newest resource. A linked list, since there are many users with few resources each. */
-  private @Nullable Kept kept;
+  private @Nullable Resource kept;
 
-  private record Kept(Object key, AutoCloseable thing, @Nullable Kept before) {}
+  private record Resource(Object key, AutoCloseable resource, @Nullable Resource before) {}
 
   public User(long number) {
     this.number = number;
@@ -45,13 +45,13 @@ public final class User {
   /** Returns the user's resource for a key, creating it if absent. */
   @SuppressWarnings("unchecked") // each key always maps to one type
   synchronized <T extends AutoCloseable> T keep(Object key, Supplier<T> maker) {
-    for (Kept each = kept; each != null; each = each.before) {
+    for (Resource each = kept; each != null; each = each.before) {
       if (each.key.equals(key)) {
-        return (T) each.thing;
+        return (T) each.resource;
       }
     }
     T made = maker.get();
-    kept = new Kept(key, made, kept);
+    kept = new Resource(key, made, kept);
     return made;
   }
 
@@ -69,13 +69,13 @@ public final class User {
   /** Ends the user and closes its resources, newest first. */
   public synchronized void end() {
     while (kept != null) {
-      AutoCloseable thing = kept.thing;
+      AutoCloseable resource = kept.resource;
       kept = kept.before;
       try {
-        thing.close();
+        resource.close();
       } catch (Exception e) {
         // Debug only: the iterations are already counted, and this may occur for every user.
-        LOG.debug("what user {} kept could not be closed: {}", number, thing, e);
+        LOG.debug("what user {} kept could not be closed: {}", number, resource, e);
       }
     }
   }

@@ -25,7 +25,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
   private static final long TICK = 10_000_000L;
 
   /** How often all users are checked, even if the curve is flat. */
-  private static final long LOOK_AROUND = 1_000_000_000L;
+  private static final long POLL_NANOS = 1_000_000_000L;
 
   private final WorkloadRun run;
   private final UserCurve curve;
@@ -108,7 +108,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
   public void run() {
     try {
       long now = Math.max(run.t0(), run.clock().nanos());
-      long lookAround = now;
+      long nextPoll = now;
       int before = 0;
       while (!stopping && now < run.end()) {
         run.clock().sleepUntil(now);
@@ -117,10 +117,10 @@ final class UserDriver implements WorkloadDriver, Runnable {
           break;
         }
         int active = curve.active(run.profileAt(now));
-        if (active != before || now >= lookAround) {
+        if (active != before || now >= nextPoll) {
           startUsers(active, now - run.t0());
           before = active;
-          lookAround = now + LOOK_AROUND;
+          nextPoll = now + POLL_NANOS;
         }
         now = Math.max(now + TICK, run.clock().nanos());
       }

@@ -17,12 +17,12 @@ final class WakeableSleep {
   private static final int WAKING = 1;
   private static final int AWAKE = 2;
 
-  private final Set<Nap> naps = ConcurrentHashMap.newKeySet();
+  private final Set<Sleeper> naps = ConcurrentHashMap.newKeySet();
   private volatile boolean over;
 
   private final AtomicLong roused = new AtomicLong();
 
-  private record Nap(Thread thread, AtomicInteger state) {}
+  private record Sleeper(Thread thread, AtomicInteger state) {}
 
   /** Returns the wake-up count. */
   long roused() {
@@ -36,8 +36,8 @@ final class WakeableSleep {
    * @return false if there has been a wake-up since
    */
   boolean sleepUntil(Clock clock, long nanos, long seen) {
-    Nap nap = new Nap(Thread.currentThread(), new AtomicInteger(ASLEEP));
-    naps.add(nap);
+    Sleeper sleeper = new Sleeper(Thread.currentThread(), new AtomicInteger(ASLEEP));
+    naps.add(sleeper);
     boolean slept = false;
     try {
       if (!over && roused.get() == seen) {
@@ -47,12 +47,12 @@ final class WakeableSleep {
     } catch (InterruptedException e) {
       // woken, or an interrupt left over from an iteration
     } finally {
-      naps.remove(nap);
+      naps.remove(sleeper);
     }
-    if (nap.state.compareAndSet(ASLEEP, AWAKE)) {
+    if (sleeper.state.compareAndSet(ASLEEP, AWAKE)) {
       return slept;
     }
-    while (nap.state.get() != AWAKE) {
+    while (sleeper.state.get() != AWAKE) {
       Thread.onSpinWait(); // an interrupt is coming and must not reach test code
     }
     Thread.interrupted();
@@ -68,10 +68,10 @@ final class WakeableSleep {
   /** Wakes all current sleepers. */
   void rouse() {
     roused.incrementAndGet();
-    for (Nap nap : naps) {
-      if (nap.state.compareAndSet(ASLEEP, WAKING)) {
-        nap.thread.interrupt();
-        nap.state.set(AWAKE);
+    for (Sleeper sleeper : naps) {
+      if (sleeper.state.compareAndSet(ASLEEP, WAKING)) {
+        sleeper.thread.interrupt();
+        sleeper.state.set(AWAKE);
       }
     }
   }

@@ -34,17 +34,17 @@ public final class DroneMessageReader {
    * @throws CodecException if the message is malformed or breaks a rule; names the drone if known
    */
   public Envelope read(byte[] bytes, long elapsedNanos) throws CodecException {
-    Envelope said;
+    Envelope received;
     try {
-      said = codec.decode(bytes).identified();
+      received = codec.decode(bytes).identified();
     } catch (CodecException e) {
       throw new CodecException(
           String.valueOf(e.getMessage()), e.from().map(Header::identified).orElse(null), e);
     }
     try {
-      return new Envelope(said.header(), checked(said.message(), elapsedNanos));
+      return new Envelope(received.header(), checked(received.message(), elapsedNanos));
     } catch (IllegalArgumentException e) {
-      throw new CodecException(String.valueOf(e.getMessage()), said.header(), e);
+      throw new CodecException(String.valueOf(e.getMessage()), received.header(), e);
     }
   }
 
@@ -76,7 +76,7 @@ public final class DroneMessageReader {
     return message;
   }
 
-  private static String clipped(String text, int longest) {
-    return text.length() <= longest ? text : text.substring(0, longest - 1) + "…";
+  private static String clipped(String text, int maxLength) {
+    return text.length() <= maxLength ? text : text.substring(0, maxLength - 1) + "…";
   }
 }

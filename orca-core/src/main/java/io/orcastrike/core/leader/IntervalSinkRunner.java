@@ -15,8 +15,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Passes recorded intervals from the run's folder to a sink, at the sink's own pace. */
-final class IntervalSinkRunner implements SinkRunner.Between {
-  private static final Duration LOOK = Duration.ofMillis(200);
+final class IntervalSinkRunner implements SinkRunner.PeriodicTask {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
   private static final Duration MAX_CHECKING = Duration.ofSeconds(15);
 
   private final IntervalSink sink;
@@ -41,15 +41,15 @@ final class IntervalSinkRunner implements SinkRunner.Between {
 
   /** Returns the delivery status. It is never complete if the sink missed anything. */
   Delivery delivery() {
-    Delivery said;
+    Delivery reported;
     try {
-      said = sink.delivery();
+      reported = sink.delivery();
     } catch (RuntimeException e) {
       return new Delivery(sink.name(), false, "it failed to say what has arrived: " + e);
     }
-    return said.complete() && !calls.hasTakenAll()
-        ? new Delivery(said.sink(), false, said.text() + "; it did not take all of the run")
-        : said;
+    return reported.complete() && !calls.hasTakenAll()
+        ? new Delivery(reported.sink(), false, reported.text() + "; it did not take all of the run")
+        : reported;
   }
 
   /** Returns why the sink cannot be reached, if so; waits for a bounded time. */
@@ -80,7 +80,7 @@ final class IntervalSinkRunner implements SinkRunner.Between {
 
   @Override
   public Duration every() {
-    return LOOK;
+    return POLL_INTERVAL;
   }
 
   /** Passes on the intervals recorded since the last call. Does not retry failures. */

@@ -24,21 +24,21 @@ public final class IterationBalance {
    * Computes the balance.
    *
    * @param plan the plan with steering applied
-   * @param told the counts received from each drone, by index
+   * @param received the counts received from each drone, by index
    * @param lasts the final reports of the drones that sent one
    */
   public IterationBalance(
       RunPlan plan,
-      List<CountAggregator> told,
+      List<CountAggregator> received,
       Map<Integer, Message.FinalReport> lasts,
       List<Loss> losses) {
-    AssignmentTable assignments = new AssignmentTable(told.size());
+    AssignmentTable assignments = new AssignmentTable(received.size());
     losses.forEach(
         loss ->
             assignments.lose(loss.drone(), loss.instant(), loss.steeringKnown(), loss.survivors()));
     List<Integer> lost = losses.stream().map(Loss::drone).toList();
-    for (int drone = 0; drone < told.size(); drone++) {
-      CountAggregator sums = told.get(drone);
+    for (int drone = 0; drone < received.size(); drone++) {
+      CountAggregator sums = received.get(drone);
       Message.FinalReport last = lasts.get(drone);
       boolean complete = last != null && last.sums().equals(sums.build());
       // Iterations a lost drone did not reach were still due.
@@ -47,7 +47,7 @@ public final class IterationBalance {
       Map<String, Totals> totals = new LinkedHashMap<>();
       for (Schedule schedule : plan.schedules()) {
         String name = schedule.workload().name();
-        OptionalLong planned = schedule.planned(assignments, drone, told.size());
+        OptionalLong planned = schedule.planned(assignments, drone, received.size());
         totals.put(name, sums.settled(name, planned, notReached.getOrDefault(name, 0L), complete));
       }
       drones.add(totals);

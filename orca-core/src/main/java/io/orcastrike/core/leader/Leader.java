@@ -155,8 +155,8 @@ public final class Leader {
       throws IOException, InterruptedException {
     LeaderStateMachine leader = machine(role(recovery.announce()));
     for (JournalEntry entry = recovery.next(); entry != null; entry = recovery.next()) {
-      if (entry instanceof JournalEntry.Said said) {
-        take(leader.restore(said.envelope(), now()));
+      if (entry instanceof JournalEntry.LoggedMessage logged) {
+        take(leader.restore(logged.envelope(), now()));
       } else if (entry instanceof JournalEntry.Steered by) {
         reports.steered(
             new SteeringEvent(by.second(), by.command(), by.by(), by.accepted(), by.text()));
@@ -358,7 +358,7 @@ public final class Leader {
   private void take(List<Effect> effects) throws IOException {
     for (Effect effect : effects) {
       switch (effect) {
-        case Effect.Log entry -> log.append(new JournalEntry.Said(entry.envelope()));
+        case Effect.Log entry -> log.append(new JournalEntry.LoggedMessage(entry.envelope()));
         case Effect.Merge merge -> merge(merge.drone(), merge.batch());
         case Effect.Go go -> go(go);
         case Effect.Lost lost -> lost(lost);

@@ -93,10 +93,10 @@ final class LeaderInbox implements AutoCloseable {
   private long hear(
       LeaderStateMachine leader, byte[] bytes, long elapsedNanos, List<Effect> effects) {
     try {
-      Envelope said = intake.read(bytes, elapsedNanos);
-      effects.addAll(leader.receive(said, now.get()));
+      Envelope received = intake.read(bytes, elapsedNanos);
+      effects.addAll(leader.receive(received, now.get()));
       return BASE_BYTES
-          + (said.message() instanceof Message.Batch batch ? batch.unpackedBytes() : 0);
+          + (received.message() instanceof Message.Batch batch ? batch.unpackedBytes() : 0);
     } catch (CodecException e) {
       drop(e);
       e.from()
@@ -109,9 +109,9 @@ final class LeaderInbox implements AutoCloseable {
 
   private void hearHeartbeat(LeaderStateMachine leader, byte[] bytes, List<Effect> effects) {
     try {
-      Envelope said = codec.decode(bytes);
-      if (said.message() instanceof Message.LeaderHeartbeat) {
-        effects.addAll(leader.receive(said, now.get()));
+      Envelope received = codec.decode(bytes);
+      if (received.message() instanceof Message.LeaderHeartbeat) {
+        effects.addAll(leader.receive(received, now.get()));
       }
     } catch (CodecException e) {
       drop(e);

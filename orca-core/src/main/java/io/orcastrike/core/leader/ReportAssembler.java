@@ -204,7 +204,7 @@ public final class ReportAssembler {
     boolean complete = true;
     long loadMicros = 0;
     RunPlan plan = new SteeringHandler(test.plan(), machine).plan();
-    IterationBalance balance = new IterationBalance(plan, results.told(), lasts, losses);
+    IterationBalance balance = new IterationBalance(plan, results.countsByDrone(), lasts, losses);
     for (int i = 0; i < team.size(); i++) {
       Message.FinalReport last = lasts.get(i);
       boolean intact =
@@ -227,7 +227,7 @@ public final class ReportAssembler {
             : Duration.ofNanos(loadMicros * 1_000);
     List<ThresholdResult> thresholds = results.thresholds(elapsed, complete ? 0 : unknown(totals));
     List<SeriesStats> series = order.series(results.aggregation().series());
-    warnings.addAll(GeneratorDelay.of(drones).told(series, options.maxLag()));
+    warnings.addAll(GeneratorDelay.of(drones).warnings(series, options.maxLag()));
     VerdictRules judgement =
         VerdictRulesBuilder.builder()
             .ending(Optional.ofNullable(failure != null ? failure : ending))

@@ -57,7 +57,7 @@ public final class RunSinks {
         records.add(feed);
         all.add(feed.calls());
       } else {
-        SinkRunner feed = new SinkRunner(sink, SinkRunner.Between.NOTHING);
+        SinkRunner feed = new SinkRunner(sink, SinkRunner.PeriodicTask.NOTHING);
         others.add(feed);
         all.add(feed);
       }

@@ -24,7 +24,7 @@ final class SinkRunner {
   private static final Duration QUIET = Duration.ofSeconds(2);
 
   private final ResultSink sink;
-  private final Between between;
+  private final PeriodicTask between;
   private final LinkedBlockingQueue<Call> calls = new LinkedBlockingQueue<>();
   private final List<String> warnings = new CopyOnWriteArrayList<>();
   private final Thread thread;
@@ -37,10 +37,10 @@ final class SinkRunner {
   private record Call(String what, boolean last, TestCodeRunner.Action action) {}
 
   /** A task that runs repeatedly on the sink's thread between start and end. */
-  interface Between extends AutoCloseable {
+  interface PeriodicTask extends AutoCloseable {
     /** Does nothing. */
-    Between NOTHING =
-        new Between() {
+    PeriodicTask NOTHING =
+        new PeriodicTask() {
           @Override
           public Duration every() {
             return Duration.ofDays(1);
@@ -61,7 +61,7 @@ final class SinkRunner {
   }
 
   /** Starts the sink's thread. */
-  SinkRunner(ResultSink sink, Between between) {
+  SinkRunner(ResultSink sink, PeriodicTask between) {
     this.sink = sink;
     this.between = between;
     this.thread = Thread.ofPlatform().name("orca-sink-" + sink.name()).daemon().start(this::feed);

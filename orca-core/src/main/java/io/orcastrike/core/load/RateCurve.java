@@ -27,11 +27,11 @@ import java.util.stream.DoubleStream;
  * <p>Immutable.
  */
 final class RateCurve {
-  private final List<Piece> pieces;
+  private final List<Segment> pieces;
   private final double seconds;
   private final double total;
 
-  private record Piece(double start, double length, double rate, double slope, double before) {
+  private record Segment(double start, double length, double rate, double slope, double before) {
     double expected(double x) {
       return before + rate * x + slope * x * x / 2;
     }
@@ -45,16 +45,16 @@ final class RateCurve {
     }
   }
 
-  private RateCurve(List<Piece> pieces) {
+  private RateCurve(List<Segment> pieces) {
     this.pieces = List.copyOf(pieces);
-    Piece last = pieces.get(pieces.size() - 1);
+    Segment last = pieces.get(pieces.size() - 1);
     this.seconds = last.start + last.length;
     this.total = last.after();
   }
 
   static RateCurve of(ArrivalRate profile, double scale) {
     double end = seconds(profile.duration());
-    List<Piece> pieces = new ArrayList<>();
+    List<Segment> pieces = new ArrayList<>();
     double start = 0;
     double before = 0;
     double rate = profile.start().perSecond() * scale;
@@ -63,7 +63,7 @@ final class RateCurve {
       double full = seconds(stage.duration());
       double length = Math.min(full, end - start);
       if (length > 0) {
-        Piece piece = new Piece(start, length, rate, (target - rate) / full, before);
+        Segment piece = new Segment(start, length, rate, (target - rate) / full, before);
         pieces.add(piece);
         start += length;
         before = piece.after();
@@ -92,7 +92,7 @@ final class RateCurve {
       double before = 0;
       for (RateCurve curve : curves) {
         if (middle < curve.seconds) {
-          Piece piece = curve.pieces.get(curve.pieceAt(middle));
+          Segment piece = curve.pieces.get(curve.pieceAt(middle));
           behind += piece.rateAt(times[i]);
           before += piece.rateAt(times[i + 1]);
         }
@@ -117,7 +117,7 @@ final class RateCurve {
     if (time < 0 || time > seconds) {
       return 0;
     }
-    Piece piece = pieces.get(pieceAt(time));
+    Segment piece = pieces.get(pieceAt(time));
     return Math.max(0, piece.rateAt(time));
   }
 
@@ -129,7 +129,7 @@ final class RateCurve {
     if (time >= seconds) {
       return total;
     }
-    Piece piece = pieces.get(pieceAt(time));
+    Segment piece = pieces.get(pieceAt(time));
     return piece.expected(time - piece.start);
   }
 
@@ -148,7 +148,7 @@ final class RateCurve {
         low = middle + 1;
       }
     }
-    Piece piece = pieces.get(low);
+    Segment piece = pieces.get(low);
     double left = Math.max(0, count - piece.before);
     double root = Math.sqrt(Math.max(0, piece.rate * piece.rate + 2 * piece.slope * left));
     double x = left == 0 && piece.rate == 0 ? 0 : 2 * left / (piece.rate + root);

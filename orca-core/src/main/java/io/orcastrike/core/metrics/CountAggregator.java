@@ -133,19 +133,20 @@ public final class CountAggregator {
    * @param complete whether all its data arrived; if so, inconsistencies are left visible
    */
   public Totals settled(String workload, OptionalLong planned, long notReached, boolean complete) {
-    Totals told = totals(workload::equals, true);
-    long started = complete ? told.started() : Math.max(told.started(), told.ended());
-    long interrupted = complete ? told.interrupted() : started - told.succeeded() - told.failed();
-    long known = started + told.dropped().total() + notReached;
+    Totals reported = totals(workload::equals, true);
+    long started = complete ? reported.started() : Math.max(reported.started(), reported.ended());
+    long interrupted =
+        complete ? reported.interrupted() : started - reported.succeeded() - reported.failed();
+    long known = started + reported.dropped().total() + notReached;
     // A drone can exceed its plan if it learned of a load change too late.
     long all = Math.max(known, planned.orElse(known));
     return TotalsBuilder.builder()
         .planned(all)
         .started(started)
-        .succeeded(told.succeeded())
-        .failed(told.failed())
+        .succeeded(reported.succeeded())
+        .failed(reported.failed())
         .interrupted(interrupted)
-        .dropped(told.dropped())
+        .dropped(reported.dropped())
         .notReached(notReached)
         .undelivered(all - known)
         .build();

@@ -59,7 +59,7 @@ final class DefaultThresholds {
   }
 
   /** Tells whether to report the result. A rare scenario may have no data. */
-  static boolean isTold(ThresholdResult result) {
+  static boolean isReported(ThresholdResult result) {
     return switch (result.state()) {
       case NO_DATA -> false;
       case PASSED -> result.bound() == MAX_ERROR_RATE;

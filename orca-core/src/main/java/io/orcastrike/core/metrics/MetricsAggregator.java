@@ -117,7 +117,7 @@ final class MetricsAggregator {
     MetricsAggregator judged = new MetricsAggregator();
     series.forEach(
         (key, part) -> {
-          if (judge.looksAt(key)) {
+          if (judge.appliesTo(key)) {
             judged.sum(key).addJudged(part);
           }
         });

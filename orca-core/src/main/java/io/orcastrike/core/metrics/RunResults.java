@@ -112,7 +112,7 @@ public final class RunResults {
   }
 
   /** Returns the counts received from each drone. */
-  public List<CountAggregator> told() {
+  public List<CountAggregator> countsByDrone() {
     return IntStream.range(0, names.size()).mapToObj(i -> aggregation.drone(i).sums()).toList();
   }
 

@@ -7,8 +7,8 @@ public final class TextClipper {
   private TextClipper() {}
 
   /** Clips a text to a maximum length. An unpaired surrogate becomes a question mark. */
-  public static String text(String given, int longest) {
-    String clipped = given.length() <= longest ? given : given.substring(0, longest - 1) + "…";
+  public static String text(String given, int maxLength) {
+    String clipped = given.length() <= maxLength ? given : given.substring(0, maxLength - 1) + "…";
     return new String(clipped.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
   }
 }

@@ -66,7 +66,7 @@ final class ThresholdEvaluator {
   }
 
   /** Tells whether evaluating windows needs the times of a series. */
-  boolean looksAt(SeriesKey key) {
+  boolean appliesTo(SeriesKey key) {
     return key.isIteration()
         || judges.stream()
             .filter(judge -> judge.window() > 0)
@@ -109,7 +109,7 @@ final class ThresholdEvaluator {
       MetricReading atWorst =
           missing == 0 ? known : read(judge, whole, seconds - warmUpEnd, missing);
       ThresholdResult result = judge.result(known, atWorst);
-      if (!judge.isDefault() || DefaultThresholds.isTold(result)) {
+      if (!judge.isDefault() || DefaultThresholds.isReported(result)) {
         results.add(result);
       }
     }

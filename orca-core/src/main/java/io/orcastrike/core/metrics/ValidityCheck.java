@@ -138,7 +138,7 @@ record ValidityCheck(Plan plan, Duration maxLag) {
               (shortage, times) -> {
                 if (isTooMuch(times, planned)
                     && (shortage != Shortage.NAME || unresolved(drones) > 0)) {
-                  reasons.add(shortage.told(name, times));
+                  reasons.add(shortage.describe(name, times));
                 }
               });
     }

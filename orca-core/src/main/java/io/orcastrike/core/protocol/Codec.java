@@ -70,7 +70,7 @@ public final class Codec {
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
   @JsonSubTypes({
     @JsonSubTypes.Type(value = JournalEntry.RunStarted.class, name = "run-started"),
-    @JsonSubTypes.Type(value = JournalEntry.Said.class, name = "said"),
+    @JsonSubTypes.Type(value = JournalEntry.LoggedMessage.class, name = "message"),
     @JsonSubTypes.Type(value = JournalEntry.Steered.class, name = "steered"),
     @JsonSubTypes.Type(value = JournalEntry.DroneMetrics.class, name = "drone-metrics"),
     @JsonSubTypes.Type(value = JournalEntry.SwarmMetrics.class, name = "swarm-metrics")

@@ -12,11 +12,11 @@ public final class CodecWarmUp {
 
   /** Runs the warm-up, which benefits all codecs in the process. */
   public static void run() {
-    beginning().forEach(CodecWarmUp::sayToNobody);
+    beginning().forEach(CodecWarmUp::roundTrip);
   }
 
   /** Writes and reads a message. */
-  public static void sayToNobody(Message message) {
+  public static void roundTrip(Message message) {
     Header header = new Header(Header.VERSION, "", "", "", 0, 0);
     Codec codec = new Codec();
     try {

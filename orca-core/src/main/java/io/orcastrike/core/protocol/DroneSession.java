@@ -39,7 +39,7 @@ final class DroneSession {
 
   private final String run;
   private final String name;
-  private final EnvelopeFactory voice;
+  private final EnvelopeFactory envelopes;
   private final ProtocolTiming timing;
   private final Channels channels;
   private final List<Effect> effects;
@@ -74,7 +74,7 @@ final class DroneSession {
   DroneSession(
       Header announced,
       String name,
-      EnvelopeFactory voice,
+      EnvelopeFactory envelopes,
       ProtocolTiming timing,
       Channels channels,
       Codec codec,
@@ -83,7 +83,7 @@ final class DroneSession {
     this.leader = announced.sender();
     this.leaderNumber = announced.number();
     this.name = name;
-    this.voice = voice;
+    this.envelopes = envelopes;
     this.timing = timing;
     this.channels = channels;
     this.effects = effects;
@@ -151,13 +151,13 @@ final class DroneSession {
       case PREPARING -> {
         if (now.nanos() >= repeatAt) {
           repeatAt = now.nanos() + timing.heartbeat().toNanos();
-          say(new Message.Preparing(name, needsBundle), now);
+          send(new Message.Preparing(name, needsBundle), now);
         }
       }
       case JOINED -> {
         if (now.nanos() >= repeatAt) {
           repeatAt = now.nanos() + timing.heartbeat().toNanos();
-          say(new Message.Join(name, digest, maxFactor), now);
+          send(new Message.Join(name, digest, maxFactor), now);
         }
         leaveWhenUnanswered(now);
       }
@@ -172,18 +172,18 @@ final class DroneSession {
         leaveWhenUnanswered(now);
       }
       case RUNNING -> {
-        sayHowItStands(now);
+        sendStatus(now);
         checkLease(now);
       }
       case STOPPED -> {
-        sayHowItStands(now);
+        sendStatus(now);
         leaveWhenUnanswered(now);
       }
       case OVER -> {
         if (holdsData() && now.nanos() - overAt >= timing.keep().toNanos()) {
           giveUpData(now);
         } else if (holdsData()) {
-          sayHowItStands(now);
+          sendStatus(now);
         }
       }
     }
@@ -197,11 +197,11 @@ final class DroneSession {
     }
   }
 
-  private void sayHowItStands(ClockReading now) {
+  private void sendStatus(ClockReading now) {
     if (now.nanos() >= heartbeatAt) {
       heartbeatAt = now.nanos() + timing.heartbeat().toNanos();
       long elapsed = state == State.RUNNING ? now.nanos() - begunAt : 0;
-      say(
+      send(
           new Message.DroneHeartbeat(
               phase(),
               outbox.oldest(),
@@ -212,7 +212,7 @@ final class DroneSession {
               elapsed),
           now);
     }
-    outbox.due(now.nanos()).forEach(message -> say(message, now));
+    outbox.due(now.nanos()).forEach(message -> send(message, now));
   }
 
   private Phase phase() {
@@ -275,7 +275,7 @@ final class DroneSession {
   }
 
   void refused(Message.Refuse refusal, ClockReading now) {
-    say(refusal, now);
+    send(refusal, now);
     leave(now);
   }
 
@@ -338,7 +338,8 @@ final class DroneSession {
 
   private void start(Message.Start start, ClockReading now) {
     boolean waiting = state == State.JOINED || state == State.ARMED;
-    int listed = start.team().stream().map(TeamMember::process).toList().indexOf(voice.process());
+    int listed =
+        start.team().stream().map(TeamMember::process).toList().indexOf(envelopes.process());
     if (!waiting || listed < 0 || !offset.isKnown()) {
       return; // without the leader's clock nobody can tell when T0 is
     }
@@ -357,7 +358,7 @@ final class DroneSession {
 
   private void confirm(ClockReading now) {
     repeatAt = now.nanos() + timing.repeat().toNanos();
-    say(new Message.Confirm(t0), now);
+    send(new Message.Confirm(t0), now);
   }
 
   private void heartbeat(Message.LeaderHeartbeat heartbeat, ClockReading now) {
@@ -368,11 +369,11 @@ final class DroneSession {
       }
       leave(now);
       // Sent last: it means that the drone has cleaned up.
-      sayReleased(now);
+      sendRelease(now);
       return;
     }
     if (state == State.OVER && !holdsData()) {
-      sayReleased(now);
+      sendRelease(now);
     }
     if (state == State.ARMED && heartbeat.go() != null && heartbeat.go() == t0) {
       begin(now);
@@ -398,9 +399,9 @@ final class DroneSession {
     }
   }
 
-  private void steer(List<LoadChange> said, ClockReading now) {
-    for (; steeringKnown < said.size(); steeringKnown++) {
-      LoadChange change = said.get(steeringKnown);
+  private void steer(List<LoadChange> announced, ClockReading now) {
+    for (; steeringKnown < announced.size(); steeringKnown++) {
+      LoadChange change = announced.get(steeringKnown);
       if (steeringInTime == steeringKnown && now.nanos() - begunAt + IN_TIME < change.instant()) {
         steeringInTime++;
       }
@@ -417,8 +418,8 @@ final class DroneSession {
     }
   }
 
-  private void sayReleased(ClockReading now) {
-    say(
+  private void sendRelease(ClockReading now) {
+    send(
         new Message.DroneHeartbeat(
             Phase.RELEASED, 0, 0, lossesKnown, steeringKnown, steeringInTime, 0),
         now);
@@ -461,11 +462,11 @@ final class DroneSession {
     }
   }
 
-  private void say(Message message, ClockReading now) {
+  private void send(Message message, ClockReading now) {
     effects.add(new Effect.Send(channels.leader(run), wrap(message, now)));
   }
 
   private Envelope wrap(Message message, ClockReading now) {
-    return voice.say(message, run, leader, now);
+    return envelopes.wrap(message, run, leader, now);
   }
 }

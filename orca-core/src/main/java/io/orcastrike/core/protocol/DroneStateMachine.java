@@ -24,7 +24,7 @@ public final class DroneStateMachine {
   private static final int MAX_REMEMBERED = 1_000;
 
   private final String name;
-  private final EnvelopeFactory voice;
+  private final EnvelopeFactory envelopes;
   private final ProtocolTiming timing;
   private final Channels channels;
   private final Codec codec;
@@ -48,7 +48,7 @@ public final class DroneStateMachine {
   public DroneStateMachine(
       String process, String name, ProtocolTiming timing, Channels channels, Codec codec) {
     this.name = name;
-    this.voice = new EnvelopeFactory(process);
+    this.envelopes = new EnvelopeFactory(process);
     this.timing = timing;
     this.channels = channels;
     this.codec = codec;
@@ -187,14 +187,14 @@ public final class DroneStateMachine {
     String run = from.run();
     Optional<Message.Refuse> before = spent.getOrDefault(run, Optional.empty());
     if (before.isPresent()) {
-      Envelope again = voice.say(before.get(), run, from.sender(), now);
+      Envelope again = envelopes.wrap(before.get(), run, from.sender(), now);
       effects.add(new Effect.Send(channels.leader(run), again));
     } else if (!isSpent(run) && now.wall() < announce.notAfter() && isFreeFor(run)) {
       if (current != null) {
         current.leave(now);
         settle(now);
       }
-      current = new DroneSession(from, name, voice, timing, channels, codec, effects);
+      current = new DroneSession(from, name, envelopes, timing, channels, codec, effects);
       effects.add(new Effect.Prepare(run, announce));
     }
   }

@@ -18,7 +18,7 @@ final class EnvelopeFactory {
   }
 
   /** Wraps a message with the next sequence number. */
-  Envelope say(Message message, String run, String leader, ClockReading now) {
+  Envelope wrap(Message message, String run, String leader, ClockReading now) {
     return new Envelope(
         new Header(Header.VERSION, run, leader, process, ++number, now.wall()), message);
   }

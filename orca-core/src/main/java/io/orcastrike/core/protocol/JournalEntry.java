@@ -27,7 +27,7 @@ public sealed interface JournalEntry {
   }
 
   /** What the leader decided, or a drone sent. */
-  record Said(Envelope envelope) implements JournalEntry {}
+  record LoggedMessage(Envelope envelope) implements JournalEntry {}
 
   /** A command by which somebody steered the run, or tried to. */
   record Steered(long second, String command, String by, boolean accepted, String text)

@@ -162,9 +162,9 @@ public final class JournalFile implements AutoCloseable {
   /** Adds the folder to the error, since a disk-full error names no path. */
   private IOException unwritable(IOException e) {
     String folder = file.toAbsolutePath().resolveSibling("").toString();
-    IOException said = new FileSystemException(folder, null, e.getMessage());
-    said.initCause(e);
-    return said;
+    IOException failure = new FileSystemException(folder, null, e.getMessage());
+    failure.initCause(e);
+    return failure;
   }
 
   /** Closes the file and releases its lock. */

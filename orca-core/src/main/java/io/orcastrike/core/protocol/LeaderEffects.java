@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaderEffects {
   private final LeaderSettings role;
-  private final EnvelopeFactory voice;
+  private final EnvelopeFactory envelopes;
   private final List<Effect> effects = new ArrayList<>();
 
   LeaderEffects(LeaderSettings role) {
     this.role = role;
-    this.voice = new EnvelopeFactory(role.process());
+    this.envelopes = new EnvelopeFactory(role.process());
   }
 
   void add(Effect effect) {
@@ -32,18 +32,18 @@ final class LeaderEffects {
   /** Journals a decision and sends it to the team. */
   void decide(Message decision, ClockReading now) {
     log(decision, now);
-    sayToTeam(decision, now);
+    sendToTeam(decision, now);
   }
 
   void announce(ClockReading now) {
     send(role.channels().announce(), role.announce(), now);
   }
 
-  void sayToTeam(Message message, ClockReading now) {
+  void sendToTeam(Message message, ClockReading now) {
     send(role.channels().heartbeat(role.run()), message, now);
   }
 
-  void sayTo(String process, Message message, ClockReading now) {
+  void sendTo(String process, Message message, ClockReading now) {
     send(role.channels().drone(role.run(), process), message, now);
   }
 
@@ -61,7 +61,8 @@ final class LeaderEffects {
     }
     String why = peer == null ? "" : Objects.requireNonNullElse(peer.refusal, "");
     long next = peer == null ? 1 : peer.nextBatch;
-    sayTo(to.sender(), new Message.Acknowledgement(view, why, to.number(), to.sentAt(), next), now);
+    sendTo(
+        to.sender(), new Message.Acknowledgement(view, why, to.number(), to.sentAt(), next), now);
   }
 
   private void send(String channel, Message message, ClockReading now) {
@@ -69,7 +70,7 @@ final class LeaderEffects {
   }
 
   private Envelope wrap(Message message, ClockReading now) {
-    return voice.say(message, role.run(), role.process(), now);
+    return envelopes.wrap(message, role.run(), role.process(), now);
   }
 
   /** Returns the collected effects in order and clears them. */

@@ -318,7 +318,7 @@ public final class LeaderStateMachine {
       repeatAt = now.nanos() + timing.repeat().toNanos();
       // Resend only to unconfirmed drones: broadcasting a large team's list is too costly.
       Message.Start message = new Message.Start(team.members(), t0);
-      team.unconfirmed(t0).forEach(peer -> effects.sayTo(peer.process, message, now));
+      team.unconfirmed(t0).forEach(peer -> effects.sendTo(peer.process, message, now));
     }
   }
 
@@ -338,7 +338,7 @@ public final class LeaderStateMachine {
     if (now.nanos() >= heartbeatAt) {
       boolean started = now.wall() >= t0;
       heartbeatAt = now.nanos() + (started ? timing.heartbeat() : timing.goRepeat()).toNanos();
-      effects.sayToTeam(heartbeat(), now);
+      effects.sendToTeam(heartbeat(), now);
     }
   }
 
@@ -369,7 +369,7 @@ public final class LeaderStateMachine {
   private void giveUpInTheEnd(ClockReading now) {
     long away = ownHeartbeats.away(now);
     long limit = timing.unacknowledged().toNanos();
-    if (away >= timing.busAway().toNanos()) {
+    if (away >= timing.maxOutage().toNanos()) {
       giveUpTeam("the transport has been down for %s s".formatted(seconds(away)), now);
     } else if (order == Order.ABORT && now.nanos() - abortedAt >= limit) {
       giveUpTeam("it did not end within %s s of the abort".formatted(seconds(limit)), now);

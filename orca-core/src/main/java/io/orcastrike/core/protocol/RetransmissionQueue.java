@@ -18,16 +18,16 @@ final class RetransmissionQueue {
 
   private final SnapshotSplitter parts;
   private final long repeatNanos;
-  private final Deque<Held> held = new ArrayDeque<>();
+  private final Deque<PendingBatch> held = new ArrayDeque<>();
   private long nextNumber = 1;
 
-  private static final class Held {
+  private static final class PendingBatch {
     private final Message.Batch batch;
     private long sendAt;
     private long sentAt;
     private int times;
 
-    Held(Message.Batch batch, long now) {
+    PendingBatch(Message.Batch batch, long now) {
       this.batch = batch;
       this.sendAt = now;
     }
@@ -47,7 +47,7 @@ final class RetransmissionQueue {
   }
 
   long oldest() {
-    Held first = held.peekFirst();
+    PendingBatch first = held.peekFirst();
     return first == null ? nextNumber : first.batch.number();
   }
 
@@ -72,7 +72,7 @@ final class RetransmissionQueue {
       Message.@Nullable FinalReport last,
       long now) {
     Message.Batch batch = new Message.Batch(nextNumber++, 0, snapshot, closes, last);
-    held.addLast(new Held(batch, now));
+    held.addLast(new PendingBatch(batch, now));
   }
 
   /**
@@ -86,7 +86,7 @@ final class RetransmissionQueue {
     while (!held.isEmpty() && held.getFirst().batch.number() < next) {
       held.removeFirst();
     }
-    Held first = held.peekFirst();
+    PendingBatch first = held.peekFirst();
     boolean progress = held.size() < before;
     if (progress && first != null && first.times > 0) {
       first.times = 1;
@@ -100,7 +100,7 @@ final class RetransmissionQueue {
    * message but still expects it.
    */
   void missed(long next, long saidAt) {
-    Held first = held.peekFirst();
+    PendingBatch first = held.peekFirst();
     if (first != null && first.batch.number() == next && first.times > 1 && first.sentAt < saidAt) {
       first.times = 1;
       first.sendAt = Math.min(first.sendAt, first.sentAt + repeatNanos);
@@ -109,7 +109,7 @@ final class RetransmissionQueue {
 
   /** Makes all batches that are backing off due at once. */
   void hurry(long now) {
-    for (Held item : held) {
+    for (PendingBatch item : held) {
       if (item.times > 1) {
         item.times = 1;
         item.sendAt = now;
@@ -130,7 +130,7 @@ final class RetransmissionQueue {
   /** Returns what is to be sent now, in order. */
   List<Message> due(long now) {
     List<Message> due = new ArrayList<>();
-    for (Held item : held) {
+    for (PendingBatch item : held) {
       if (item.sendAt <= now) {
         item.sentAt = now;
         item.sendAt = now + (repeatNanos << Math.min(item.times, MAX_DOUBLINGS));

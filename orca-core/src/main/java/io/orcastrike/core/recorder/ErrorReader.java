@@ -23,7 +23,7 @@ public final class ErrorReader {
   static final int MAX_LENGTH = 1_000;
 
   /** How much text is masked before clipping. A secret cut in half would not be found. */
-  private static final int LOOKED_AT = 16 * MAX_LENGTH;
+  private static final int MAX_SCANNED = 16 * MAX_LENGTH;
 
   private static final int MAX_CAUSES = 8;
 
@@ -175,7 +175,7 @@ public final class ErrorReader {
   }
 
   private String clipped(String text) {
-    String begin = text.length() > LOOKED_AT ? text.substring(0, LOOKED_AT) : text;
+    String begin = text.length() > MAX_SCANNED ? text.substring(0, MAX_SCANNED) : text;
     return TextClipper.text(withoutSecrets(begin), MAX_LENGTH);
   }
 }

@@ -113,7 +113,7 @@ public final class ScenarioRecorder {
       long responseNanos,
       long serviceNanos,
       StepRecorder trail) {
-    StepRecorder.Told told = trail.told(outcome, startNanos, endNanos);
+    StepRecorder.RecordedSteps recorded = trail.recorded(outcome, startNanos, endNanos);
     slowest.add( // the leader knows the drone's index
         SlowIterationBuilder.builder()
             .workload(workload)
@@ -124,9 +124,9 @@ public final class ScenarioRecorder {
             .responseMicros(responseNanos / 1_000)
             .serviceMicros(Math.max(0, serviceNanos / 1_000))
             .outcome(outcome)
-            .trace(told.trace())
-            .steps(told.steps())
-            .moreSteps(told.more())
+            .trace(recorded.trace())
+            .steps(recorded.steps())
+            .moreSteps(recorded.more())
             .build());
   }
 

@@ -39,9 +39,9 @@ public final class StepRecorder {
   @SuppressWarnings("unused") // via OPEN
   private @Nullable Mark open;
 
-  private final Longest own = new Longest();
+  private final SlowestSteps own = new SlowestSteps();
   private @Nullable Thread owner;
-  private volatile @Nullable Others others;
+  private volatile @Nullable ConcurrentSteps others;
   private String trace = "";
 
   /** A step that began. */
@@ -68,7 +68,7 @@ public final class StepRecorder {
   }
 
   /** Keeps the longest steps. */
-  private static final class Longest {
+  private static final class SlowestSteps {
     private @Nullable Mark[] marks = new Mark[FEW];
     private int kept;
     private long all;
@@ -114,11 +114,11 @@ public final class StepRecorder {
   }
 
   /** The steps that other threads run for the iteration. */
-  private static final class Others {
+  private static final class ConcurrentSteps {
     /** Each thread's innermost open step. */
     private final Map<Thread, Mark> open = new HashMap<>();
 
-    private final Longest ended = new Longest();
+    private final SlowestSteps ended = new SlowestSteps();
 
     synchronized @Nullable Mark open() {
       return open.get(Thread.currentThread());
@@ -187,13 +187,13 @@ public final class StepRecorder {
     return Thread.currentThread().equals(owner);
   }
 
-  private Others others() {
-    Others known = others;
+  private ConcurrentSteps others() {
+    ConcurrentSteps known = others;
     return known == null ? firstOthers() : known;
   }
 
-  private synchronized Others firstOthers() {
-    others = others == null ? new Others() : others;
+  private synchronized ConcurrentSteps firstOthers() {
+    others = others == null ? new ConcurrentSteps() : others;
     return others;
   }
 
@@ -220,12 +220,12 @@ public final class StepRecorder {
   }
 
   /** Returns the iteration's steps. Open steps are timed up to now. */
-  Told told(Outcome outcome, long start, long now) {
+  RecordedSteps recorded(Outcome outcome, long start, long now) {
     List<Mark> running = new ArrayList<>();
     for (Mark mark = (Mark) OPEN.getAcquire(this); mark != null; mark = mark.around) {
       running.add(mark);
     }
-    Others beside = others();
+    ConcurrentSteps beside = others();
     synchronized (beside) {
       for (Mark last : beside.open.values()) {
         for (Mark mark = last; mark != null; mark = mark.around) {
@@ -243,7 +243,7 @@ public final class StepRecorder {
               .sorted(Comparator.comparingLong(SlowIteration.Step::beganMicros))
               .toList();
       long all = running.size() + own.all + beside.ended.all;
-      return new Told(clipped(trace), longest, Math.max(0, all - longest.size()));
+      return new RecordedSteps(clipped(trace), longest, Math.max(0, all - longest.size()));
     }
   }
 
@@ -253,7 +253,7 @@ public final class StepRecorder {
    * @param trace of the iteration, outside of steps
    * @param more how many steps were omitted
    */
-  record Told(String trace, List<SlowIteration.Step> steps, long more) {}
+  record RecordedSteps(String trace, List<SlowIteration.Step> steps, long more) {}
 
   private static SlowIteration.Step step(Mark mark, Outcome outcome, long tookNanos, long start) {
     return new SlowIteration.Step(

@@ -72,7 +72,7 @@ class LeaderJournalTest {
     void append(JournalEntry entry) {
       switch (entry) {
         case JournalEntry.RunStarted started -> note("leader", started.announce());
-        case JournalEntry.Said said ->
+        case JournalEntry.LoggedMessage said ->
             note(said.envelope().header().sender(), said.envelope().message());
         default -> throw new IllegalArgumentException("nobody steers: " + entry);
       }

@@ -206,12 +206,12 @@ class CodecTest {
   }
 
   @Test
-  void readsFromAJournalWhatIsTooLongForTheBus() throws Exception {
+  void readsFromAJournalWhatIsTooLongForTheTransport() throws Exception {
     Envelope refusal =
         new Envelope(HEADER, new Message.Refuse("a", "x".repeat(Codec.MAX_BYTES), false));
 
-    assertThat(codec.decodeEntry(codec.encode(new JournalEntry.Said(refusal))))
-        .isEqualTo(new JournalEntry.Said(refusal));
+    assertThat(codec.decodeEntry(codec.encode(new JournalEntry.LoggedMessage(refusal))))
+        .isEqualTo(new JournalEntry.LoggedMessage(refusal));
     assertThatThrownBy(() -> codec.decode(codec.encode(refusal)))
         .isInstanceOf(CodecException.class);
   }

@@ -17,7 +17,7 @@ public abstract class LeaderFixture {
   public final Times times = new Times();
   final List<Envelope> journal = new ArrayList<>();
   public LossPolicy losses = LossPolicy.STOP;
-  boolean busCarries = true;
+  boolean transportWorks = true;
   public LeaderStateMachine leader = leader(2, 2);
   long number;
 
@@ -56,7 +56,7 @@ public abstract class LeaderFixture {
       }
       if (effect instanceof Effect.Send send
           && send.envelope().message() instanceof Message.LeaderHeartbeat
-          && busCarries) {
+          && transportWorks) {
         all.addAll(done(leader.receive(send.envelope(), times.now())));
       }
     }

@@ -73,12 +73,12 @@ class LeaderLossTest extends LeaderFixture {
   @Test
   void losesNobodyWhileItsOwnBeatsDoNotReturn() {
     running();
-    busCarries = false;
+    transportWorks = false;
     pass(57);
     assertThat(leader.failure()).isEmpty();
     assertThat(leader.losses()).isEmpty();
     assertThat(leader.isHeard(0)).isTrue();
-    busCarries = true;
+    transportWorks = true;
     pass(14);
     assertThat(leader.losses()).isEmpty();
     pass(10, "a", "b");
@@ -101,9 +101,9 @@ class LeaderLossTest extends LeaderFixture {
   }
 
   @Test
-  void endsARunWhoseBusIsAwayForAMinute() {
+  void endsARunWhoseTransportIsAwayForAMinute() {
     running();
-    busCarries = false;
+    transportWorks = false;
     pass(61);
     assertThat(leader.failure().orElseThrow()).contains("the transport has been down for 60 s");
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.OVER);

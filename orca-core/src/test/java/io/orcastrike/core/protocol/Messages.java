@@ -30,7 +30,7 @@ final class Messages {
             5,
             new LossPolicy(Kind.RESPREAD, 0.5),
             (Message.Announcement) all().getFirst()),
-        new JournalEntry.Said(new Envelope(HEADER, all().getLast())),
+        new JournalEntry.LoggedMessage(new Envelope(HEADER, all().getLast())),
         new JournalEntry.Steered(7, "rate 1.5", HOSTILE, false, HOSTILE),
         new JournalEntry.DroneMetrics(new TeamMember("a", HOSTILE, 0), 1, 9, full, true),
         new JournalEntry.SwarmMetrics(Slices.interval(full), 3, 1));

@@ -25,12 +25,12 @@ class StepRecorderTest {
     trail.timed("outer > first byte", 16 * MILLI, MILLI);
     trail.end(outer, Outcome.SUCCEEDED, 20 * MILLI);
 
-    assertThat(told().steps())
+    assertThat(recorded().steps())
         .containsExactly(
             new SlowIteration.Step("outer", Outcome.SUCCEEDED, 5_000, 10_000, ""),
             new SlowIteration.Step("inner", Outcome.FAILED, 7_000, 3_000, ""),
             new SlowIteration.Step("outer > first byte", Outcome.SUCCEEDED, 10_000, 1_000, ""));
-    assertThat(told().more()).isZero();
+    assertThat(recorded().more()).isZero();
   }
 
   @Test
@@ -46,8 +46,8 @@ class StepRecorderTest {
     assertThat(trail.end(inner, Outcome.FAILED, 2)).isEqualTo("of inner");
     assertThat(trail.end(outer, Outcome.FAILED, 2)).isEqualTo("of outer");
     assertThat(trail.trace()).isEqualTo("of all");
-    assertThat(told().trace()).isEqualTo("of all");
-    assertThat(told().steps())
+    assertThat(recorded().trace()).isEqualTo("of all");
+    assertThat(recorded().steps())
         .extracting(SlowIteration.Step::trace)
         .containsExactly("of outer", "of inner");
   }
@@ -58,7 +58,7 @@ class StepRecorderTest {
     trail.begin("hangs", 8 * MILLI);
     trail.trace("abc");
 
-    assertThat(told().steps())
+    assertThat(recorded().steps())
         .containsExactly(
             new SlowIteration.Step("done", Outcome.SUCCEEDED, 1_000, 1_000, ""),
             new SlowIteration.Step("hangs", Outcome.INTERRUPTED, 3_000, 92_000, "abc"));
@@ -72,12 +72,12 @@ class StepRecorderTest {
           trail.begin("step", i * 1_000 * MILLI), Outcome.SUCCEEDED, i * 1_000 * MILLI + took);
     }
 
-    assertThat(told().steps())
+    assertThat(recorded().steps())
         .hasSize(SlowIteration.MAX_STEPS)
         .allSatisfy(step -> assertThat(step.tookMicros()).isGreaterThanOrEqualTo(980_000))
         .extracting(SlowIteration.Step::beganMicros)
         .isSorted();
-    assertThat(told().more()).isEqualTo(1_000 - SlowIteration.MAX_STEPS);
+    assertThat(recorded().more()).isEqualTo(1_000 - SlowIteration.MAX_STEPS);
   }
 
   @Test
@@ -96,10 +96,10 @@ class StepRecorderTest {
       other.join();
     }
 
-    assertThat(told().steps())
+    assertThat(recorded().steps())
         .hasSize(SlowIteration.MAX_STEPS)
         .allSatisfy(step -> assertThat(step.tookMicros()).isGreaterThanOrEqualTo(780));
-    assertThat(told().more()).isEqualTo(1_000 - SlowIteration.MAX_STEPS);
+    assertThat(recorded().more()).isEqualTo(1_000 - SlowIteration.MAX_STEPS);
   }
 
   private void beside(long micros) {
@@ -113,12 +113,12 @@ class StepRecorderTest {
     trail.trace("x".repeat(5_000));
     trail.end(trail.begin("y".repeat(5_000), 0), Outcome.SUCCEEDED, 1);
 
-    assertThat(List.of(told().trace(), told().steps().get(0).name()))
+    assertThat(List.of(recorded().trace(), recorded().steps().get(0).name()))
         .allSatisfy(text -> assertThat(text).hasSize(SlowIteration.MAX_TEXT_LENGTH).endsWith("…"));
   }
 
   /** What an iteration did that began at 5 ms and was interrupted at 100 ms. */
-  private StepRecorder.Told told() {
-    return trail.told(Outcome.INTERRUPTED, 5 * MILLI, 100 * MILLI);
+  private StepRecorder.RecordedSteps recorded() {
+    return trail.recorded(Outcome.INTERRUPTED, 5 * MILLI, 100 * MILLI);
   }
 }

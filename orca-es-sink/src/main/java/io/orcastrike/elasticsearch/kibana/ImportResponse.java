@@ -41,10 +41,10 @@ record ImportResponse(URI where, int status, String location, String body) {
     List<String> lines = new ArrayList<>();
     boolean older = false;
     for (JsonNode error : json.path("errors")) {
-      ImportError told = ImportError.of(error);
-      older |= told.isOfOlderKibana();
+      ImportError detail = ImportError.of(error);
+      older |= detail.isOfOlderKibana();
       if (lines.size() < SHOWN) {
-        lines.add("%n    %s".formatted(told.text()));
+        lines.add("%n    %s".formatted(detail.text()));
       }
     }
     int more = json.path("errors").size() - lines.size();
@@ -60,8 +60,8 @@ record ImportResponse(URI where, int status, String location, String body) {
   }
 
   private IOException refused(JsonNode json) {
-    String said = quoted(json.path("message").asText(""));
-    String told = said.isEmpty() ? "" : ": " + said;
+    String message = quoted(json.path("message").asText(""));
+    String detail = message.isEmpty() ? "" : ": " + message;
     if (json.path("status").isNumber()) {
       return error(
           "Elasticsearch answered, not Kibana (%s)".formatted(status),
@@ -69,9 +69,9 @@ record ImportResponse(URI where, int status, String location, String body) {
           "the address is that of Elasticsearch, mostly port 9200",
           "the address of Kibana, mostly port 5601");
     }
-    if (ImportError.isOfOlderKibana(said)) {
+    if (ImportError.isOfOlderKibana(message)) {
       return error(
-          "Kibana is too old for these dashboards (%s%s)".formatted(status, told),
+          "Kibana is too old for these dashboards (%s%s)".formatted(status, detail),
           where,
           "it is older than 8.8",
           "a newer Kibana");
@@ -79,19 +79,19 @@ record ImportResponse(URI where, int status, String location, String body) {
     return switch (status) {
       case 401 ->
           error(
-              "Kibana knows no such user or key (401%s)".formatted(told),
+              "Kibana knows no such user or key (401%s)".formatted(detail),
               where,
               "no credentials, a wrong password, or an API key that is expired",
               "curl with the same credentials at /api/status");
       case 403 ->
           error(
-              "the credentials may not import (403%s)".formatted(told),
+              "the credentials may not import (403%s)".formatted(detail),
               where,
               "a role without Saved Objects Management, Dashboard or Data View Management",
               "a role with all privileges on these in the space");
       case 404 ->
           error(
-              "there is no import at this address (404%s)".formatted(told),
+              "there is no import at this address (404%s)".formatted(detail),
               where,
               "no such space, a base path that is missing, or no Kibana",
               "the address as a browser has it, up to /app or /s/");
@@ -103,15 +103,15 @@ record ImportResponse(URI where, int status, String location, String body) {
               "the address of Kibana itself");
       case 502, 503, 504 ->
           error(
-              "Kibana is not ready (%s%s)".formatted(status, told),
+              "Kibana is not ready (%s%s)".formatted(status, detail),
               where,
               "it starts, or cannot reach its Elasticsearch",
               "it again in a minute");
-      default -> unknown(told);
+      default -> unknown(detail);
     };
   }
 
-  private IOException unknown(String told) {
+  private IOException unknown(String detail) {
     if (status >= 300 && status < 400) {
       return error(
           "the address leads elsewhere (%s)".formatted(status),
@@ -121,14 +121,14 @@ record ImportResponse(URI where, int status, String location, String body) {
               + quoted(location.replaceFirst("\\?.*", "")),
           "that address");
     }
-    return told.isEmpty()
+    return detail.isEmpty()
         ? error(
             "the answer is not Kibana's (%s): %s".formatted(status, quoted(body)),
             where,
             "another web server, or a page before Kibana",
             "to open the address in a browser on this machine")
         : error(
-            "Kibana refused the import (%s%s)".formatted(status, told),
+            "Kibana refused the import (%s%s)".formatted(status, detail),
             where,
             "a version of Kibana that these dashboards were not made for",
             "to import by hand what orca kibana export prints");

@@ -70,8 +70,8 @@ final class KibanaRequest implements AutoCloseable {
   }
 
   private static IOException unreachable(IOException e, URI where) {
-    String look = "to open " + where + " in a browser on this machine";
-    String said = ImportResponse.quoted(String.valueOf(e.getMessage()));
+    String remedy = "to open " + where + " in a browser on this machine";
+    String detail = ImportResponse.quoted(String.valueOf(e.getMessage()));
     String text =
         switch (e) {
           case HttpConnectTimeoutException late ->
@@ -79,24 +79,24 @@ final class KibanaRequest implements AutoCloseable {
                   "Kibana did not take a connection in time",
                   where,
                   "a firewall, or a wrong address",
-                  look);
+                  remedy);
           case ConnectException unknown when isUnresolved(unknown) ->
-              ErrorMessage.of("the host of Kibana is not known", where, "a misspelt name", look);
+              ErrorMessage.of("the host of Kibana is not known", where, "a misspelt name", remedy);
           case ConnectException refused ->
               ErrorMessage.of(
                   "Kibana refused the connection",
                   where,
                   "it does not run, or on another port (its own is 5601)",
-                  look);
+                  remedy);
           case SSLException untrusted ->
               ErrorMessage.of(
-                  "no secure connection to Kibana: " + said,
+                  "no secure connection to Kibana: " + detail,
                   where,
                   "its certificate is not one that is trusted here, or it speaks plain http",
                   "the certificate of its authority as the one to trust");
           default ->
               ErrorMessage.of(
-                  "the import was broken off: " + said,
+                  "the import was broken off: " + detail,
                   where,
                   "Kibana or something before it is slow, restarting, or no web server",
                   "it again; what was imported is replaced");

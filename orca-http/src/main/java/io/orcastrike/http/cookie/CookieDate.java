@@ -61,11 +61,11 @@ final class CookieDate {
     if (time == null || day == null || month == 0 || year == null) {
       return null;
     }
-    int said = number(year, 1);
-    int century = said < 70 ? 2000 : said < 100 ? 1900 : 0;
+    int parsed = number(year, 1);
+    int century = parsed < 70 ? 2000 : parsed < 100 ? 1900 : 0;
     try {
       return LocalDateTime.of(
-              century + said,
+              century + parsed,
               month,
               number(day, 1),
               number(time, 1),

@@ -16,9 +16,9 @@ public interface ClientSocket {
   /**
    * Tells whether the socket is reusable: no unread data or end of stream has arrived.
    *
-   * @param looks whether to ask the operating system instead of using the known state
+   * @param probe whether to ask the operating system instead of using the known state
    */
-  boolean isQuiet(boolean looks) throws IOException;
+  boolean isQuiet(boolean probe) throws IOException;
 
   /** Closes the socket gracefully. No read or write may be in progress. */
   void close() throws IOException;

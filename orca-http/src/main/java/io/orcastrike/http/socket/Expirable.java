@@ -33,7 +33,7 @@ public abstract class Expirable {
   }
 
   /** Ends it if it is overdue. */
-  final void look(long nanoTime) {
+  final void expireIfDue(long nanoTime) {
     long seen = due;
     if (seen == NEVER || nanoTime - seen < 0) {
       return;

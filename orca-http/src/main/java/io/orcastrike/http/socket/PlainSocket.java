@@ -34,8 +34,8 @@ public final class PlainSocket implements ClientSocket {
   }
 
   @Override
-  public boolean isQuiet(boolean looks) throws IOException {
-    return !looks || isQuiet(channel);
+  public boolean isQuiet(boolean probe) throws IOException {
+    return !probe || isQuiet(channel);
   }
 
   @Override

@@ -81,9 +81,9 @@ public final class PolledSocket implements ClientSocket {
 
   /** Relies on the poller, unless it has stopped watching for reads. */
   @Override
-  public boolean isQuiet(boolean looks) throws IOException {
+  public boolean isQuiet(boolean probe) throws IOException {
     try {
-      return (!looks && (key.interestOps() & TO_READ) != 0)
+      return (!probe && (key.interestOps() & TO_READ) != 0)
           || channel.read(ByteBuffer.allocate(1)) == 0;
     } catch (CancelledKeyException e) {
       return false; // closed

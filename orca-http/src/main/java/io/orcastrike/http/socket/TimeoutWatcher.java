@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * test code occupies all carrier threads.
  */
 public final class TimeoutWatcher implements AutoCloseable {
-  private static final int LOOKS = 20;
+  private static final int CHECKS_PER_TIMEOUT = 20;
   private static final long OFTEN = Duration.ofMillis(10).toNanos();
   private static final long SELDOM = Duration.ofMillis(100).toNanos();
 
@@ -22,7 +22,7 @@ public final class TimeoutWatcher implements AutoCloseable {
 
   /** Checks 20 times per shortest timeout, limited to 10 to 100 times a second. */
   public TimeoutWatcher(Timeouts timeouts) {
-    long every = Math.clamp(timeouts.shortest().toNanos() / LOOKS, OFTEN, SELDOM);
+    long every = Math.clamp(timeouts.shortest().toNanos() / CHECKS_PER_TIMEOUT, OFTEN, SELDOM);
     thread = Thread.ofPlatform().daemon().name("orca-http watcher").start(() -> watch(every));
   }
 
@@ -54,7 +54,7 @@ public final class TimeoutWatcher implements AutoCloseable {
       LockSupport.parkNanos(this, every);
       long now = System.nanoTime();
       for (Expirable one : watched) {
-        one.look(now);
+        one.expireIfDue(now);
       }
     }
   }

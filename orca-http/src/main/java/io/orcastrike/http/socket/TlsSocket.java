@@ -66,8 +66,8 @@ public final class TlsSocket implements ClientSocket {
 
   /** A session ticket also counts as unread data, which at worst costs a new connection. */
   @Override
-  public boolean isQuiet(boolean looks) throws IOException {
-    return !looks || PlainSocket.isQuiet(channel);
+  public boolean isQuiet(boolean probe) throws IOException {
+    return !probe || PlainSocket.isQuiet(channel);
   }
 
   @Override

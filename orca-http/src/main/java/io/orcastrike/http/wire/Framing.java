@@ -81,12 +81,12 @@ record Framing(long length, boolean isChunked, boolean isPersistent) {
       for (int from = 0; from <= value.length(); ) {
         int comma = value.indexOf(',', from);
         int to = comma < 0 ? value.length() : comma;
-        long said = number(value.substring(from, to).strip(), value);
-        if (length >= 0 && length != said) {
+        long declared = number(value.substring(from, to).strip(), value);
+        if (length >= 0 && length != declared) {
           throw new MalformedResponseException(
-              "Content-Length must be one number, was %s and %s".formatted(length, said));
+              "Content-Length must be one number, was %s and %s".formatted(length, declared));
         }
-        length = said;
+        length = declared;
         from = to + 1;
       }
       return length;

@@ -19,8 +19,8 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
     List<Mark> marks = marks(report.losses(), report.thresholds());
     for (SteeringEvent steering : report.steering()) {
       String came = "%s, by %s: %s".formatted(steering.command(), steering.by(), steering.text());
-      String told = steering.accepted() ? came : "refused: " + came;
-      marks.add(new Mark(steering.second(), ChartColor.PURPLE, told));
+      String label = steering.accepted() ? came : "refused: " + came;
+      marks.add(new Mark(steering.second(), ChartColor.PURPLE, label));
     }
     return new ChartTimeline(report.timeline(), marks);
   }

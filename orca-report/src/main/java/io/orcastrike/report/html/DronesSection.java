@@ -24,21 +24,23 @@ final class DronesSection {
     } else {
       drones(html, report.drones());
     }
-    List<String> told = new ArrayList<>();
+    List<String> notes = new ArrayList<>();
     for (DroneLoss loss : report.losses()) {
       String at = NumberFormatter.clock(loss.second());
-      told.add("%s was lost at %s: %s".formatted(loss.drone(), at, loss.reason()));
+      notes.add("%s was lost at %s: %s".formatted(loss.drone(), at, loss.reason()));
     }
     for (DroneResult drone : report.drones()) {
       new TreeMap<>(drone.results())
-          .forEach((name, value) -> told.add("%s: %s = %s".formatted(drone.name(), name, value)));
+          .forEach((name, value) -> notes.add("%s: %s = %s".formatted(drone.name(), name, value)));
     }
     for (Delivery delivery : report.deliveries()) {
-      told.add("%s: %s".formatted(delivery.sink(), delivery.text()));
+      notes.add("%s: %s".formatted(delivery.sink(), delivery.text()));
     }
-    if (!told.isEmpty()) {
+    if (!notes.isEmpty()) {
       html.begin("ul");
-      told.stream().limit(2L * MAX_DRONES).forEach(text -> html.element("li", text, "dir", "auto"));
+      notes.stream()
+          .limit(2L * MAX_DRONES)
+          .forEach(text -> html.element("li", text, "dir", "auto"));
       html.end();
     }
     html.end();

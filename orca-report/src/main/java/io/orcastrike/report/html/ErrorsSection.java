@@ -45,7 +45,7 @@ final class ErrorsSection {
       table.count(group.count());
       table.share(group.count() / iterations);
       table.cell(group.key().scenario()).cell(group.key().step()).cell(group.key().place());
-      table.told(
+      table.expandable(
           group.message(),
           group.response(),
           "other message",

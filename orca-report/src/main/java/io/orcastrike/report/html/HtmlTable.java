@@ -76,8 +76,8 @@ final class HtmlTable {
    *
    * @param kind the noun for one list item
    */
-  HtmlTable told(String text, String kind, List<String> others) {
-    return told(text, "", kind, others);
+  HtmlTable expandable(String text, String kind, List<String> others) {
+    return expandable(text, "", kind, others);
   }
 
   /**
@@ -86,7 +86,7 @@ final class HtmlTable {
    * @param quoted a verbatim quote below the text; may be empty
    * @param kind the noun for one list item
    */
-  HtmlTable told(String text, String quoted, String kind, List<String> others) {
+  HtmlTable expandable(String text, String quoted, String kind, List<String> others) {
     Column its = columns.get(column++);
     html.begin("td", "align", side(its)).element("div", text, "dir", "auto");
     if (!quoted.isEmpty()) {

@@ -37,7 +37,7 @@ final class PageData {
   private final JsonGenerator json;
 
   private PageData() throws IOException {
-    this.json = JSON.createGenerator(text).setCharacterEscapes(new InHtml());
+    this.json = JSON.createGenerator(text).setCharacterEscapes(new HtmlEscapes());
   }
 
   /** Returns the full data of a run. */
@@ -200,7 +200,7 @@ final class PageData {
   }
 
   /** Escapes characters that are special in HTML. */
-  private static final class InHtml extends CharacterEscapes {
+  private static final class HtmlEscapes extends CharacterEscapes {
     private static final long serialVersionUID = 1L;
 
     @Override

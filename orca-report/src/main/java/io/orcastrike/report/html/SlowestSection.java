@@ -48,7 +48,7 @@ final class SlowestSection {
       table.count(iteration.number()).count(iteration.user());
       table.cell(drone(report.drones(), iteration.drone()));
       SlowSteps steps = SlowSteps.of(iteration);
-      table.told(steps.longest(), "step", steps.all());
+      table.expandable(steps.longest(), "step", steps.all());
       table.cell(steps.trace());
       table.endRow();
     }

@@ -37,7 +37,7 @@ final class TimeBreakdownSection {
     double at = 0;
     for (TimeBreakdown.Part part : spent.parts()) {
       double width = part.micros() / spent.sumMicros() * WIDTH;
-      html.begin("g").element("title", told(part, spent));
+      html.begin("g").element("title", describe(part, spent));
       html.begin(
               "rect",
               "x",
@@ -64,7 +64,7 @@ final class TimeBreakdownSection {
     return html.end();
   }
 
-  private static String told(TimeBreakdown.Part part, TimeBreakdown spent) {
+  private static String describe(TimeBreakdown.Part part, TimeBreakdown spent) {
     return "%s: %s ms, %s"
         .formatted(
             part.name(),
@@ -73,7 +73,7 @@ final class TimeBreakdownSection {
   }
 
   private static String spoken(TimeBreakdown spent) {
-    return String.join("; ", spent.parts().stream().map(part -> told(part, spent)).toList());
+    return String.join("; ", spent.parts().stream().map(part -> describe(part, spent)).toList());
   }
 
   static void write(HtmlWriter html, List<TimeBreakdown> scenarios) {
