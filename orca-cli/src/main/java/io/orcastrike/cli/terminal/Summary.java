@@ -1,12 +1,11 @@
 package io.orcastrike.cli.terminal;
 
 import io.orcastrike.report.Delivery;
-import io.orcastrike.report.Interval;
 import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SteeringEvent;
 import io.orcastrike.report.ThresholdResult;
 import io.orcastrike.report.Totals;
 import io.orcastrike.report.Verdict;
+import io.orcastrike.report.format.AverageRates;
 import io.orcastrike.report.format.NumberFormatter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -121,20 +120,16 @@ public final class Summary {
     if (!rest.isEmpty()) {
       lines.add("  " + String.join("  ", rest));
     }
-    long due = report.timeline().stream().mapToLong(Interval::target).sum();
-    // Nothing is due after the load ends, so the average excludes the drain time.
-    double elapsed = report.elapsed().toNanos() / 1e9;
-    double planned = report.info().planned().toNanos() / 1e9;
-    boolean steered = report.steering().stream().anyMatch(SteeringEvent::accepted);
-    double seconds = steered ? elapsed : Math.min(elapsed, planned);
-    if (seconds > 0) {
-      lines.add(
-          "  target %s/s  achieved %s/s, on average over %s s"
-              .formatted(
-                  TerminalText.rate(round(due / seconds)),
-                  TerminalText.rate(round(totals.started() / seconds)),
-                  TerminalText.threeDigits(seconds)));
-    }
+    AverageRates.of(report).ifPresent(this::addRates);
+  }
+
+  private void addRates(AverageRates rates) {
+    lines.add(
+        "  target %s/s  achieved %s/s, on average over %s s"
+            .formatted(
+                TerminalText.rate(round(rates.target())),
+                TerminalText.rate(round(rates.achieved())),
+                TerminalText.threeDigits(rates.seconds())));
   }
 
   private static double round(double rate) {

@@ -1,8 +1,8 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.Interval;
 import io.orcastrike.report.RunReport;
 import io.orcastrike.report.Totals;
+import io.orcastrike.report.format.AverageRates;
 import io.orcastrike.report.format.NumberFormatter;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,18 +30,15 @@ final class LoadSection {
 
   /** Returns the average rates of a run as text. */
   static String rates(RunReport report) {
-    long due = report.timeline().stream().mapToLong(Interval::target).sum();
-    // Nothing is due after the load ends, so the rate excludes the drain time.
-    double elapsed = report.elapsed().toNanos() / 1e9;
-    double seconds = Math.min(elapsed, report.info().planned().toNanos() / 1e9);
-    if (seconds <= 0) {
-      return "";
-    }
+    return AverageRates.of(report).map(LoadSection::text).orElse("");
+  }
+
+  private static String text(AverageRates rates) {
     return "Target %s/s, achieved %s/s, on average over %s s."
         .formatted(
-            NumberFormatter.threeDigits(due / seconds),
-            NumberFormatter.threeDigits(report.totals().started() / seconds),
-            NumberFormatter.threeDigits(seconds));
+            NumberFormatter.threeDigits(rates.target()),
+            NumberFormatter.threeDigits(rates.achieved()),
+            NumberFormatter.threeDigits(rates.seconds()));
   }
 
   private static void addIfAny(List<String> to, String name, long count) {

@@ -6,12 +6,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.orcastrike.report.RunReport;
 import io.orcastrike.report.RunReportBuilder;
+import io.orcastrike.report.SteeringEvent;
+import io.orcastrike.report.Verdict;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.TrialBuilder;
 import io.orcastrike.report.format.NumberFormatter;
 import io.orcastrike.testkit.SampleReports;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;
@@ -117,6 +120,26 @@ class ReportPageTest {
         .contains("0 of 3 drones joined")
         .contains("No load")
         .contains("Nothing was measured");
+  }
+
+  @Test
+  void averagesTheRateOfAPausedRunOverItsWholeLength() {
+    RunReportBuilder longer =
+        RunReportBuilder.builder(SampleReports.passed()).elapsed(Duration.ofSeconds(40));
+    assertThat(LoadSection.rates(longer.build()))
+        .contains("achieved 100/s, on average over 20.0 s");
+
+    longer.steering(List.of(new SteeringEvent(5, "pause", "terminal", true, "")));
+    assertThat(LoadSection.rates(longer.build()))
+        .contains("achieved 50.0/s, on average over 40.0 s");
+  }
+
+  @Test
+  void anInternalErrorInMidRunDoesNotDenyTheLoad() throws Exception {
+    RunReport broken = SampleReports.passed().withVerdict(Verdict.INTERNAL_ERROR, List.of("a bug"));
+    assertThat(body(broken).getDocumentElement().getTextContent())
+        .contains("a bug")
+        .doesNotContain("No load");
   }
 
   @Test
