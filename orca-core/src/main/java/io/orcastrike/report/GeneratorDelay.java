@@ -88,8 +88,8 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
                   Locale.ROOT,
                   "%s: p95 %,d ms, up to %,d of it the generator's",
                   key.scenario(),
-                  p95 / 1_000,
-                  own / 1_000));
+                  Math.round(p95 / 1e3),
+                  Math.round(own / 1e3)));
         }
       }
     }
