@@ -472,11 +472,8 @@
           <forkCount>${forks}</forkCount>
           <!-- Whole-module tests take longest and are in the module's first package. -->
           <runOrder>alphabetical</runOrder>
-          <!--
-            The same opens as the launcher, to detect what a test leaked. Native access is for JNA,
-            which Testcontainers uses to find Docker.
-          -->
-          <argLine>${tests.place} ${tests.jvm} -Dtests.cases=${tests.cases} -Xmx1g --add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</argLine>
+          <!-- Native access is for JNA, which Testcontainers uses to find Docker. -->
+          <argLine>${tests.place} ${tests.jvm} -Dtests.cases=${tests.cases} -Xmx1g --enable-native-access=ALL-UNNAMED</argLine>
           <environmentVariables>
             <!-- Lets the JVM handle non-ASCII file names. -->
             <LC_ALL>C.UTF-8</LC_ALL>

@@ -55,6 +55,7 @@ public interface Run {
    *
    * @return the report, even if the load never started
    * @throws InterruptedException if the calling thread is interrupted; the run goes on
+   * @throws IllegalStateException if the leader failed and could not make a report
    */
   RunReport await() throws InterruptedException;
 

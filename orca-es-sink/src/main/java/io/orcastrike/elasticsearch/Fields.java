@@ -6,7 +6,8 @@ package io.orcastrike.elasticsearch;
  *
  * <p>A field that ends in {@code _ms} is a number of milliseconds that was computed exactly for one
  * document: show it or take its maximum, never its average. {@code .ms} is a histogram, from which
- * percentiles over any documents can be computed.
+ * percentiles over any documents can be computed. A prefix of statistics has {@code .mean_ms},
+ * {@code .p50_ms} to {@code .p999_ms} and {@code .max_ms} below it.
  */
 public final class Fields {
   // Every document
@@ -80,55 +81,22 @@ public final class Fields {
   /** A histogram of response time, measured from the due time; only for whole iterations. */
   public static final String RESPONSE_MS = "orca.response.ms";
 
-  public static final String RESPONSE_MEAN_MS = "orca.response.mean_ms";
-
-  public static final String RESPONSE_P50_MS = "orca.response.p50_ms";
-
-  public static final String RESPONSE_P90_MS = "orca.response.p90_ms";
-
-  public static final String RESPONSE_P95_MS = "orca.response.p95_ms";
-
-  public static final String RESPONSE_P99_MS = "orca.response.p99_ms";
-
-  public static final String RESPONSE_P999_MS = "orca.response.p999_ms";
-
-  public static final String RESPONSE_MAX_MS = "orca.response.max_ms";
+  /** The prefix of the statistics of response time. */
+  public static final String RESPONSE = "orca.response";
 
   /** A histogram of service time, measured from the actual start. */
   public static final String SERVICE_MS = "orca.service.ms";
 
-  public static final String SERVICE_MEAN_MS = "orca.service.mean_ms";
-
-  public static final String SERVICE_P50_MS = "orca.service.p50_ms";
-
-  public static final String SERVICE_P90_MS = "orca.service.p90_ms";
-
-  public static final String SERVICE_P95_MS = "orca.service.p95_ms";
-
-  public static final String SERVICE_P99_MS = "orca.service.p99_ms";
-
-  public static final String SERVICE_P999_MS = "orca.service.p999_ms";
-
-  public static final String SERVICE_MAX_MS = "orca.service.max_ms";
+  /** The prefix of the statistics of service time. */
+  public static final String SERVICE = "orca.service";
 
   /**
    * The histogram that thresholds evaluate: response time for iterations, service time for steps.
    */
   public static final String JUDGED_MS = "orca.judged.ms";
 
-  public static final String JUDGED_MEAN_MS = "orca.judged.mean_ms";
-
-  public static final String JUDGED_P50_MS = "orca.judged.p50_ms";
-
-  public static final String JUDGED_P90_MS = "orca.judged.p90_ms";
-
-  public static final String JUDGED_P95_MS = "orca.judged.p95_ms";
-
-  public static final String JUDGED_P99_MS = "orca.judged.p99_ms";
-
-  public static final String JUDGED_P999_MS = "orca.judged.p999_ms";
-
-  public static final String JUDGED_MAX_MS = "orca.judged.max_ms";
+  /** The prefix of the statistics of the time that thresholds evaluate. */
+  public static final String JUDGED = "orca.judged";
 
   // The swarm, per interval
 
@@ -165,33 +133,11 @@ public final class Fields {
 
   public static final String HEAP_MB = "orca.drone.heap_mb";
 
-  public static final String DRONE_LAG_MEAN_MS = "orca.drone.lag.mean_ms";
+  /** The prefix of the statistics of how late a drone's iterations started. */
+  public static final String DRONE_LAG = "orca.drone.lag";
 
-  public static final String DRONE_LAG_P50_MS = "orca.drone.lag.p50_ms";
-
-  public static final String DRONE_LAG_P90_MS = "orca.drone.lag.p90_ms";
-
-  public static final String DRONE_LAG_P95_MS = "orca.drone.lag.p95_ms";
-
-  public static final String DRONE_LAG_P99_MS = "orca.drone.lag.p99_ms";
-
-  public static final String DRONE_LAG_P999_MS = "orca.drone.lag.p999_ms";
-
-  public static final String DRONE_LAG_MAX_MS = "orca.drone.lag.max_ms";
-
-  public static final String DRONE_PROBE_MEAN_MS = "orca.drone.probe.mean_ms";
-
-  public static final String DRONE_PROBE_P50_MS = "orca.drone.probe.p50_ms";
-
-  public static final String DRONE_PROBE_P90_MS = "orca.drone.probe.p90_ms";
-
-  public static final String DRONE_PROBE_P95_MS = "orca.drone.probe.p95_ms";
-
-  public static final String DRONE_PROBE_P99_MS = "orca.drone.probe.p99_ms";
-
-  public static final String DRONE_PROBE_P999_MS = "orca.drone.probe.p999_ms";
-
-  public static final String DRONE_PROBE_MAX_MS = "orca.drone.probe.max_ms";
+  /** The prefix of the statistics of how late a drone's threads woke. */
+  public static final String DRONE_PROBE = "orca.drone.probe";
 
   // Summaries
 
@@ -218,19 +164,8 @@ public final class Fields {
 
   public static final String SCALE = "orca.scale";
 
-  public static final String LAG_MEAN_MS = "orca.lag.mean_ms";
-
-  public static final String LAG_P50_MS = "orca.lag.p50_ms";
-
-  public static final String LAG_P90_MS = "orca.lag.p90_ms";
-
-  public static final String LAG_P95_MS = "orca.lag.p95_ms";
-
-  public static final String LAG_P99_MS = "orca.lag.p99_ms";
-
-  public static final String LAG_P999_MS = "orca.lag.p999_ms";
-
-  public static final String LAG_MAX_MS = "orca.lag.max_ms";
+  /** The prefix of the statistics of how late the run's iterations started. */
+  public static final String LAG = "orca.lag";
 
   public static final String THRESHOLDS_PASSED = "orca.thresholds.passed";
 

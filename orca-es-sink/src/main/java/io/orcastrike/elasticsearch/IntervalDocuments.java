@@ -57,9 +57,9 @@ final class IntervalDocuments {
 
   /** Puts a series' times, and copies those that thresholds evaluate to {@code orca.judged}. */
   static void putTimes(DocumentBuilder body, SeriesStats series) {
-    body.putTimes("orca.response", series.response())
-        .putTimes("orca.service", series.service())
-        .putAgain(series.key().isIteration() ? "orca.response" : "orca.service", "orca.judged");
+    body.putTimes(Fields.RESPONSE, series.response())
+        .putTimes(Fields.SERVICE, series.service())
+        .putAgain(series.key().isIteration() ? Fields.RESPONSE : Fields.SERVICE, Fields.JUDGED);
   }
 
   static void putCount(DocumentBuilder body, SeriesStats series) {
@@ -76,8 +76,8 @@ final class IntervalDocuments {
         .put(Fields.GC_SHARE, generator.health().gcShare())
         .put(Fields.HEAP_MB, generator.health().heapMegabytes())
         .put(Fields.USERS, generator.inFlight())
-        .putFigures("orca.drone.lag", generator.lag())
-        .putFigures("orca.drone.probe", generator.probe());
+        .putFigures(Fields.DRONE_LAG, generator.lag())
+        .putFigures(Fields.DRONE_PROBE, generator.probe());
     Totals totals = drone.totals();
     body.put(Fields.ITERATIONS_PLANNED, totals.planned())
         .put(Fields.ITERATIONS_STARTED, totals.started())
@@ -102,8 +102,8 @@ final class IntervalDocuments {
             .put(Fields.ITERATIONS_DROPPED, interval.dropped())
             .put(Fields.DRONES_TEAM, swarm.team())
             .put(Fields.DRONES_LOST, swarm.lost())
-            .putFigures("orca.response", interval.response())
-            .putFigures("orca.service", interval.service());
+            .putFigures(Fields.RESPONSE, interval.response())
+            .putFigures(Fields.SERVICE, interval.service());
     return run.end(Dataset.SWARM, body, interval.fromSecond());
   }
 

@@ -66,7 +66,7 @@ final class SummaryDocuments {
             .put(Fields.DRONES_LOST, report.losses().size())
             .put(Fields.THRESHOLDS_PASSED, thresholds(true))
             .put(Fields.THRESHOLDS_FAILED, thresholds(false))
-            .putFigures("orca.lag", lag());
+            .putFigures(Fields.LAG, lag());
     return run.end(Dataset.SUMMARY, body, "run");
   }
 

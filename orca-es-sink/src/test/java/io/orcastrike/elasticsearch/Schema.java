@@ -47,17 +47,17 @@ public final class Schema {
     add(Datasets.SWARM, LONG, Fields.USERS, Fields.INTERVAL_MS);
     add(Datasets.SWARM, LONG, Fields.DRONES_TEAM, Fields.DRONES_LOST);
     iterations(Datasets.SWARM);
-    figures(Datasets.SWARM, "orca.response", "orca.service");
+    figures(Datasets.SWARM, Fields.RESPONSE, Fields.SERVICE);
 
     add(Datasets.DRONE, KEYWORD, Fields.AGENT_ID, Fields.AGENT_NAME);
     add(Datasets.DRONE, DOUBLE, Fields.CPU_SHARE, Fields.GC_SHARE);
     add(Datasets.DRONE, LONG, Fields.HEAP_MB, Fields.USERS, Fields.INTERVAL_MS);
     iterations(Datasets.DRONE);
-    figures(Datasets.DRONE, "orca.drone.lag", "orca.drone.probe");
+    figures(Datasets.DRONE, Fields.DRONE_LAG, Fields.DRONE_PROBE);
 
     series(Datasets.SUMMARY);
     iterations(Datasets.SUMMARY);
-    figures(Datasets.SUMMARY, "orca.lag");
+    figures(Datasets.SUMMARY, Fields.LAG);
     add(Datasets.SUMMARY, KEYWORD, Fields.SUMMARY_KIND, Fields.VERDICT, Fields.SEED);
     add(Datasets.SUMMARY, KEYWORD, Fields.THRESHOLD, Fields.THRESHOLD_STATE);
     add(Datasets.SUMMARY, BOOLEAN, Fields.COMPLETE);
@@ -96,7 +96,7 @@ public final class Schema {
     add(dataset, BOOLEAN, Fields.WARM_UP);
     add(dataset, LONG, Fields.COUNT);
     add(dataset, HISTOGRAM, Fields.RESPONSE_MS, Fields.SERVICE_MS, Fields.JUDGED_MS);
-    figures(dataset, "orca.response", "orca.service", "orca.judged");
+    figures(dataset, Fields.RESPONSE, Fields.SERVICE, Fields.JUDGED);
   }
 
   private static void figures(String dataset, String... of) {

@@ -12,18 +12,13 @@ import org.junit.jupiter.api.Test;
 class SchemaTest {
   @Test
   void everyFieldHasAName() throws Exception {
-    List<String> unnamed = new ArrayList<>();
-    List<String> named = names();
-    Schema.datasets().values().forEach(fields -> unnamed.addAll(fields.keySet()));
-    unnamed.removeAll(named);
-
-    assertThat(unnamed).isEmpty();
+    assertThat(fields()).isSubsetOf(names());
   }
 
   @Test
   void everyNameIsAField() throws Exception {
     List<String> unused = names();
-    Schema.datasets().values().forEach(fields -> unused.removeAll(fields.keySet()));
+    unused.removeAll(fields());
 
     assertThat(unused).containsExactly(Fields.LABELS);
   }
@@ -46,6 +41,14 @@ class SchemaTest {
         assertThat(fields.keySet()).noneMatch(other -> other.startsWith(field + "."));
       }
     }
+  }
+
+  /** Returns the fields of all data sets, with statistics reduced to their prefix. */
+  private static List<String> fields() {
+    return Schema.datasets().values().stream()
+        .flatMap(fields -> fields.keySet().stream())
+        .map(field -> field.replaceFirst("\\.(mean|p\\d+|max)_ms$", ""))
+        .toList();
   }
 
   private static List<String> names() throws IllegalAccessException {

@@ -70,10 +70,13 @@ record RecordedForm(
         && sent.stream().map(Field::name).anyMatch(names::contains);
   }
 
+  private static List<Field> defaults(FormElement form) {
+    return form.formData().stream().map(field -> new Field(field.key(), field.value())).toList();
+  }
+
   private static List<String> cleared(FormElement form, List<Field> sent) {
     List<String> choices = form.select("input[type=checkbox], select[multiple]").eachAttr("name");
-    return form.formData().stream()
-        .map(field -> new Field(field.key(), field.value()))
+    return defaults(form).stream()
         .filter(field -> choices.contains(field.name()) && !sent.contains(field))
         .map(Field::name)
         .distinct()
@@ -83,8 +86,7 @@ record RecordedForm(
   /** Returns what differs from the form as the page has it, with its first button pressed. */
   private static List<Field> changed(FormElement form, List<Field> sent, List<String> cleared) {
     Elements buttons = form.select(BUTTONS);
-    List<Field> given = new ArrayList<>();
-    form.formData().forEach(field -> given.add(new Field(field.key(), field.value())));
+    List<Field> given = new ArrayList<>(defaults(form));
     given.removeIf(field -> buttons.eachAttr("name").contains(field.name()));
     given.removeIf(field -> cleared.contains(field.name()));
     buttons.stream()

@@ -12,7 +12,7 @@ public final class TerminalText {
 
   /** Returns microseconds as milliseconds with three digits, without the unit. */
   static String millis(long micros) {
-    return plain(NumberFormatter.millis((double) micros));
+    return plain(NumberFormatter.millis(micros));
   }
 
   /** Formats a factor without trailing zeros. */

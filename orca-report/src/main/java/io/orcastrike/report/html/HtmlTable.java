@@ -112,7 +112,7 @@ final class HtmlTable {
 
   /** Adds microseconds as milliseconds. */
   HtmlTable millis(long micros) {
-    return number(NumberFormatter.millis((double) micros), micros / 1e3);
+    return number(NumberFormatter.millis(micros), micros / 1e3);
   }
 
   /** Adds a share as percent. */

@@ -103,7 +103,7 @@ final class LiveSections {
     return "Worst of %s: lag p99 %s ms, CPU %s, late %s, lost %s"
         .formatted(
             NumberFormatter.plural(progress.drones().size(), "drone"),
-            NumberFormatter.millis((double) lag),
+            NumberFormatter.millis(lag),
             NumberFormatter.percent(cpu),
             late,
             progress.losses().size());

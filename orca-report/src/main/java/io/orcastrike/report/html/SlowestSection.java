@@ -99,7 +99,7 @@ final class SlowestSection {
     }
 
     private static String brief(SlowIteration.Step step) {
-      return "%s %s ms".formatted(step.name(), NumberFormatter.millis((double) step.tookMicros()));
+      return "%s %s ms".formatted(step.name(), NumberFormatter.millis(step.tookMicros()));
     }
 
     private static String text(SlowIteration.Step step) {
@@ -109,8 +109,7 @@ final class SlowestSection {
               : ", " + step.outcome().name().toLowerCase(Locale.ROOT);
       String trace = step.trace().isEmpty() ? "" : ", trace " + step.trace();
       return "at %s ms: %s%s%s"
-          .formatted(
-              NumberFormatter.millis((double) step.beganMicros()), brief(step), failed, trace);
+          .formatted(NumberFormatter.millis(step.beganMicros()), brief(step), failed, trace);
     }
   }
 }

@@ -60,7 +60,7 @@ record ValiditySummary(StatusStyle tone, String headline, List<String> remarks) 
     return "Worst of %s: lag p99 %s ms, CPU %s, garbage collection %s, lost %s"
         .formatted(
             NumberFormatter.plural(report.drones().size(), "drone"),
-            NumberFormatter.millis((double) lag),
+            NumberFormatter.millis(lag),
             NumberFormatter.percent(cpu),
             NumberFormatter.percent(gc),
             report.losses().size());
