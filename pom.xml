@@ -514,6 +514,7 @@
       </properties>
       <build>
         <plugins>
+          <!-- Not marked as thread-safe: .mvn/jvm.config turns off the banner that Maven prints for each module. -->
           <plugin>
             <artifactId>maven-toolchains-plugin</artifactId>
             <version>3.3.0</version>
