@@ -7,7 +7,6 @@ import io.orcastrike.api.LoadTest;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.IOException;
-import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -77,19 +76,19 @@ class TestClassScannerTest {
   }
 
   @Test
-  void loadsNoCandidate() throws Exception {
-    Path classes = Compiled.folder(folder, Map.of("Shop.java", SHOP, "Cart.java", test("Cart")));
+  void runsNoCodeOfACandidate() throws Exception {
+    String failing =
+        Compiled.test(
+            "public class Cart implements LoadTest", "static { Integer.parseInt(null); }");
+    Path classes = Compiled.folder(folder, Map.of("Shop.java", SHOP, "Cart.java", failing));
     ClassLoader host = LoadTest.class.getClassLoader();
     TestClassPath containers = new TestClassPath(List.of(ClassPathEntry.open(classes)));
     try (TestClassLoader loader =
         new TestClassLoader(containers, Map.of(), classes.toUri().toURL(), host)) {
       assertThat(new TestClassScanner(containers, Map.of(), host).tests())
           .containsExactly("Cart", "Shop");
-      Method loaded = ClassLoader.class.getDeclaredMethod("findLoadedClass", String.class);
-      loaded.setAccessible(true);
-      assertThat(loaded.invoke(loader, "Shop")).isNull();
-      loader.loadClass("Shop");
-      assertThat(loaded.invoke(loader, "Shop")).isNotNull();
+      assertThatThrownBy(() -> Class.forName("Cart", true, loader))
+          .isInstanceOf(ExceptionInInitializerError.class);
     }
   }
 

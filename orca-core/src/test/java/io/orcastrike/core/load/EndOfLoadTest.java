@@ -45,7 +45,7 @@ class EndOfLoadTest {
         .satisfies(
             error ->
                 assertThat(error.samples())
-                    .containsExactly("CutException: cut at the end of its grace of 500 ms"));
+                    .containsExactly("CutOffException: cut at the end of its grace of 500 ms"));
   }
 
   @Test

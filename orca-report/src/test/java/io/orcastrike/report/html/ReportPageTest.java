@@ -125,13 +125,15 @@ class ReportPageTest {
   @Test
   void averagesTheRateOfAPausedRunOverItsWholeLength() {
     RunReportBuilder longer =
-        RunReportBuilder.builder(SampleReports.passed()).elapsed(Duration.ofSeconds(40));
+        RunReportBuilder.builder(SampleReports.passed())
+            .elapsed(Duration.ofSeconds(100))
+            .steering(List.of());
     assertThat(LoadSection.rates(longer.build()))
         .contains("achieved 100/s, on average over 20.0 s");
 
     longer.steering(List.of(new SteeringEvent(5, "pause", "terminal", true, "")));
     assertThat(LoadSection.rates(longer.build()))
-        .contains("achieved 50.0/s, on average over 40.0 s");
+        .contains("achieved 20.0/s, on average over 100 s");
   }
 
   @Test
