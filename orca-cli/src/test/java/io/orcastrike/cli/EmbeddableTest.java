@@ -55,7 +55,7 @@ class EmbeddableTest {
           "io.orcastrike.http.HttpWarmUp.WARMING",
           "io.orcastrike.core.load.FeederFiles.READ",
           "io.orcastrike.http.socket.Expirable.DUE",
-          "io.orcastrike.core.leader.SinkRunner$Between.NOTHING");
+          "io.orcastrike.core.leader.SinkRunner$PeriodicTask.NOTHING");
 
   /** Holds what changes, whoever holds it. */
   private static final List<Class<?>> CHANGING =
