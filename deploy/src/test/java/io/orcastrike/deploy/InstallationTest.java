@@ -113,15 +113,16 @@ class InstallationTest {
     assertThat(result.output()).contains("io.orcastrike.core.Orca source: shared objects file");
   }
 
-  /** To open them all, to look for what is not there, takes a tenth of a second at the start. */
+  /** Otherwise the first user that needs a class outside the archive waits until they are open. */
   @Test
   @EnabledOnOs(OS.LINUX)
-  void opensNoJarOfWhichARunHasNoUse() throws Exception {
+  void opensAllJarsAtTheStart() throws Exception {
     Path source =
         Files.writeString(
             folder.resolve("Opened.java"),
             """
-            import static io.orcastrike.api.LoadProfile.iterations;
+            import static io.orcastrike.api.LoadProfile.users;
+            import static java.time.Duration.*;
 
             import io.orcastrike.api.*;
             import java.nio.file.Path;
@@ -130,7 +131,7 @@ class InstallationTest {
               public Plan plan(Parameters parameters) {
                 Path file = Path.of(parameters.text("file"));
                 return Plan.named("opened")
-                    .load("one", iterations(1).users(1))
+                    .load("one", users(1).pacing(ofMillis(500)).hold(ofSeconds(4)))
                     .scenario("look", it -> look(file))
                     .build();
               }
@@ -152,10 +153,7 @@ class InstallationTest {
     Path open = folder.resolve("open");
     Result result = run(Path.of(classes), "--param", "file=" + open);
     assertThat(result.exitCode()).as(result.output()).isZero();
-    assertThat(open)
-        .content()
-        .contains("orca-cli")
-        .doesNotContain("elasticsearch-java", "lettuce-core");
+    assertThat(open).content().contains("orca-http", "elasticsearch-java", "lettuce-core");
   }
 
   private Result run(Path test, String... options) throws Exception {
