@@ -68,7 +68,7 @@ class SwarmLossTest {
   @Tag("long")
   void theOthersTakeUpTheLoadOfAKilledDrone() throws Exception {
     List<SwarmProcess> drones = swarm.drones();
-    SwarmProcess leader = swarm.leadWhole(1.5, "--param", "length=15s", "--on-loss", "respread");
+    SwarmProcess leader = swarm.leadWhole(1.5, "--param", "length=12s", "--on-loss", "respread");
     SwarmTarget target = swarm.target();
     drones.get(0).kill();
     SwarmProcess anew = swarm.drones().get(0);
@@ -83,7 +83,7 @@ class SwarmLossTest {
     assertThat(target.numbers())
         .doesNotHaveDuplicates()
         .as("the planned rate at the end")
-        .containsAll(SwarmTarget.due(13, 15));
+        .containsAll(SwarmTarget.due(10, 12));
     // From its last whole second to lease and late after it was missed.
     System.out.println("respread: undelivered " + result.total("undelivered"));
     assertThat(result.total("undelivered"))
