@@ -20,7 +20,7 @@ public record Origin(boolean secure, String host, int port) {
   private static final int HTTPS = 443;
   private static final Pattern AUTHORITY =
       Pattern.compile("(?:\\[([0-9a-fA-F:.]+)]|([^:]+)):?(\\d{0,5})");
-  private static final Pattern NAME = Pattern.compile("[\\w-]+(\\.[\\w-]+)*\\.?");
+  private static final Pattern NAME = Pattern.compile("[\\w-]{1,63}(\\.[\\w-]{1,63})*\\.?");
 
   /** Checks the parts. */
   public Origin {
@@ -59,6 +59,9 @@ public record Origin(boolean secure, String host, int port) {
 
   /** Returns the host's ASCII form for DNS; empty if it is invalid. */
   private static String name(String host) {
+    if (NAME.matcher(host).matches()) {
+      return host; // IDN is slow to load its tables
+    }
     try {
       String name = IDN.toASCII(host);
       return NAME.matcher(name).matches() ? name : "";

@@ -29,6 +29,16 @@ class OriginTest {
   }
 
   @Test
+  void aLabelHasAtMost63Characters() {
+    String label = "a".repeat(63);
+    assertThat(Origin.of("http", label + "." + label).host()).isEqualTo(label + "." + label);
+    assertThatThrownBy(() -> Origin.of("http", label + "a.shop"))
+        .hasMessageContaining("must name a host");
+    assertThatThrownBy(() -> Origin.of("http", "shop.a" + label))
+        .hasMessageContaining("must name a host");
+  }
+
+  @Test
   void theSameWhereItIsTheSame() {
     assertThat(Origin.of("http", "SHOP"))
         .isEqualTo(Origin.of("http", "shop:80"))
