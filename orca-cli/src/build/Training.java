@@ -1,4 +1,5 @@
 import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.Rate.perSecond;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofSeconds;
@@ -36,6 +37,8 @@ public final class Training implements LoadTest {
         .load("callers", arrivalRate(perSecond(20)).hold(ofSeconds(2)))
         .scenario("jdk", this::callByTheJdk)
         .scenario("orca", iteration -> orca.user(iteration).get("/"))
+        .load("users", iterations(parameters.integer("iterations", 6)).users(3))
+        .scenario("user", iteration -> orca.user(iteration).get(parameters.text("path", "/")))
         .build();
   }
 

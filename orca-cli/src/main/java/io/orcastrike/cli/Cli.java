@@ -91,7 +91,7 @@ final class Cli {
     commands.forEach((name, command) -> line.addSubcommand(name, command.get()));
     line.registerConverter(Duration.class, new DurationConverter());
     line.registerConverter(LossPolicy.class, new LossPolicyConverter());
-    line.setDefaultValueProvider(configuration);
+    line.setDefaultValueProvider(configuration::defaultValue);
     line.setOut(new PrintWriter(console.out(), true, console.out().charset()));
     line.setColorScheme(
         CommandLine.Help.defaultColorScheme(

@@ -19,7 +19,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
-import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -27,7 +26,7 @@ import picocli.CommandLine.Model.OptionSpec;
  * Supplies options not given as flags: from {@code ORCA_…} variables, then the {@code --config}
  * file.
  */
-public final class Configuration implements IDefaultValueProvider {
+public final class Configuration {
   /** Maps, which are added to rather than replaced: ORCA_PARAM_rate=200, or a map in the file. */
   private static final Set<String> MAPS = Set.of("param", "tag");
 
@@ -65,11 +64,13 @@ public final class Configuration implements IDefaultValueProvider {
 
   /** Tells whether a command has every key of the file as an option. */
   public boolean isKnownTo(CommandLine command) {
-    Set<String> keys = keys(command);
-    return file.entrySet().stream().allMatch(entry -> isKnown(entry, keys));
+    return file.entrySet().stream().allMatch(entry -> isKnown(entry, keys(command)));
   }
 
-  @Override
+  /**
+   * Returns the value for an option without a flag, or null. This class does not implement
+   * picocli's interface for it, because the JVM would then leave the class out of its archive.
+   */
   public @Nullable String defaultValue(ArgSpec argument) {
     return argument instanceof OptionSpec option
         ? find(option).map(Value::text).orElse(null)
