@@ -82,11 +82,11 @@ class SwarmLossTest {
     assertThat(target.arrivals(anew)).as("of who was started anew in mid-run").isEmpty();
     assertThat(target.numbers())
         .doesNotHaveDuplicates()
-        .as("the planned rate at the end")
+        .as("the planned rate at the end, after %s", result.warnings())
         .containsAll(SwarmTarget.due(10, 12));
     // From its last whole second to lease and late after it was missed.
-    System.out.println("respread: undelivered " + result.total("undelivered"));
     assertThat(result.total("undelivered"))
+        .as(result.warnings())
         .isBetween(3L * SwarmTarget.RATE / 3, 9L * SwarmTarget.RATE / 3);
   }
 
