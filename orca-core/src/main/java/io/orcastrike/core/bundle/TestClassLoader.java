@@ -69,7 +69,10 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
     if (!isShared(name)) {
-      return super.loadClass(name, resolve);
+      synchronized (getClassLoadingLock(name)) {
+        Class<?> found = super.loadClass(name, resolve);
+        return isFromBootJar(found) && hasClass(name) ? findClass(name) : found;
+      }
     }
     try {
       return host.loadClass(name);
@@ -79,6 +82,15 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
       }
       throw e;
     }
+  }
+
+  /** The launcher and Java agents add jars to the boot class path. The test's own classes win. */
+  private static boolean isFromBootJar(Class<?> type) {
+    return type.getClassLoader() == null && !type.getModule().isNamed();
+  }
+
+  private boolean hasClass(String name) {
+    return compiled.containsKey(name) || findResource(name.replace('.', '/') + ".class") != null;
   }
 
   @Override
@@ -140,6 +152,13 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
         sealedBy);
   }
 
+  /** Searches the test's files first, since a jar on the boot class path has a manifest too. */
+  @Override
+  public @Nullable URL getResource(String name) {
+    URL own = findResource(name);
+    return own == null ? getParent().getResource(name) : own;
+  }
+
   @Override
   protected @Nullable URL findResource(String name) {
     try {
@@ -159,15 +178,11 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
   /** Reads from the files that are open here, so that closing the loader closes the stream. */
   @Override
   public @Nullable InputStream getResourceAsStream(String name) {
-    InputStream platform = getParent().getResourceAsStream(name);
-    if (platform != null) {
-      return platform;
-    }
     try {
       ClassPathResource content = containers.find(name);
-      return content == null ? null : content.open();
+      return content == null ? getParent().getResourceAsStream(name) : content.open();
     } catch (IOException | IllegalStateException e) { // as in the JDK: treat as missing
-      return null;
+      return getParent().getResourceAsStream(name);
     }
   }
 
