@@ -144,16 +144,62 @@ class InstallationTest {
               }
             }
             """);
-    String api = Installation.library("orca-api").toString();
-    String classes = folder.resolve("classes").toString();
-    int compiled =
-        ToolProvider.getSystemJavaCompiler()
-            .run(null, null, null, "-cp", api, "-d", classes, source.toString());
-    assertThat(compiled).isZero();
     Path open = folder.resolve("open");
-    Result result = run(Path.of(classes), "--param", "file=" + open);
+    Result result = run(compile(source), "--param", "file=" + open);
     assertThat(result.exitCode()).as(result.output()).isZero();
     assertThat(open).content().contains("orca-http", "elasticsearch-java", "lettuce-core");
+  }
+
+  /** The launcher puts picocli's jar on the boot class path, which class loaders search first. */
+  @Test
+  void aTestKeepsItsOwnPicocliAndManifest() throws Exception {
+    Path source =
+        Files.writeString(
+            folder.resolve("Own.java"),
+            """
+            package picocli;
+
+            import io.orcastrike.api.*;
+
+            public class Own implements LoadTest {
+              public Plan plan(Parameters parameters) {
+                return Plan.named("own")
+                    .load("one", LoadProfile.iterations(1).users(1))
+                    .scenario("look", it -> look("/META-INF/MANIFEST.MF"))
+                    .build();
+              }
+
+              private static void look(String name) throws Exception {
+                try (var stream = Own.class.getResourceAsStream(name);
+                    var url = Own.class.getResource(name).openStream()) {
+                  System.out.println("class: " + CommandLine.owner());
+                  System.out.println("stream: " + new String(stream.readAllBytes()));
+                  System.out.println("URL: " + new String(url.readAllBytes()));
+                }
+              }
+            }
+
+            class CommandLine {
+              static String owner() {
+                return "test";
+              }
+            }
+            """);
+    Path classes = compile(source);
+    Path manifest = Files.createDirectory(classes.resolve("META-INF")).resolve("MANIFEST.MF");
+    Files.writeString(manifest, "Owner: test\n");
+    assertThat(run(classes).output())
+        .contains("class: test", "stream: Owner: test", "URL: Owner: test");
+  }
+
+  private Path compile(Path source) throws Exception {
+    String api = Installation.library("orca-api").toString();
+    Path classes = folder.resolve("classes");
+    int exitCode =
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, null, null, "-cp", api, "-d", classes.toString(), source.toString());
+    assertThat(exitCode).isZero();
+    return classes;
   }
 
   private Result run(Path test, String... options) throws Exception {
