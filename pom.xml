@@ -103,6 +103,8 @@
     <!-- The version MIMA targets; its dependencies conflict on it. -->
     <maven-model.version>3.9.16</maven-model.version>
     <micrometer.version>1.17.2</micrometer.version>
+    <!-- The version that Micrometer uses. -->
+    <prometheus.version>1.7.0</prometheus.version>
     <mima.version>2.4.48</mima.version>
     <netty.version>4.2.21.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -272,6 +274,11 @@
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-registry-prometheus</artifactId>
         <version>${micrometer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+        <version>${prometheus.version}</version>
       </dependency>
       <dependency>
         <groupId>jakarta.json</groupId>
