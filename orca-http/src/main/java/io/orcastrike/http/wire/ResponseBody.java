@@ -75,7 +75,7 @@ abstract sealed class ResponseBody extends InputStream
   }
 
   /** A body that ends where its connection does. */
-  private static final class OpenBody extends ResponseBody {
+  static final class OpenBody extends ResponseBody {
     OpenBody(HttpConnection connection, PhaseTimings timings) {
       super(connection, timings);
     }
