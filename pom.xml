@@ -481,6 +481,10 @@
           <runOrder>alphabetical</runOrder>
           <!-- Native access is for JNA, which Testcontainers uses to find Docker. -->
           <argLine>${tests.place} ${tests.jvm} -Dtests.cases=${tests.cases} -Xmx1g --enable-native-access=ALL-UNNAMED</argLine>
+          <systemPropertyVariables>
+            <!-- JDK 21's HttpServer sends head and body separately, and then waits 40 ms for a delayed ACK. -->
+            <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
+          </systemPropertyVariables>
           <environmentVariables>
             <!-- Lets the JVM handle non-ASCII file names. -->
             <LC_ALL>C.UTF-8</LC_ALL>
