@@ -4,12 +4,15 @@ import io.orcastrike.report.LockedFile;
 import io.orcastrike.spi.TestNotFoundException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.aether.DefaultRepositorySystemSession;
 import org.eclipse.aether.RepositorySystem;
 import org.eclipse.aether.artifact.Artifact;
+import org.eclipse.aether.artifact.ArtifactType;
 import org.eclipse.aether.artifact.DefaultArtifact;
 import org.eclipse.aether.collection.CollectRequest;
 import org.eclipse.aether.collection.DependencyCollectionException;
@@ -30,8 +33,7 @@ import org.eclipse.aether.util.graph.selector.ExclusionDependencySelector;
 import org.eclipse.aether.util.repository.SimpleArtifactDescriptorPolicy;
 
 /**
- * Resolves coordinates to files: the exact version, its POM, its dependencies, then all jars. Any
- * coordinates after the first are treated as its dependencies.
+ * Resolves a test or a list of libraries to the files of their class path.
  *
  * <p>Used by one thread.
  */
@@ -43,8 +45,6 @@ final class ArtifactResolver {
           new Exclusion("io.orcastrike", "orca-http", "*", "*"),
           new Exclusion("org.slf4j", "slf4j-api", "*", "*"));
 
-  private final Coordinates first;
-  private final List<Coordinates> others;
   private final String wanted;
   private final MavenLoaderSettings options;
   private final Repositories repositories;
@@ -53,13 +53,11 @@ final class ArtifactResolver {
   private final DefaultRepositorySystemSession session;
 
   ArtifactResolver(
-      List<Coordinates> wanted,
+      String wanted,
       MavenLoaderSettings options,
       Repositories repositories,
       DownloadProgress progress) {
-    this.first = wanted.getFirst();
-    this.others = wanted.subList(1, wanted.size());
-    this.wanted = text(wanted);
+    this.wanted = wanted;
     this.options = options;
     this.repositories = repositories;
     this.progress = progress;
@@ -82,34 +80,57 @@ final class ArtifactResolver {
     return wanted.stream().map(Coordinates::withoutClass).collect(Collectors.joining(", "));
   }
 
-  Resolved resolve() throws TestNotFoundException {
-    VersionResult version = version();
-    Artifact test = artifact(first, version.getVersion());
+  /** Resolves a test as Maven does for the test's own project, with its managed versions. */
+  Resolved test(Coordinates coordinates) throws TestNotFoundException {
+    VersionResult version = version(coordinates);
+    Artifact test = artifact(coordinates, version.getVersion());
     ArtifactDescriptorResult description = describe(test, version);
-    DependencyNode root = collect(test, description);
-    ClassPath classPath = ClassPath.of(root);
-    requireReleases(root, classPath);
+    List<Dependency> needed =
+        description.getDependencies().stream()
+            .filter(each -> !each.isOptional() && ClassPath.atRunTime(each))
+            .toList();
+    DependencyNode root =
+        collect(
+            new CollectRequest(needed, description.getManagedDependencies(), repositories.all())
+                .setRootArtifact(test));
     List<Path> files = new ArrayList<>();
     List<LockedFile> lock = new ArrayList<>();
-    for (ArtifactResult result : fetch(test, root, classPath)) {
+    for (ArtifactResult result : fetch(root)) {
       LocalArtifact file = LocalArtifact.of(result.getArtifact());
       files.add(file.path());
       lock.add(file.locked());
     }
-    progress.end();
     return new Resolved(version.getVersion(), files, lock);
   }
 
-  private static Artifact artifact(Coordinates of, String version) {
-    return new DefaultArtifact(of.group(), of.artifact(), "jar", version);
+  /** Resolves libraries as Maven does for a project that depends on all of them. */
+  List<Path> libraries(List<Coordinates> libraries) throws TestNotFoundException {
+    Map<String, Dependency> needed = new LinkedHashMap<>(); // as in a POM, the last duplicate wins
+    for (Coordinates each : libraries) {
+      needed.put(
+          each.group() + ":" + each.artifact(),
+          new Dependency(artifact(each, each.version()), "compile"));
+    }
+    DependencyNode root =
+        collect(new CollectRequest(List.copyOf(needed.values()), List.of(), repositories.all()));
+    List<Path> files = new ArrayList<>();
+    for (ArtifactResult result : fetch(root)) {
+      files.add(LocalArtifact.of(result.getArtifact()).path());
+    }
+    return files;
+  }
+
+  /** The type marks the artifact as part of the class path. */
+  private Artifact artifact(Coordinates of, String version) {
+    ArtifactType jar = session.getArtifactTypeRegistry().get("jar");
+    return new DefaultArtifact(of.group(), of.artifact(), null, null, version, jar);
   }
 
   /** Resolves the newest build of a snapshot once, so that POM and jar match. */
-  private VersionResult version() throws TestNotFoundException {
+  private VersionResult version(Coordinates test) throws TestNotFoundException {
     try {
       return system.resolveVersion(
-          session,
-          new VersionRequest(artifact(first, first.version()), repositories.all(), "test"));
+          session, new VersionRequest(artifact(test, test.version()), repositories.all(), "test"));
     } catch (VersionResolutionException e) {
       throw new RepositoryErrors(List.of(e))
           .trouble(wanted + " cannot be found", repositories.described());
@@ -147,27 +168,15 @@ final class ArtifactResolver {
     return result;
   }
 
-  /** Collects dependencies as Maven does for the test's own project, with managed versions. */
-  private DependencyNode collect(Artifact test, ArtifactDescriptorResult description)
-      throws TestNotFoundException {
-    List<Dependency> needed =
-        Stream.concat(
-                others.stream()
-                    .map(each -> new Dependency(artifact(each, each.version()), "compile")),
-                description.getDependencies().stream()
-                    .filter(each -> !each.isOptional() && ClassPath.atRunTime(each)))
-            .toList();
-    CollectRequest request =
-        new CollectRequest(needed, description.getManagedDependencies(), repositories.all())
-            .setRootArtifact(test)
-            .setRequestContext("test");
+  private DependencyNode collect(CollectRequest request) throws TestNotFoundException {
     try {
-      return system.collectDependencies(session, request).getRoot();
+      return system.collectDependencies(session, request.setRequestContext("test")).getRoot();
     } catch (DependencyCollectionException e) {
+      String from = request.getRootArtifact() == null ? "" : wanted + " -> ";
       throw new RepositoryErrors(List.of(e))
           .trouble(
-              "the libraries of %s cannot be found: %s -> %s"
-                  .formatted(wanted, wanted, ClassPath.path(e)),
+              "the libraries of %s cannot be found: %s%s"
+                  .formatted(wanted, from, ClassPath.path(e)),
               RepositoryError.innermost(e));
     }
   }
@@ -185,24 +194,34 @@ final class ArtifactResolver {
     }
   }
 
-  private List<ArtifactResult> fetch(Artifact test, DependencyNode root, ClassPath classPath)
-      throws TestNotFoundException {
+  /** Fetches the test's jar, if the root is a test, and then its class path. */
+  private List<ArtifactResult> fetch(DependencyNode root) throws TestNotFoundException {
+    Artifact test = root.getArtifact();
+    ClassPath classPath = ClassPath.of(root);
+    requireReleases(root, classPath);
     List<ArtifactRequest> requests =
         Stream.concat(
-                Stream.of(new ArtifactRequest(test, repositories.all(), "test")),
+                Stream.ofNullable(test)
+                    .map(jar -> new ArtifactRequest(jar, repositories.all(), "test")),
                 classPath.nodes().stream().map(ArtifactRequest::new))
             .toList();
     progress.expect(requests.size());
     try {
-      return system.resolveArtifacts(session, requests);
+      List<ArtifactResult> results = system.resolveArtifacts(session, requests);
+      progress.end();
+      return results;
     } catch (ArtifactResolutionException e) {
       Artifact missing =
           e.getResults().stream()
               .filter(result -> !result.isResolved())
               .map(result -> result.getRequest().getArtifact())
               .findFirst()
-              .orElse(test);
+              .orElse(requests.getFirst().getArtifact());
       RepositoryErrors answers = new RepositoryErrors(List.of(e));
+      if (test == null) {
+        throw answers.trouble(
+            ClassPath.path(root, missing) + " cannot be found", repositories.described());
+      }
       throw missing.equals(test)
           ? answers.trouble(
               "%s has a POM, and no jar".formatted(wanted),

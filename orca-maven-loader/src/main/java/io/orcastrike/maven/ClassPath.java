@@ -42,7 +42,12 @@ record ClassPath(List<DependencyNode> nodes) {
   /** Formats the dependency path from the test to a library, as in {@code test -> a -> library}. */
   static String path(DependencyNode root, Artifact library) {
     List<String> names = new ArrayList<>();
-    find(root, library, names);
+    // A list of libraries has no artifact at its root.
+    for (DependencyNode top : root.getArtifact() == null ? root.getChildren() : List.of(root)) {
+      if (find(top, library, names)) {
+        break;
+      }
+    }
     return String.join(" -> ", names.isEmpty() ? List.of(LocalArtifact.name(library)) : names);
   }
 

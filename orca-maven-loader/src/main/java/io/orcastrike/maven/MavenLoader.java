@@ -48,7 +48,8 @@ public final class MavenLoader implements TestLoader {
   public TestBundle find(String test) throws TestNotFoundException {
     Coordinates wanted = Coordinates.parse(test);
     requireAllowed(wanted);
-    Resolved resolved = ResolutionTask.run(List.of(wanted), options);
+    Resolved resolved =
+        ResolutionTask.run(List.of(wanted), options, resolver -> resolver.test(wanted));
     Coordinates exact = wanted.withVersion(resolved.version());
     return TestFiles.of(resolved.files(), wanted.className())
         .found(exact.toString(), resolved.lock());
@@ -70,7 +71,9 @@ public final class MavenLoader implements TestLoader {
         all.add(library);
       }
     }
-    return all.isEmpty() ? List.of() : ResolutionTask.run(all, options).files();
+    return all.isEmpty()
+        ? List.of()
+        : ResolutionTask.run(all, options, resolver -> resolver.libraries(all));
   }
 
   /**

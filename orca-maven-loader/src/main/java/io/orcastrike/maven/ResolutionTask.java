@@ -1,6 +1,5 @@
 package io.orcastrike.maven;
 
-import io.orcastrike.maven.ArtifactResolver.Resolved;
 import io.orcastrike.spi.TestNotFoundException;
 import java.util.List;
 import java.util.Locale;
@@ -16,13 +15,18 @@ import java.util.concurrent.TimeoutException;
 final class ResolutionTask {
   private ResolutionTask() {}
 
-  static Resolved run(List<Coordinates> all, MavenLoaderSettings options)
+  /** What to ask of the resolver. */
+  interface Query<T> {
+    T ask(ArtifactResolver resolver) throws TestNotFoundException;
+  }
+
+  static <T> T run(List<Coordinates> all, MavenLoaderSettings options, Query<T> query)
       throws TestNotFoundException {
     String wanted = ArtifactResolver.text(all);
     DownloadProgress progress = new DownloadProgress(wanted, options);
     try (Repositories repositories = Repositories.open(options, progress)) {
-      FutureTask<Resolved> task =
-          new FutureTask<>(new ArtifactResolver(all, options, repositories, progress)::resolve);
+      ArtifactResolver resolver = new ArtifactResolver(wanted, options, repositories, progress);
+      FutureTask<T> task = new FutureTask<>(() -> query.ask(resolver));
       Thread.ofPlatform().daemon().name("orca-maven").start(task);
       try {
         return task.get(options.deadline().toNanos(), TimeUnit.NANOSECONDS);
