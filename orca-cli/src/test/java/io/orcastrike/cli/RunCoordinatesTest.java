@@ -14,6 +14,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of Maven repositories on the command line, in this process. */
 class RunCoordinatesTest {
@@ -59,6 +61,30 @@ class RunCoordinatesTest {
     Files.writeString(folder.resolve("Speech.java"), "//DEPS org.lib:speech:1\n" + source);
     assertThat(console.run(there("run", "Speech.java"))).as(console.err()).isZero();
     assertThat(console.out()).startsWith("PASSED  hello  run ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "//DEPS org.lib:speech:1\n//DEPS org.lib:marks:1",
+        "//DEPS org.lib:marks:1\n//DEPS org.lib:speech:1",
+        "//DEPS org.lib:marks:1, org.lib:speech:1 org.lib:words:1",
+        "//DEPS org.lib:speech:1 org.lib:marks:1\n//FILES rows.csv" // packed, as for drones
+      })
+  void aSourceGetsAllOfSeveralLibraries(String header) throws Exception {
+    repository.deploy(PublishedCalls.words("hello"));
+    repository.deploy(Artifact.of("org.lib:speech:1").needing("org.lib:words:1"));
+    repository.deploy(
+        Artifact.of("org.lib:marks:1")
+            .withSource(
+                "org/lib/Marks.java",
+                "package org.lib; public class Marks { public static String last = \"!\"; }"));
+    String source =
+        Sources.once("Speech").replace("\"small\"", "org.lib.Words.FIRST + org.lib.Marks.last");
+    Files.writeString(folder.resolve("Speech.java"), header + "\n" + source);
+    Files.writeString(folder.resolve("rows.csv"), "id\n1\n");
+    assertThat(console.run(there("run", "Speech.java"))).as(console.err()).isZero();
+    assertThat(console.out()).startsWith("PASSED  hello!  run ");
   }
 
   @Test

@@ -60,7 +60,8 @@ public final class JavaSource {
   /** Returns a loader for a local run. A source with //FILES is bundled, as for a drone. */
   TestLoader loader(Optional<String> className) throws CliException {
     if (!named(FILES).isEmpty()) {
-      return InlineBundleLoader.of(pack(className));
+      InlineBundle bundle = pack(className);
+      return any -> InlineBundleLoader.of(bundle).find(bundle.address().toString());
     }
     List<Path> libraries = libraries();
     List<Path> classPath = new ArrayList<>(libraries);
