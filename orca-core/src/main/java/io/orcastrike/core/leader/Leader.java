@@ -188,9 +188,10 @@ public final class Leader {
     log.append(reports.opening(announce));
     LeaderStateMachine leader = machine(role(announce));
     try (LeaderInbox inbox =
-        new LeaderInbox(transport, channels, run, test.plan().plan(), codec, this::now)) {
+        new LeaderInbox(
+            transport, channels, run, test.plan().plan(), codec, this::now, this::elapsed)) {
       while (leader.state() != LeaderStateMachine.State.OVER) {
-        List<Effect> effects = inbox.next(leader, TICK, elapsed());
+        List<Effect> effects = inbox.next(leader, TICK);
         for (StopReason ending = endings.poll(); ending != null; ending = endings.poll()) {
           effects.addAll(order(leader, ending));
         }

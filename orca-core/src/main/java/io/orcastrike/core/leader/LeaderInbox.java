@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +26,7 @@ import org.slf4j.event.Level;
  *
  * <p>Used by one thread at a time.
  */
-final class LeaderInbox implements AutoCloseable {
+public final class LeaderInbox implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderInbox.class);
 
   /** The memory limit for one round of reading, so that a flood cannot keep the leader busy. */
@@ -40,6 +41,7 @@ final class LeaderInbox implements AutoCloseable {
   private final Codec codec;
   private final DroneMessageReader intake;
   private final Supplier<ClockReading> now;
+  private final LongSupplier elapsedNanos;
   private final Transport.Subscription drones;
   private final Transport.Subscription heartbeats;
   private int dropped;
@@ -47,19 +49,22 @@ final class LeaderInbox implements AutoCloseable {
   /**
    * Subscribes to a run's channels.
    *
+   * @param elapsedNanos reads the time since T0
    * @throws IOException if the transport cannot be subscribed to
    */
-  LeaderInbox(
+  public LeaderInbox(
       Transport transport,
       Channels channels,
       String run,
       Plan plan,
       Codec codec,
-      Supplier<ClockReading> now)
+      Supplier<ClockReading> now,
+      LongSupplier elapsedNanos)
       throws IOException {
     this.codec = codec;
     this.intake = new DroneMessageReader(codec, plan);
     this.now = now;
+    this.elapsedNanos = elapsedNanos;
     this.drones = transport.subscribe(channels.leader(run));
     this.heartbeats = transport.subscribe(channels.heartbeat(run));
   }
@@ -68,15 +73,14 @@ final class LeaderInbox implements AutoCloseable {
    * Passes received messages to the state machine and returns its effects.
    *
    * @param timeout how long to wait for the first message
-   * @param elapsedNanos since T0
    */
-  List<Effect> next(LeaderStateMachine leader, Duration timeout, long elapsedNanos)
+  public List<Effect> next(LeaderStateMachine leader, Duration timeout)
       throws InterruptedException {
     List<Effect> effects = new ArrayList<>();
     long bytes = 0;
     Optional<byte[]> message = drones.next(timeout);
     while (message.isPresent()) {
-      bytes += hear(leader, message.get(), elapsedNanos, effects);
+      bytes += hear(leader, message.get(), effects);
       message = bytes < MAX_BYTES ? drones.next(Duration.ZERO) : Optional.empty();
     }
     for (bytes = 0; bytes < MAX_BYTES; bytes += BASE_BYTES) {
@@ -90,10 +94,10 @@ final class LeaderInbox implements AutoCloseable {
   }
 
   /** Handles a message and returns its memory size. */
-  private long hear(
-      LeaderStateMachine leader, byte[] bytes, long elapsedNanos, List<Effect> effects) {
+  private long hear(LeaderStateMachine leader, byte[] bytes, List<Effect> effects) {
     try {
-      Envelope received = intake.read(bytes, elapsedNanos);
+      // Read the clock after the message: the leader may have been paused just before it.
+      Envelope received = intake.read(bytes, elapsedNanos.getAsLong());
       effects.addAll(leader.receive(received, now.get()));
       return BASE_BYTES
           + (received.message() instanceof Message.Batch batch ? batch.unpackedBytes() : 0);

@@ -9,6 +9,7 @@ import io.orcastrike.core.protocol.Effect;
 import io.orcastrike.core.protocol.Envelope;
 import io.orcastrike.core.protocol.FinalReportBuilder;
 import io.orcastrike.core.protocol.Header;
+import io.orcastrike.core.protocol.Identity;
 import io.orcastrike.core.protocol.Loss;
 import io.orcastrike.core.protocol.Message;
 import io.orcastrike.core.protocol.Message.Membership;
@@ -80,6 +81,10 @@ final class SimDrone extends Participant {
   @Override
   long tickNanos() {
     return engaged ? tickNanos : Math.max(tickNanos, SECOND);
+  }
+
+  Identity secret() {
+    return new Identity(identity);
   }
 
   boolean isFree() {

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 
 /** The leader of a run around its machine, with journal and results. */
 final class SimLeader extends Participant {
@@ -37,6 +38,8 @@ final class SimLeader extends Participant {
   private final Map<String, Long> newest = new HashMap<>();
   private LeaderStateMachine machine;
   private final LeaderSettings role;
+  private final PausingInbox reader;
+  private long t0;
   private long controls;
   private int performsToLive = -1;
   private long fairNanos;
@@ -58,6 +61,7 @@ final class SimLeader extends Participant {
     this.toLeader = world.channels.leader(spec.run());
     this.role = role();
     this.machine = new LeaderStateMachine(role, clock.now());
+    this.reader = world.pauses == null ? null : new PausingInbox(this);
   }
 
   private LeaderSettings role() {
@@ -104,10 +108,35 @@ final class SimLeader extends Participant {
     return alive && machine.state() == LeaderStateMachine.State.RUNNING;
   }
 
+  /** Tells whether a team is chosen and T0 is still ahead. */
+  boolean isStarting() {
+    return machine.state() != LeaderStateMachine.State.ANNOUNCING && elapsed() <= 0;
+  }
+
+  /** Returns the nanoseconds since T0; 0 until the team goes. */
+  long elapsed() {
+    return wentSeen ? clock.wallNanos() - t0 : 0;
+  }
+
+  /** Reads a clock or a message; the process may be paused just before and just after. */
+  <T> T pausing(Supplier<T> reading) {
+    if (world.pauses == null) {
+      return reading.get();
+    }
+    world.pauses.maybePause(this);
+    T read = reading.get();
+    world.pauses.maybePause(this);
+    return read;
+  }
+
   @Override
   void receive(Bus.Arrival arrival) {
     Envelope heard = arrival.envelope();
     noteSign(heard);
+    if (reader != null) {
+      reader.add(arrival);
+      return;
+    }
     if (world.mistake == Mistake.CONTROL_WITHOUT_ORDER) {
       heard = SimDrone.numbered(heard, ++controls, heard.header().sentAt());
     }
@@ -147,7 +176,8 @@ final class SimLeader extends Participant {
     boolean fair = !world.bus.isWiped() && world.now() >= Math.max(muteUntil, deafUntil);
     fairNanos += fair ? Math.min(world.now() - tickedAt, SECOND) : 0;
     tickedAt = world.now();
-    List<Effect> effects = new ArrayList<>(machine.tick(clock.now()));
+    List<Effect> effects = new ArrayList<>(reader == null ? List.of() : reader.next(machine));
+    effects.addAll(machine.tick(pausing(clock::now)));
     if (!truth.team().isEmpty() && world.now() > world.loadEnd(spec) + 60 * SECOND && !overdue) {
       overdue = true;
       effects.addAll(machine.order(Order.ABORT, "the run did not end in time", clock.now()));
@@ -227,6 +257,7 @@ final class SimLeader extends Participant {
 
   private void went(Effect.Go go) {
     wentSeen = true;
+    t0 = go.t0();
     truth.went(go.team(), go.t0());
     go.team().forEach(member -> fairAtSign.put(member.process(), fairNanos));
     world.went(this);
@@ -350,6 +381,8 @@ final class SimLeader extends Participant {
   private void lost(Effect.Lost lost) {
     String process = truth.process(lost.loss().drone());
     world.lost(this, lost.loss());
+    truth.check(
+        !lost.reason().contains(" must "), "no honest drone is expelled", "%s", lost.reason());
     if (!lost.reason().startsWith("no sign of life")) {
       return;
     }

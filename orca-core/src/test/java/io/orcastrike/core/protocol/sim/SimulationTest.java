@@ -35,6 +35,7 @@ class SimulationTest {
     assertThat(counts.notSteered).isGreaterThan(SEEDS / 100);
     assertThat(counts.excess).isGreaterThan(SEEDS / 100);
     assertThat(counts.joinedSlices).isGreaterThan(SEEDS / 50);
+    assertThat(counts.paused).isGreaterThan(SEEDS / 10);
   }
 
   /**

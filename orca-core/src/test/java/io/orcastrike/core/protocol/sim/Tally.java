@@ -18,13 +18,14 @@ public final class Tally {
   int steered;
   int notSteered;
   int excess;
+  int paused;
 
   @Override
   public String toString() {
     return ("%s runs, %s went, %s complete, %s lost drones, %s respread (%s numbers taken over), "
             + "%s carried on, %s recovered, %s lapsed, %s kept a remainder, %s without quorum, "
             + "%s ordered, %s changes of the load and %s refused, %s excesses, "
-            + "%s slices over the end of warm-up")
+            + "%s slices over the end of warm-up, %s pauses within a round")
         .formatted(
             runs,
             went,
@@ -41,6 +42,7 @@ public final class Tally {
             steered,
             notSteered,
             excess,
-            joinedSlices);
+            joinedSlices,
+            paused);
   }
 }

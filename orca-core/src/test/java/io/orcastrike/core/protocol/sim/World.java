@@ -5,6 +5,7 @@ import io.orcastrike.core.metrics.MetricsChecksum;
 import io.orcastrike.core.metrics.MetricsSnapshot;
 import io.orcastrike.core.protocol.Channels;
 import io.orcastrike.core.protocol.Codec;
+import io.orcastrike.core.protocol.Identity;
 import io.orcastrike.core.protocol.Loss;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,6 +32,10 @@ final class World {
   final Bus bus;
   final boolean calm;
   final boolean steers;
+
+  /** Null unless leaders read through their real inbox, and are paused while they do. */
+  final Pauses pauses;
+
   final SplittableRandom random;
   final List<Participant> participants = new ArrayList<>();
   final List<SimLeader> leaders = new ArrayList<>();
@@ -62,6 +67,9 @@ final class World {
     this.random = new SplittableRandom(seed * 0x9E3779B97F4A7C15L + 1);
     this.calm = Math.floorMod(seed, 4) == 0;
     this.steers = Math.floorMod(seed, 4) == 2;
+    boolean readsForReal =
+        mistake == Mistake.NONE || mistake == Mistake.ONE_CLOCK_READING_PER_ROUND;
+    this.pauses = readsForReal && Math.floorMod(seed, 16) == 8 ? new Pauses(this, seed) : null;
     this.bus = new Bus(this, random.split(), codec, Math.floorMod(seed, 64) == 1, calm);
     this.faults = new Faults(this, random.split());
     this.situations = new Situations(this, seed);
@@ -120,6 +128,9 @@ final class World {
   void join(String name, SkewedClock clock) {
     String identity = name + "-" + joined++;
     String process = mistake == Mistake.NAME_AS_KEY ? name : identity;
+    if (pauses != null) {
+      process = new Identity(identity).process();
+    }
     SimDrone drone = new SimDrone(this, clock, identity, process, name, random.split());
     drones.put(process, drone);
     participants.removeIf(other -> !other.alive && !(other instanceof SimLeader));
@@ -213,7 +224,7 @@ final class World {
     counts.noQuorum += went ? 0 : 1;
     boolean losing = leader.losses() > 0;
     counts.carriedOn += losing && failure.isEmpty() ? 1 : 0;
-    if (calm && went && !ordered) {
+    if (calm && went && !ordered && (pauses == null || !pauses.delayedGo)) {
       truth.check(
           complete && !losing && failure.isEmpty(),
           "a run without faults succeeds",
@@ -223,7 +234,7 @@ final class World {
           failure);
       long total = Math.round(leader.spec.rate() * leader.spec.seconds());
       truth.check(
-          truth.started() == total,
+          truth.started() == total || (pauses != null && pauses.frozeDrones),
           "a run without faults starts all",
           "%d of %d",
           truth.started(),
@@ -243,10 +254,22 @@ final class World {
   void run() {
     watch();
     while (!ended && !events.isEmpty()) {
-      Event event = events.poll();
-      now = event.at;
-      event.action.run();
+      step();
     }
+  }
+
+  /** Lets everything else happen while the caller is paused in the middle of an event. */
+  void runUntil(long time) {
+    while (!events.isEmpty() && events.peek().at <= time) {
+      step();
+    }
+    now = time;
+  }
+
+  private void step() {
+    Event event = events.poll();
+    now = event.at;
+    event.action.run();
   }
 
   private void watch() {
