@@ -77,7 +77,7 @@ public record ProtocolTiming(
           .startLead(Duration.ofMillis(50))
           .confirmBy(Duration.ZERO)
           .goRepeat(Duration.ofMillis(20))
-          .late(SWARM.late)
+          .late(SWARM.unacknowledged) // as the lease: the whole process may be frozen at T0
           .joinCounts(SWARM.joinCounts)
           .quorumWithin(SWARM.quorumWithin)
           .unanswered(SWARM.unacknowledged)

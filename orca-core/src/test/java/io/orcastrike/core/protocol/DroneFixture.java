@@ -17,7 +17,7 @@ public abstract class DroneFixture {
   static final String DRONE = "drone-process";
 
   final Times times = new Times();
-  final DroneStateMachine drone =
+  DroneStateMachine drone =
       new DroneStateMachine(DRONE, "north", Times.SWARM, CHANNELS, new Codec());
   String run = RUN;
   String leader = LEADER;

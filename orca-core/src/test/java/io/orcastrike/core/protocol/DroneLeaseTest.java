@@ -4,6 +4,7 @@ import static io.orcastrike.core.protocol.Times.only;
 import static io.orcastrike.core.protocol.Times.sent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.core.ProtocolTiming;
 import io.orcastrike.core.protocol.Message.Membership;
 import io.orcastrike.core.protocol.Message.Order;
 import java.util.List;
@@ -101,6 +102,17 @@ class DroneLeaseTest extends DroneFixture {
     running();
     passAlone(31);
     assertThat(only(pass(10), Effect.Lease.class)).isEmpty();
+  }
+
+  @Test
+  void beginsInTheLeadersProcessAfterAFreezeAtTheStart() {
+    drone =
+        new DroneStateMachine(
+            DRONE, "north", ProtocolTiming.IN_PROCESS, Times.CHANNELS, new Codec());
+    long t0 = armed();
+    times.pass(15_000);
+    tick();
+    assertThat(only(go(t0), Effect.Begin.class)).hasSize(1);
   }
 
   @Test
