@@ -139,8 +139,12 @@ final class DroneRegistry {
     return prepareFailed;
   }
 
-  /** Describes which drones are ready, which refused and why, and which are still preparing. */
-  String outOfTime(int min, ClockReading now) {
+  /**
+   * Describes which drones are ready, which refused and why, and which are still preparing.
+   *
+   * @param missedStarts how often a team was formed and did not confirm its start
+   */
+  String outOfTime(int min, int missedStarts, ClockReading now) {
     List<String> late =
         preparing.values().stream()
             .filter(drone -> isFresh(drone.seenAt, now))
@@ -148,8 +152,23 @@ final class DroneRegistry {
             .limit(MAX_NAMED)
             .toList();
     prepareFailed |= !late.isEmpty();
-    return describe(min, now)
+    return (missedStarts == 0 ? describe(min, now) : unconfirmed(missedStarts, now))
         + (late.isEmpty() ? "" : "; still read or prepare the test: " + String.join(", ", late));
+  }
+
+  private String unconfirmed(int attempts, ClockReading now) {
+    List<RegisteredDrone> silent =
+        peers.values().stream()
+            .filter(peer -> peer.refusal == null && !isFresh(peer, now))
+            .toList();
+    return "enough drones joined, but the start was not confirmed in time (%s %s)"
+            .formatted(attempts, attempts == 1 ? "attempt" : "attempts")
+        + (silent.isEmpty()
+            ? "; a machine or the transport may be overloaded"
+            : named(silent)
+                .map(peer -> peer.name)
+                .collect(joining(", ", "; no response from ", "")))
+        + refusals();
   }
 
   /** Says who is ready, who is not, and why. */
@@ -160,10 +179,13 @@ final class DroneRegistry {
     if (!ready.isEmpty()) {
       text.append(named(ready).map(peer -> peer.name).collect(joining(", ", " (", ")")));
     }
-    named(peers.values().stream().filter(peer -> peer.refusal != null).toList())
-        .forEach(
-            peer -> text.append("; ").append(peer.name).append(" refused: ").append(peer.refusal));
-    return text.toString();
+    return text + refusals();
+  }
+
+  private String refusals() {
+    return named(peers.values().stream().filter(peer -> peer.refusal != null).toList())
+        .map(peer -> "; " + peer.name + " refused: " + peer.refusal)
+        .collect(joining());
   }
 
   private static Stream<RegisteredDrone> named(List<RegisteredDrone> all) {

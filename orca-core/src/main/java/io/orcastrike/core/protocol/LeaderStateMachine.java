@@ -30,6 +30,9 @@ public final class LeaderStateMachine {
   /** The delay before resending a bundle, which can take seconds to arrive. */
   private static final long BUNDLE_AGAIN = 5_000_000_000L;
 
+  /** The limit up to which the lead of T0 doubles after each start that was not confirmed. */
+  private static final long MAX_GROWN_LEAD = ProtocolTiming.SWARM.startLead().toNanos();
+
   private final LeaderSettings role;
   private final ProtocolTiming timing;
   private final DroneRegistry registry;
@@ -43,6 +46,8 @@ public final class LeaderStateMachine {
   private String reason = "";
   private boolean going;
   private long t0;
+  private long startLead;
+  private int missedStarts;
   private final TransportMonitor ownHeartbeats = new TransportMonitor();
   private long repeatAt;
   private long heartbeatAt;
@@ -60,6 +65,7 @@ public final class LeaderStateMachine {
     this.registry = new DroneRegistry(role.canonical(), timing.joinCounts());
     this.effects = new LeaderEffects(role);
     this.steering = new LoadChanges(timing.steerAhead());
+    this.startLead = timing.startLead().toNanos();
     this.clockGap = now.wall() - now.nanos();
     this.quorumBy = now.nanos() + timing.quorumWithin().toNanos();
     this.repeatAt = now.nanos();
@@ -285,7 +291,7 @@ public final class LeaderStateMachine {
       effects.add(new Effect.SendBundle());
     }
     if (now.nanos() >= quorumBy) {
-      fail(registry.outOfTime(role.announce().min(), now), now);
+      fail(registry.outOfTime(role.announce().min(), missedStarts, now), now);
     } else if (now.nanos() >= repeatAt) {
       repeatAt = now.nanos() + timing.heartbeat().toNanos();
       effects.announce(now);
@@ -296,7 +302,7 @@ public final class LeaderStateMachine {
     List<RegisteredDrone> ready = registry.ready(now);
     if (ready.size() >= role.announce().min()) {
       team = new Team(ready.subList(0, Math.min(ready.size(), role.announce().max())));
-      t0 = now.wall() + timing.startLead().toNanos();
+      t0 = now.wall() + startLead;
       state = State.STARTING;
       repeatAt = now.nanos() + timing.repeat().toNanos();
       effects.decide(new Message.Start(team.members(), t0), now);
@@ -311,6 +317,9 @@ public final class LeaderStateMachine {
     if (isLate(now)) {
       // Leave out silent drones until they are heard from again, and re-form the team.
       team.unconfirmed(t0).forEach(peer -> registry.leaveOut(peer, now));
+      missedStarts++;
+      // A slow machine would miss the same short lead every time.
+      startLead = Math.max(startLead, Math.min(2 * startLead, MAX_GROWN_LEAD));
       team = Team.NONE;
       state = State.ANNOUNCING;
       announce(now);

@@ -9,6 +9,7 @@ import static io.orcastrike.core.protocol.Times.only;
 import static io.orcastrike.core.protocol.Times.sent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.core.ProtocolTiming;
 import io.orcastrike.core.protocol.Message.Membership;
 import io.orcastrike.core.protocol.Message.Order;
 import io.orcastrike.core.protocol.Message.Phase;
@@ -211,6 +212,44 @@ class LeaderStateMachineTest extends LeaderFixture {
         .contains("1 of 3 drones joined", "name of c", "north refused: policy forbids shop")
         .contains("south refused: its plan differs");
     assertThat(leader.prepareFailed()).isFalse();
+  }
+
+  @Test
+  void reportsLateConfirmationsWhenEnoughDronesJoined() {
+    leader = leader(1, 1);
+    long t0 = started("a");
+    times.pass(60_000);
+    hear("a", new Message.Confirm(t0));
+    tick();
+    assertThat(leader.failure())
+        .contains(
+            "enough drones joined, but the start was not confirmed in time (1 attempt);"
+                + " a machine or the transport may be overloaded");
+  }
+
+  @Test
+  void namesADroneThatJoinedAndNeverConfirmed() {
+    started("a", "b");
+    pass(60, "a");
+    assertThat(leader.failure().orElseThrow())
+        .startsWith("enough drones joined, but the start was not confirmed in time")
+        .endsWith("; no response from name of b");
+  }
+
+  @Test
+  void startsOnAMachineThatIsSlowerThanTheFirstLead() {
+    LeaderSettings local =
+        LeaderSettingsBuilder.builder(role(LEADER, 1, 1, 1))
+            .timing(ProtocolTiming.IN_PROCESS)
+            .build();
+    leader = new LeaderStateMachine(local, times.now());
+    for (int i = 0; i < 5 && leader.state() == LeaderStateMachine.State.ANNOUNCING; i++) {
+      long t0 = started("a");
+      times.pass(300);
+      hear("a", new Message.Confirm(t0));
+      tick();
+    }
+    assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.RUNNING);
   }
 
   @Test

@@ -103,7 +103,7 @@ final class HeaderSection {
       case INCONCLUSIVE -> "Data was lost that could change the answer.";
       case INTERNAL_ERROR -> "A fault of Orca's own.";
       case USAGE -> "The command, the plan or a parameter was wrong.";
-      case NO_QUORUM -> "Too few drones joined, or a server was out of reach.";
+      case NO_QUORUM -> "Too few drones were ready, or a server was out of reach.";
       case NOT_PREPARED -> "The test could not be prepared.";
       case NOT_COMPLETED -> "The run ended before its time.";
       case INTERRUPTED -> "Stopped by hand; this is the result up to then.";
