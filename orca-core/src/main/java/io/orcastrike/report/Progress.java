@@ -86,4 +86,9 @@ public record Progress(
     losses = List.copyOf(losses);
     invalid = List.copyOf(invalid);
   }
+
+  /** Returns how much of the planned time has passed. It stops while the last iterations finish. */
+  public Duration elapsedOfPlan() {
+    return elapsed.compareTo(planned) < 0 ? elapsed : planned;
+  }
 }

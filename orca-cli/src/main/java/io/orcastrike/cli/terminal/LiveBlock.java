@@ -64,7 +64,7 @@ public final class LiveBlock {
             .add("orca  ", TextStyle.BOLD)
             .add(TerminalText.brief(info.plan(), 24))
             .add("  run " + brief(info.runId()))
-            .add("  %s / %s".formatted(clock(progress.elapsed()), clock(progress.planned())));
+            .add("  %s / %s".formatted(clock(progress.elapsedOfPlan()), clock(progress.planned())));
     if (progress.state() == Progress.State.FINISHING) {
       return line.add("  finishing: nothing more is started", TextStyle.DOUBTFUL).toString();
     }

@@ -3,6 +3,9 @@ package io.orcastrike.cli.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.Examples;
+import io.orcastrike.report.Progress;
+import io.orcastrike.report.ProgressBuilder;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +23,17 @@ class LiveBlockTest {
           .hasSizeLessThanOrEqualTo(14)
           .allMatch(line -> TerminalText.columns(line) <= width);
     }
+  }
+
+  @Test
+  void stopsTheClockAtThePlannedTimeWhileFinishing() {
+    Progress finishing =
+        ProgressBuilder.builder(Examples.progress())
+            .elapsed(Duration.ofSeconds(306))
+            .state(Progress.State.FINISHING)
+            .build();
+    assertThat(LiveBlock.lines(Examples.INFO, finishing, UNICODE, 80).getFirst())
+        .contains("05:00 / 05:00  finishing");
   }
 
   @Test

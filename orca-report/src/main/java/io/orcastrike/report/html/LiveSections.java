@@ -53,7 +53,8 @@ final class LiveSections {
     html.element("h2", "How does it go?", "class", "asked").begin("p", "class", "said");
     tone.write(html, 26);
     html.element("strong", state(), "id", "state").end();
-    String at = "%s of %s".formatted(NumberFormatter.clock(progress.elapsed()), clockOfPlan());
+    String at =
+        "%s of %s".formatted(NumberFormatter.clock(progress.elapsedOfPlan()), clockOfPlan());
     html.element("p", at, "id", "elapsed");
     if (broken > 0) {
       html.element("p", NumberFormatter.plural(broken, "threshold") + " broken");

@@ -41,6 +41,13 @@ class LiveStateTest {
   }
 
   @Test
+  void stopsTheClockAtThePlannedTimeWhileFinishing() throws Exception {
+    state.started(REPORT.info());
+    state.progressed(SampleReports.progress(REPORT, 26));
+    assertThat(next(0).path("main").asText()).contains("FINISHING", "00:20 of 00:20");
+  }
+
+  @Test
   void theHistoryOutlivesWhatProgressTells() throws Exception {
     state.started(REPORT.info());
     state.progressed(SampleReports.progress(REPORT, 2));
