@@ -26,7 +26,7 @@ class CompareCommandTest {
     write("a", new SimulatedRun(1).steps(1));
     write("same", new SimulatedRun(2).steps(1));
     write("slow", new SimulatedRun(3).steps(1).slower(1.3).file("bb"));
-    write("fast", new SimulatedRun(4).slower(0.7));
+    write("fast", new SimulatedRun(4).steps(2).slower(0.7));
     write("bad", new SimulatedRun(5).verdict(Verdict.INVALID));
   }
 
@@ -59,7 +59,9 @@ class CompareCommandTest {
     assertThat(console.out()).startsWith("NOISE  shop");
     console = console.again();
     assertThat(console.run("compare", "a", "fast")).isZero();
-    assertThat(console.out()).startsWith("BETTER  shop").contains("series  browse / step 0  -");
+    assertThat(console.out())
+        .startsWith("BETTER  shop")
+        .contains("series  -       browse / step 1");
   }
 
   @Test

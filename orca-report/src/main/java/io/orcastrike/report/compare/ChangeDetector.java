@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.DoublePredicate;
+import java.util.function.Predicate;
 
 /** Detects changes in the key figures of the scenarios and steps that two runs share. */
 final class ChangeDetector {
@@ -41,8 +42,12 @@ final class ChangeDetector {
     this.settings = settings;
   }
 
-  /** Returns the changes scenario by scenario, each followed by its steps. */
-  List<Change> of(Set<SeriesKey> scenarios) {
+  /**
+   * Returns the changes scenario by scenario, each followed by its steps.
+   *
+   * @param otherLoad the scenarios whose load differs, so that their throughput says nothing
+   */
+  List<Change> of(Set<SeriesKey> scenarios, Predicate<SeriesKey> otherLoad) {
     int figures = scenarios.size() * (OF_SCENARIO.size() + 1);
     double deviations = deviations(figures);
     for (SeriesKey scenario : scenarios) {
@@ -54,7 +59,9 @@ final class ChangeDetector {
       changes.clear();
       addErrors(scenario);
       addChecks(scenario);
-      addThroughput(scenario, deviations);
+      if (!otherLoad.test(scenario)) {
+        addThroughput(scenario, deviations);
+      }
       addLatencies(scenario, OF_SCENARIO, deviations);
       addGrowth(scenario, deviations);
       for (SeriesKey step : steps(scenario)) {

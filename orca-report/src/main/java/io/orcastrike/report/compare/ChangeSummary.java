@@ -123,7 +123,7 @@ final class ChangeSummary {
     return digits(100 * share) + " %";
   }
 
-  private static String digits(double value) {
+  static String digits(double value) {
     return withBlanks(threeDigits(value));
   }
 }

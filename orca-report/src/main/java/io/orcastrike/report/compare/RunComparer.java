@@ -16,7 +16,9 @@ import java.util.stream.Stream;
  * Tells whether a run is worse than another.
  *
  * <p>A regression is reported even if a run has other problems. "No worse" is reported only if both
- * runs are valid.
+ * runs are valid and the later one asked no less of the target. If B is better than A, then A is
+ * worse than B: each figure is tested the same way in both directions, and a regression always
+ * wins.
  *
  * <p>Safe for use by many threads.
  */
@@ -42,8 +44,11 @@ public final class RunComparer {
     }
     Set<SeriesKey> scenarios = RunSamples.scenarios(after);
     scenarios.retainAll(RunSamples.scenarios(before));
+    Shortfalls less = new Shortfalls(before, after, settings);
+    Shortfalls more = new Shortfalls(after, before, settings);
     List<Change> changes =
-        new ChangeDetector(new RunSamples(before), new RunSamples(after), settings).of(scenarios);
+        new ChangeDetector(new RunSamples(before), new RunSamples(after), settings)
+            .of(scenarios, scenario -> less.hasLessLoad(scenario) || more.hasLessLoad(scenario));
     List<String> reasons = broken(before, after);
     boolean worse = !reasons.isEmpty() || any(changes, Outcome.WORSE);
     reasons.addAll(ChangeSummary.of(changes));
@@ -52,6 +57,10 @@ public final class RunComparer {
     if (changes.isEmpty()) {
       doubts.add("the runs have no scenario in common of which anything was measured");
     }
+    if (!SetupDifferences.steering(before).equals(SetupDifferences.steering(after))) {
+      doubts.add("the runs were steered differently");
+    }
+    doubts.addAll(less.reasons());
     Outcome outcome;
     if (worse) {
       reasons.addAll(doubts);

@@ -26,7 +26,7 @@ final class RunSamples {
   private static final int MAX_PIECES = 21;
 
   /** The significance threshold, in standard deviations. */
-  private static final double SURE = 3;
+  static final double SURE = 3;
 
   private final RunReport report;
   private final GeneratorDelay delay;
@@ -198,9 +198,8 @@ final class RunSamples {
     return !due.isAbove(others, SURE) && !others.isAbove(due, SURE);
   }
 
-  /** Tells whether iterations have due times. With users, response and service time are equal. */
   private boolean hasDueTimes(SeriesKey scenario) {
-    return !series(scenario).response().equals(series(scenario).service());
+    return new OfferedLoad(report, scenario.workload()).hasDueTimes();
   }
 
   private EventRate due(SeriesKey scenario) {

@@ -115,7 +115,8 @@ final class SetupDifferences {
     return String.join(", ", new TreeSet<>(report.workloads().keySet()));
   }
 
-  private static String steering(RunReport report) {
+  /** Returns the accepted steering commands; empty if there were none. */
+  static String steering(RunReport report) {
     return report.steering().stream()
         .filter(SteeringEvent::accepted)
         .map(each -> "%s at %s s".formatted(each.command(), each.second()))

@@ -194,7 +194,6 @@ class RunComparerTest {
             new SimulatedRun(2).parameter("rate", "40").rate(40).report());
     assertThat(comparison.setUp()).contains(new Difference("parameter rate", "50", "40"));
     assertThat(comparison.changes()).noneMatch(change -> change.figure().equals("throughput"));
-    assertThat(comparison.outcome()).isEqualTo(Outcome.NOISE);
     SteeringEvent obeyed = new SteeringEvent(30, "rate 2", "terminal", true, "");
     assertThat(
             compare(new SimulatedRun(1).report(), new SimulatedRun(2).steered(obeyed).report())

@@ -1,0 +1,135 @@
+package io.orcastrike.report.compare;
+
+import io.orcastrike.report.Interval;
+import io.orcastrike.report.RunReport;
+import io.orcastrike.report.SeriesKey;
+import io.orcastrike.report.SeriesStats;
+import io.orcastrike.report.TimeSeries;
+import io.orcastrike.report.Totals;
+import java.util.List;
+
+/**
+ * The load of a workload, including warm-up, in measures that do not depend on the target's speed.
+ * A report does not contain the load profile, so each measure is estimated as a range.
+ */
+final class OfferedLoad {
+  /** A load below this share of another is less. */
+  private static final double SAME = 0.95;
+
+  /** How long a drone may take to start its users. */
+  private static final double START_SECONDS = 0.2;
+
+  /** The minimum number of intervals for estimating the variance. */
+  private static final int MIN_INTERVALS = 5;
+
+  /** An estimate with its bounds. */
+  record Range(double low, double value, double high) {
+    boolean isBelow(Range other) {
+      return high < SAME * other.low;
+    }
+  }
+
+  private final RunReport report;
+  private final String workload;
+  private final Totals totals;
+  private final List<SeriesStats> iterations;
+  private final List<TimeSeries.Point> points;
+  private final double elapsed;
+
+  /** The bounds of the time for which the load lasted. A workload may end before its run. */
+  private final double minSeconds;
+
+  private final double maxSeconds;
+
+  OfferedLoad(RunReport report, String workload) {
+    this.report = report;
+    this.workload = workload;
+    totals = report.workloads().getOrDefault(workload, Totals.ZERO);
+    iterations = report.series().stream().filter(each -> isIteration(each.key())).toList();
+    points =
+        report.timeSeries().stream()
+            .filter(each -> isIteration(each.key()))
+            .flatMap(each -> each.points().stream())
+            .toList();
+    elapsed = report.elapsed().toNanos() / 1e9;
+    double planned = report.info().planned().toNanos() / 1e9;
+    double from = points.stream().mapToDouble(TimeSeries.Point::fromSecond).max().orElse(elapsed);
+    double to = points.stream().mapToDouble(this::end).max().orElse(elapsed);
+    double longest = iterations.stream().mapToDouble(OfferedLoad::longest).max().orElse(0);
+    double lastStart = (to == elapsed ? to : from) - longest - START_SECONDS;
+    maxSeconds = Math.min(planned, to);
+    minSeconds = to >= planned ? planned : Math.max(0, lastStart);
+  }
+
+  private boolean isIteration(SeriesKey key) {
+    return key.isIteration() && key.workload().equals(workload);
+  }
+
+  private double end(TimeSeries.Point point) {
+    return Math.min(point.toSecond(), elapsed);
+  }
+
+  private static double longest(SeriesStats series) {
+    return series.service().max() / 1e6 + series.pausedMicros() / 1e6 / Math.max(1, series.count());
+  }
+
+  /** Tells whether iterations have due times. If not, response and service time are equal. */
+  boolean hasDueTimes() {
+    return iterations.stream().anyMatch(each -> !each.response().equals(each.service()))
+        || report.slowest().stream()
+            .filter(slow -> slow.workload().equals(workload))
+            .anyMatch(slow -> slow.responseMicros() != slow.serviceMicros());
+  }
+
+  /** Returns the rate at which iterations started. */
+  EventRate started() {
+    return new EventRate((double) totals.started(), maxSeconds);
+  }
+
+  /** Returns how many iterations were due per second. */
+  Range arrivals() {
+    double due = totals.planned() - totals.notReached();
+    double margin = 1 + 2 * Math.sqrt(Math.min(due, varianceOfArrivals()));
+    return new Range((due - margin) / maxSeconds, due / maxSeconds, (due + margin) / minSeconds);
+  }
+
+  /** Returns about 0 for even arrivals, and about their number for random ones. */
+  private double varianceOfArrivals() {
+    double[] due =
+        report.timeline().stream()
+            .filter(interval -> interval.toSecond() <= maxSeconds)
+            .mapToDouble(Interval::target)
+            .toArray();
+    return due.length < MIN_INTERVALS ? Double.POSITIVE_INFINITY : varianceOfSum(due);
+  }
+
+  /** Estimates the variance of a sum from successive differences, which a trend barely affects. */
+  static double varianceOfSum(double[] counts) {
+    double squares = 0;
+    for (int i = 1; i < counts.length; i++) {
+      squares += Math.pow(counts[i] - counts[i - 1], 2);
+    }
+    return squares / 2;
+  }
+
+  /**
+   * Returns the mean number of users. By Little's law, that is the time spent in iterations divided
+   * by the duration of the load. Time after the end of the load is left out.
+   */
+  Range users() {
+    if (totals.started() == 0) {
+      return new Range(0, 0, 0);
+    }
+    double busy = 0;
+    for (SeriesStats series : iterations) {
+      busy += (series.service().mean() * series.count() + series.pausedMicros()) / 1e6;
+    }
+    double least = busy;
+    double most = busy;
+    for (TimeSeries.Point point : points) {
+      least -= point.count() * Math.max(0, end(point) - maxSeconds);
+      most -= point.count() * Math.max(0, point.fromSecond() - maxSeconds);
+    }
+    return new Range(least / maxSeconds, (least + most) / 2 / maxSeconds, most / minSeconds);
+  }
+}

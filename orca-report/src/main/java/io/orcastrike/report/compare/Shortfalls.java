@@ -1,0 +1,200 @@
+package io.orcastrike.report.compare;
+
+import static io.orcastrike.report.compare.ChangeSummary.digits;
+
+import io.orcastrike.report.CheckResult;
+import io.orcastrike.report.Outcome;
+import io.orcastrike.report.RunReport;
+import io.orcastrike.report.SeriesKey;
+import io.orcastrike.report.SeriesStats;
+import io.orcastrike.report.TimeSeries;
+import io.orcastrike.report.compare.OfferedLoad.Range;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Finds where the later of two runs asked less of the target: less load, or a scenario, step or
+ * check that was reached less often. Such a run cannot show that the target is no worse.
+ */
+final class Shortfalls {
+  /** Something that is reached at most this often, relative to before, is reached less often. */
+  private static final double MAX_REACH = 0.75;
+
+  /** The false-positive rate for two equal runs, over all scenarios, steps and checks together. */
+  private static final double FALSE_ALARMS = 0.01;
+
+  private static final int MAX_REASONS = 10;
+
+  private final RunReport before;
+  private final RunReport after;
+  private final RunSamples was;
+  private final RunSamples is;
+  private final List<String> reasons = new ArrayList<>();
+  private final Set<SeriesKey> lessLoaded = new HashSet<>();
+  private final double significance;
+
+  Shortfalls(RunReport before, RunReport after, CompareSettings settings) {
+    this.before = before;
+    this.after = after;
+    was = new RunSamples(before);
+    is = new RunSamples(after);
+    Set<SeriesKey> scenarios = RunSamples.scenarios(before);
+    int steps = scenarios.stream().mapToInt(scenario -> was.steps(scenario).size()).sum();
+    significance = Math.log((scenarios.size() + steps + before.checks().size()) / FALSE_ALARMS);
+    if (after.info().scale() < before.info().scale()) {
+      reasons.add(
+          "less load: scale from %s to %s".formatted(before.info().scale(), after.info().scale()));
+    }
+    for (String workload : before.workloads().keySet()) {
+      if (addLoad(workload, settings)) {
+        scenarios.stream().filter(key -> key.workload().equals(workload)).forEach(lessLoaded::add);
+      }
+    }
+    for (SeriesKey scenario : scenarios) {
+      addScenario(scenario);
+      was.steps(scenario).forEach(this::addStep);
+    }
+    before.checks().forEach(this::addCheck);
+  }
+
+  /** Returns the shortfalls in plain words, those of load first. */
+  List<String> reasons() {
+    return reasons.stream().limit(MAX_REASONS).toList();
+  }
+
+  /** Tells whether the later run planned less load for a scenario. */
+  boolean hasLessLoad(SeriesKey scenario) {
+    return lessLoaded.contains(scenario);
+  }
+
+  private boolean addLoad(String workload, CompareSettings settings) {
+    if (!after.workloads().containsKey(workload)) {
+      return reasons.add("workload %s is missing".formatted(workload));
+    }
+    OfferedLoad first = new OfferedLoad(before, workload);
+    OfferedLoad second = new OfferedLoad(after, workload);
+    if (first.hasDueTimes() || second.hasDueTimes()) {
+      return addIfLess(workload, first.arrivals(), second.arrivals(), "iterations a second");
+    }
+    if (addIfLess(workload, first.users(), second.users(), "users on average")) {
+      return true;
+    }
+    // The same users may pause for longer. With the same orders, throughput is compared instead.
+    EventRate started = first.started();
+    if (!SetupDifferences.sameOrders(before, after)
+        && second.started().value() <= (1 - settings.minChange()) * started.value()
+        && started.isAbove(second.started(), RunSamples.SURE)) {
+      return reasons.add(
+          "workload %s started fewer iterations, with other settings: from %s to %s a second"
+              .formatted(workload, digits(started.value()), digits(second.started().value())));
+    }
+    return false;
+  }
+
+  private boolean addIfLess(String workload, Range first, Range second, String unit) {
+    return second.isBelow(first)
+        && reasons.add(
+            "less load in workload %s: from %s to %s %s"
+                .formatted(workload, digits(first.value()), digits(second.value()), unit));
+  }
+
+  private void addScenario(SeriesKey scenario) {
+    Predicate<SeriesKey> workload = key -> key.workload().equals(scenario.workload());
+    EventShare first = new EventShare(was.errors(scenario).all(), iterations(before, workload));
+    EventShare second = new EventShare(is.errors(scenario).all(), iterations(after, workload));
+    if (addIfRarer("scenario " + scenario.scenario(), first, second, 1)) {
+      lessLoaded.add(scenario);
+    }
+  }
+
+  private void addStep(SeriesKey step) {
+    SeriesKey scenario = step.withStep("");
+    EventShare calls = was.errors(step);
+    double now = is.errors(step).all();
+    // Failed calls may have been retried, so fewer of them are no shortfall.
+    double earlier = now == 0 ? calls.all() : calls.all() - calls.of();
+    addIfRarer(
+        "step " + ChangeSummary.name(step),
+        new EventShare(earlier, iterations(before, isOf(scenario))),
+        new EventShare(now, iterations(after, scenario::equals)),
+        burst(step::equals));
+  }
+
+  private void addCheck(CheckResult check) {
+    Predicate<SeriesKey> scenario = key -> key.scenario().equals(check.scenario());
+    Predicate<SeriesKey> succeeded = scenario.and(key -> key.outcome() == Outcome.SUCCEEDED);
+    double now = is.failed(check).all();
+    double earlier = check.passed() + (now == 0 ? check.failed() : 0);
+    addIfRarer(
+        "check \"%s\" of %s".formatted(check.name(), check.scenario()),
+        new EventShare(earlier, iterations(before, scenario)),
+        new EventShare(now, iterations(after, succeeded)),
+        burst(succeeded.and(key -> !key.isIteration())));
+  }
+
+  private static Predicate<SeriesKey> isOf(SeriesKey scenario) {
+    return key -> key.with(Outcome.SUCCEEDED, false).equals(scenario);
+  }
+
+  private static double iterations(RunReport run, Predicate<SeriesKey> which) {
+    return run.series().stream()
+        .filter(each -> each.key().isIteration() && !each.key().warmUp() && which.test(each.key()))
+        .mapToLong(SeriesStats::count)
+        .sum();
+  }
+
+  /**
+   * Returns how many calls came together in the earlier run, as in a loop that few iterations
+   * enter. This is the index of dispersion of the calls over time: about 1 for independent calls.
+   */
+  private double burst(Predicate<SeriesKey> steps) {
+    double burst = 1;
+    for (TimeSeries series : before.timeSeries()) {
+      if (!series.key().warmUp() && !series.points().isEmpty() && steps.test(series.key())) {
+        int grain = series.points().getFirst().toSecond() - series.points().getFirst().fromSecond();
+        long seconds =
+            Math.max(before.elapsed().toSeconds(), series.points().getLast().fromSecond());
+        double[] calls = new double[(int) (seconds / grain) + 1];
+        series.points().forEach(point -> calls[point.fromSecond() / grain] += point.count());
+        burst = Math.max(burst, OfferedLoad.varianceOfSum(calls) / Arrays.stream(calls).sum());
+      }
+    }
+    return burst;
+  }
+
+  /** Adds a reason if the calls per iteration fell by more than chance explains. */
+  private boolean addIfRarer(String what, EventShare first, EventShare second, double burst) {
+    if (!(first.of() > 0 && first.all() > 0 && second.value() <= MAX_REACH * first.value())) {
+      return false;
+    }
+    if (first.value() < 1 && first.of() == second.of()) {
+      return false; // such as once per user, however many iterations follow
+    }
+    boolean alwaysThenNever = first.of() % first.all() == 0 && second.of() == 0;
+    double together = Math.max(burst, first.value());
+    if (!alwaysThenNever && logLikelihoodRatio(first, second) / together <= significance) {
+      return false;
+    }
+    return reasons.add(
+        "%s is %s: from %s to %s times per 100 iterations"
+            .formatted(
+                what,
+                second.of() == 0 ? "no longer reached" : "reached less often",
+                digits(100 * first.value()),
+                digits(100 * second.value())));
+  }
+
+  /**
+   * Returns the evidence that two Poisson rates differ. By Chernoff's bound, chance exceeds x with
+   * a probability below e^−x, even for few events.
+   */
+  private static double logLikelihoodRatio(EventShare first, EventShare second) {
+    double both = (first.of() + second.of()) / (first.all() + second.all());
+    return first.of() * Math.log(first.value() / both)
+        + (second.of() == 0 ? 0 : second.of() * Math.log(second.value() / both));
+  }
+}

@@ -1,0 +1,185 @@
+package io.orcastrike.report.compare;
+
+import io.orcastrike.report.CheckResult;
+import io.orcastrike.report.Distribution;
+import io.orcastrike.report.DistributionBuilder;
+import io.orcastrike.report.Interval;
+import io.orcastrike.report.IntervalBuilder;
+import io.orcastrike.report.Outcome;
+import io.orcastrike.report.RunInfo;
+import io.orcastrike.report.RunReport;
+import io.orcastrike.report.SeriesKey;
+import io.orcastrike.report.SeriesStats;
+import io.orcastrike.report.TimeSeries;
+import io.orcastrike.report.Totals;
+import io.orcastrike.report.TotalsBuilder;
+import io.orcastrike.report.Verdict;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * A run simulated iteration by iteration, for tests of load and reach. Scenario "visit" has the
+ * steps "list" and "buy" and the check "paid"; scenario "search" has only "list". Settings apply to
+ * the workloads that are added after them.
+ */
+final class ModelledRun {
+  private record Times(DistributionBuilder response, DistributionBuilder service) {}
+
+  private final SplittableRandom random;
+  private final Map<SeriesKey, Map<Integer, Times>> times = new LinkedHashMap<>();
+  private final Map<SeriesKey, Long> paused = new HashMap<>();
+  private final Map<String, Totals> workloads = new LinkedHashMap<>();
+  private final Map<Integer, Long> due = new HashMap<>();
+  private double planned;
+  private double elapsed;
+  private long checks;
+
+  double stepSeconds = 0.1;
+  double pauseSeconds;
+  double buying = 1;
+  int purchases = 1;
+  double checking = 1;
+  double searching;
+  double scale = 1;
+  Map<String, String> parameters = Map.of();
+
+  ModelledRun(long seed) {
+    random = new SplittableRandom(seed);
+  }
+
+  ModelledRun with(Consumer<ModelledRun> settings) {
+    settings.accept(this);
+    return this;
+  }
+
+  ModelledRun arrivals(String workload, double rate, int seconds) {
+    for (int i = 0; i < rate * seconds; i++) {
+      iterate(workload, i / rate, 0.001);
+    }
+    return lasting(seconds);
+  }
+
+  ModelledRun poisson(String workload, double rate, int seconds) {
+    for (double at = 0; at < seconds; at += random.nextExponential() / rate) {
+      iterate(workload, at, 0.001);
+    }
+    return lasting(seconds);
+  }
+
+  ModelledRun users(String workload, int users, int seconds) {
+    for (int user = 0; user < users; user++) {
+      for (double at = 0; at < seconds; ) {
+        at = iterate(workload, at, 0);
+      }
+    }
+    return lasting(seconds);
+  }
+
+  ModelledRun iterations(String workload, int total, int users) {
+    double[] free = new double[users];
+    for (int i = 0; i < total; i++) {
+      Arrays.sort(free);
+      free[0] = iterate(workload, free[0], 0);
+    }
+    return lasting(600);
+  }
+
+  private ModelledRun lasting(int seconds) {
+    planned = Math.max(planned, seconds);
+    return this;
+  }
+
+  private double iterate(String workload, double start, double lag) {
+    boolean search = random.nextDouble() < searching;
+    SeriesKey key =
+        new SeriesKey(workload, search ? "search" : "visit", "", Outcome.SUCCEEDED, false);
+    double end = step(key.withStep("list"), start + lag) + pauseSeconds;
+    if (!search && random.nextDouble() < buying) {
+      for (int i = 0; i < purchases; i++) {
+        end = step(key.withStep("buy"), end);
+        checks += random.nextDouble() < checking ? 1 : 0;
+      }
+    }
+    record(key, end, end - start - lag - pauseSeconds, lag);
+    paused.merge(key, Math.round(1e6 * pauseSeconds), Long::sum);
+    due.merge((int) start, 1L, Long::sum);
+    Totals one = TotalsBuilder.builder(Totals.ZERO).planned(1).started(1).succeeded(1).build();
+    workloads.merge(workload, one, Totals::plus);
+    elapsed = Math.max(elapsed, end);
+    return end;
+  }
+
+  private double step(SeriesKey key, double start) {
+    double seconds = stepSeconds * Math.exp(0.3 * random.nextGaussian());
+    record(key, start + seconds, seconds, 0);
+    return start + seconds;
+  }
+
+  private void record(SeriesKey key, double end, double seconds, double lag) {
+    Times second =
+        times
+            .computeIfAbsent(key, any -> new TreeMap<>())
+            .computeIfAbsent(
+                (int) end, any -> new Times(new DistributionBuilder(), new DistributionBuilder()));
+    second.service.record(Math.round(1e6 * seconds));
+    if (key.isIteration()) {
+      second.response.record(Math.round(1e6 * (seconds + lag)));
+    }
+  }
+
+  RunReport report() {
+    List<SeriesStats> series = new ArrayList<>();
+    List<TimeSeries> timeSeries = new ArrayList<>();
+    times.forEach(
+        (key, seconds) -> {
+          List<TimeSeries.Point> points = new ArrayList<>();
+          Times all = new Times(new DistributionBuilder(), new DistributionBuilder());
+          seconds.forEach(
+              (at, each) -> {
+                Distribution response = each.response.build();
+                Distribution service = each.service.build();
+                points.add(new TimeSeries.Point(at, at + 1, response, service));
+                all.response.add(response);
+                all.service.add(service);
+              });
+          timeSeries.add(new TimeSeries(key, points));
+          series.add(
+              new SeriesStats(
+                  key, all.response.build(), all.service.build(), paused.getOrDefault(key, 0L)));
+        });
+    List<Interval> timeline = new ArrayList<>();
+    for (int at = 0; at < elapsed; at++) {
+      timeline.add(
+          IntervalBuilder.builder()
+              .fromSecond(at)
+              .toSecond(at + 1)
+              .target(due.getOrDefault(at, 0L))
+              .response(Distribution.EMPTY)
+              .service(Distribution.EMPTY)
+              .build());
+    }
+    RunInfo info =
+        RunInfo.builder("run", "shop")
+            .planned(Duration.ofSeconds((long) planned))
+            .scale(scale)
+            .parameters(parameters)
+            .build();
+    return RunReport.builder(info, Verdict.PASSED)
+        .elapsed(Duration.ofNanos(Math.round(1e9 * elapsed)))
+        .complete(true)
+        .workloads(workloads)
+        .series(series)
+        .timeSeries(timeSeries)
+        .timeline(timeline)
+        .checks(checks == 0 ? List.of() : List.of(new CheckResult("visit", "paid", checks, 0)))
+        .build();
+  }
+}
