@@ -80,7 +80,7 @@ final class BaselineCheck {
       return;
     }
     String again = "rm " + baseline.pattern(shown, report.info());
-    if (outcome.isPresent() && outcome.get() == Outcome.WORSE) {
+    if (outcome.isPresent() && outcome.get().exitCode() != 0) {
       note(
           "this run is not kept in %s; to take it as it is, %s and run again"
               .formatted(shown, again));

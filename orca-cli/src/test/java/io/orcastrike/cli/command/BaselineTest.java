@@ -76,9 +76,18 @@ class BaselineTest {
     assertThat(check(run(2).verdict(Verdict.INVALID))).isEqualTo(98);
     assertThat(check(run(3).verdict(Verdict.NOT_COMPLETED))).isEqualTo(5);
     assertThat(check(run(4).slower(1.3).verdict(Verdict.FAILED))).isEqualTo(99);
-    assertThat(check(run(5).steered(new SteeringEvent(3, "pause", "terminal", true, "")))).isZero();
+    assertThat(check(run(5).steered(new SteeringEvent(3, "pause", "terminal", true, ""))))
+        .isEqualTo(98);
     assertThat(kept()).hasSize(1);
     assertThat(console.out()).contains("only a run that passed, unsteered, is a measure");
+  }
+
+  @Test
+  void doesNotKeepRunThatNoLongerReachesStep() throws Exception {
+    check(run(1).steps(1));
+    assertThat(check(run(2))).isEqualTo(98);
+    assertThat(console.out()).contains("is no longer reached").contains("rm kept/shop--*.json");
+    assertThat(kept()).hasSize(1);
   }
 
   @Test
