@@ -316,6 +316,6 @@ public final class Drone implements Runnable, AutoCloseable {
   }
 
   private ClockReading now() {
-    return new ClockReading(settings.clock().nanos(), settings.clock().wallNanos());
+    return ClockReading.of(settings.clock());
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.core.drone;
 
+import io.orcastrike.core.protocol.ClockReading;
 import io.orcastrike.spi.Clock;
 
 /**
@@ -22,7 +23,8 @@ public final class Lease {
   /** Creates a lease that expires at the given clock time. */
   public Lease(Clock clock, long until) {
     this.clock = clock;
-    this.clockGap = clock.wallNanos() - clock.nanos();
+    ClockReading now = ClockReading.of(clock);
+    this.clockGap = now.wall() - now.nanos();
     renew(until);
   }
 
@@ -40,11 +42,20 @@ public final class Lease {
 
   /** Tells whether an iteration may be started now. */
   public boolean holds(long nanos) {
-    long wall = clock.wallNanos();
-    if (nanos >= until || wall >= wallUntil || Math.abs(wall - nanos - clockGap) > MAX_CLOCK_STEP) {
-      lapsed = true;
+    if (isOver(nanos, clock.wallNanos())) {
+      // The process may have been frozen since the caller read the clock.
+      ClockReading now = ClockReading.of(clock);
+      if (isOver(now.nanos(), now.wall())) {
+        lapsed = true;
+      }
     }
     return !lapsed;
+  }
+
+  private boolean isOver(long nanos, long wall) {
+    return nanos >= until
+        || wall >= wallUntil
+        || Math.abs(wall - nanos - clockGap) > MAX_CLOCK_STEP;
   }
 
   /** Tells whether a start was refused. */

@@ -94,6 +94,14 @@ class LeaseTest {
   }
 
   @Test
+  void holdsAfterAFreezeBetweenTheReadingsOfBothClocks() {
+    Lease lease = new Lease(clock, clock.nanos() + 30 * SECOND);
+    long before = clock.nanos();
+    clock.pass(12);
+    assertThat(lease.holds(before)).isTrue();
+  }
+
+  @Test
   void withoutEndHoldsForEver() {
     Lease lease = Lease.endless(clock);
     clock.pass(1e7);
