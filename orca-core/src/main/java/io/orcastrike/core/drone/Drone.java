@@ -316,6 +316,6 @@ public final class Drone implements Runnable, AutoCloseable {
   }
 
   private ClockReading now() {
-    return ClockReading.of(settings.clock());
+    return ClockReader.read(settings.clock());
   }
 }

@@ -23,7 +23,7 @@ public final class Lease {
   /** Creates a lease that expires at the given clock time. */
   public Lease(Clock clock, long until) {
     this.clock = clock;
-    ClockReading now = ClockReading.of(clock);
+    ClockReading now = ClockReader.read(clock);
     this.clockGap = now.wall() - now.nanos();
     renew(until);
   }
@@ -44,7 +44,7 @@ public final class Lease {
   public boolean holds(long nanos) {
     if (isOver(nanos, clock.wallNanos())) {
       // The process may have been frozen since the caller read the clock.
-      ClockReading now = ClockReading.of(clock);
+      ClockReading now = ClockReader.read(clock);
       if (isOver(now.nanos(), now.wall())) {
         lapsed = true;
       }
