@@ -101,7 +101,7 @@ public final class FindCapacity {
             .maxLag(Duration.ofMillis(20))
             .start()
             .await();
-    return new TrialEvaluator(Set.of("calls"), SETTLE)
+    return new TrialEvaluator(Set.of("calls"))
         .of(rate, report)
         .orElseThrow(() -> new IllegalStateException(report.verdict() + " " + report.reasons()));
   }

@@ -1,8 +1,6 @@
 package io.orcastrike.benchmarks;
 
-import static io.orcastrike.api.LoadProfile.users;
 
-import io.orcastrike.api.Plan;
 import io.orcastrike.core.metrics.MetricsSnapshot;
 import io.orcastrike.core.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.core.metrics.RunAggregator;
@@ -16,7 +14,6 @@ import io.orcastrike.report.DistributionBuilder;
 import io.orcastrike.report.DroneHealth;
 import io.orcastrike.report.SeriesStats;
 import java.lang.management.ManagementFactory;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -120,12 +117,8 @@ public final class LeaderMerge {
   }
 
   private static void merge(Size size, List<MetricsSnapshot> snapshots) {
-    Plan plan =
-        Plan.named("merge")
-            .load("load", users(1).hold(Duration.ofSeconds(size.seconds())))
-            .scenario("scenario", iteration -> {})
-            .build();
-    RunAggregator aggregation = new RunAggregator(plan, size.drones());
+
+    RunAggregator aggregation = new RunAggregator(size.drones());
     for (int second = 0; second < size.seconds(); second++) {
       for (int drone = 0; drone < size.drones(); drone++) {
         aggregation.add(drone, at(second, snapshots.get(drone)), true);

@@ -1,14 +1,11 @@
 package io.orcastrike.benchmarks;
 
-import static io.orcastrike.api.LoadProfile.arrivalRate;
-import static io.orcastrike.api.Rate.perSecond;
-
-import io.orcastrike.api.Plan;
 import io.orcastrike.core.metrics.RunAggregator;
 import io.orcastrike.core.recorder.MetricsRecorder;
 import io.orcastrike.core.recorder.ScenarioRecorder;
 import io.orcastrike.report.DroneHealth;
 import io.orcastrike.report.Outcome;
+import io.orcastrike.report.Rates;
 import io.orcastrike.report.RunInfo;
 import io.orcastrike.report.RunReport;
 import io.orcastrike.report.Totals;
@@ -33,12 +30,8 @@ final class RecordedRun {
   /** Returns what a run comes to of so many arrivals a second, evenly, at a target. */
   static RunReport of(KnownTarget target, int rate, int seconds, long seed) {
     Duration length = Duration.ofSeconds(seconds);
-    Plan plan =
-        Plan.named("errors")
-            .load("load", arrivalRate(perSecond(rate)).hold(length))
-            .scenario("scenario", iteration -> {})
-            .build();
-    RunAggregator aggregation = new RunAggregator(plan, 1);
+
+    RunAggregator aggregation = new RunAggregator(1);
     MetricsRecorder recorder = new MetricsRecorder(0, Set.of(), text -> text);
     ScenarioRecorder scenario = recorder.scenario("load", "scenario");
     List<KnownTarget.Answer> answers = new ArrayList<>(target.answers(rate, seconds, seed));
@@ -83,11 +76,14 @@ final class RecordedRun {
             .seed(seed)
             .drones(List.of("drone-1"))
             .build();
+    double seconds = length.toSeconds();
+    double rate = planned / seconds;
     return RunReport.builder(info, Verdict.PASSED)
         .elapsed(length)
         .complete(true)
         .totals(totals)
         .workloads(Map.of("load", totals))
+        .rates(new Rates(seconds, Map.of("load", seconds), rate, rate, rate))
         .series(aggregation.series())
         .timeline(aggregation.intervals())
         .timeSeries(aggregation.timeSeries())

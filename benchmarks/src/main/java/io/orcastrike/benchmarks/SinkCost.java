@@ -13,6 +13,7 @@ import io.orcastrike.report.DroneIntervalBuilder;
 import io.orcastrike.report.Outcome;
 import io.orcastrike.report.Progress;
 import io.orcastrike.report.ProgressBuilder;
+import io.orcastrike.report.Rates;
 import io.orcastrike.report.RunInfo;
 import io.orcastrike.report.SeriesKey;
 import io.orcastrike.report.SeriesStats;
@@ -195,6 +196,7 @@ public final class SinkCost {
         .state(Progress.State.RUNNING)
         .steering(Progress.Steering.PLANNED)
         .totals(Totals.ZERO)
+        .rates(Rates.NONE)
         .oldestRunning(Duration.ZERO)
         .build();
   }

@@ -17,6 +17,12 @@ public interface Iteration {
   /** The separator between the names of a step and its sub-step. */
   String PART = " > ";
 
+  /**
+   * The name of the sub-step in which a client waits for a connection from its own pool. If most of
+   * the time is spent there, the result says so beside the verdict.
+   */
+  String POOL_WAIT = "pool wait";
+
   /** Returns this iteration's number in its workload, unique in the whole swarm, from 0. */
   long number();
 

@@ -1,6 +1,7 @@
 package io.orcastrike.api;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * A measurement that a threshold checks. Call {@code below} or {@code above} to create the
@@ -99,22 +100,58 @@ public sealed interface Metric {
     return new CheckRate(check);
   }
 
-  /** Returns how many iterations succeed per second, over all scenarios. */
+  /**
+   * Returns the iterations per second that started and did not fail, over all scenarios. The time
+   * is that of the measured load, without warm-up and grace period. If the target fell behind (see
+   * {@link #slowdown()}), and in windows, only iterations that succeeded within that time count.
+   */
   static Throughput throughput() {
     return new Throughput(Selector.ALL);
   }
 
-  /** Returns how many iterations of a scenario succeed per second. */
+  /** Returns a scenario's {@linkplain #throughput() throughput}. */
   static Throughput throughput(String scenario) {
     return new Throughput(Selector.scenario(scenario));
   }
 
   /** Returns the share of planned iterations, 0 to 1, that were dropped, whatever the cause. */
   static Dropped dropped() {
-    return new Dropped();
+    return new Dropped(Optional.empty());
   }
 
-  /** Returns the total of a custom counter. */
+  /** Returns the share of a workload's planned iterations, 0 to 1, that were dropped. */
+  static Dropped dropped(String workload) {
+    return new Dropped(Optional.of(workload));
+  }
+
+  /**
+   * Returns the share of the users' time, 0 to 1, that a workload spent in iterations that failed,
+   * pauses included. A user who waits for a timeout starts nothing else, so the error rate alone
+   * understates a hang. Not available for an arrival rate, or in windows.
+   */
+  static FailedTime failedTime(String workload) {
+    return new FailedTime(workload);
+  }
+
+  /**
+   * Returns the factor by which a step slowed down during the run, for the worst step of all
+   * scenarios with an arrival rate. A queue that keeps growing shows as a factor above 2.
+   *
+   * <p>The step's successful calls are ordered by their start and split into tenths of the time,
+   * each with at least ten calls. The factor is p10 of the last tenth, or of two tenths in a row,
+   * divided by p90 of the fastest tenth, warm-up included. Times below 500 ms count as 500 ms, and
+   * the factor is at least 1. Not available in windows.
+   */
+  static Slowdown slowdown() {
+    return new Slowdown(Selector.ALL);
+  }
+
+  /** Returns the {@linkplain #slowdown() slowdown} of a scenario's worst step. */
+  static Slowdown slowdown(String scenario) {
+    return new Slowdown(Selector.scenario(scenario));
+  }
+
+  /** Returns the total of a custom counter; 0 if it was never counted. */
   static Counter counter(String name) {
     return new Counter(name);
   }
@@ -177,6 +214,11 @@ public sealed interface Metric {
       return Threshold.below(this, share);
     }
 
+    /** Passes if the metric is at most the given share, 0 to 1. With 1, everything may fail. */
+    public Threshold atMost(double share) {
+      return Threshold.of(this, Threshold.Comparison.AT_MOST, share);
+    }
+
     @Override
     public String toString() {
       return "errorRate" + of;
@@ -191,13 +233,18 @@ public sealed interface Metric {
       return Threshold.above(this, share);
     }
 
+    /** Passes if the metric is at least the given share, 0 to 1. With 0, every check may fail. */
+    public Threshold atLeast(double share) {
+      return Threshold.of(this, Threshold.Comparison.AT_LEAST, share);
+    }
+
     @Override
     public String toString() {
       return "checkRate(" + check + ")";
     }
   }
 
-  /** Successes per second. */
+  /** Iterations or steps per second that did not fail. */
   record Throughput(Selector of) implements Metric {
 
     /** Narrows this metric to the named step, in the selected scenario or else in all. */
@@ -221,8 +268,12 @@ public sealed interface Metric {
     }
   }
 
-  /** The share of planned iterations that were dropped. */
-  record Dropped() implements Metric {
+  /**
+   * The share of planned iterations that were dropped.
+   *
+   * @param workload empty: all workloads
+   */
+  record Dropped(Optional<String> workload) implements Metric {
 
     /** Passes if the metric is below the given share, 0 to 1. */
     public Threshold below(double share) {
@@ -231,7 +282,38 @@ public sealed interface Metric {
 
     @Override
     public String toString() {
-      return "dropped";
+      return "dropped" + workload.map(name -> "(" + name + ")").orElse("");
+    }
+  }
+
+  /** The share of a workload's user time that was spent in failed iterations. */
+  record FailedTime(String workload) implements Metric {
+    /** Passes if the metric is below the given share, 0 to 1. */
+    public Threshold below(double share) {
+      return Threshold.below(this, share);
+    }
+
+    /** Passes if the metric is at most the given share, 0 to 1. With 1, it always passes. */
+    public Threshold atMost(double share) {
+      return Threshold.of(this, Threshold.Comparison.AT_MOST, share);
+    }
+
+    @Override
+    public String toString() {
+      return "failedTime(" + workload + ")";
+    }
+  }
+
+  /** The factor by which the worst of the selected steps slowed down during the run. */
+  record Slowdown(Selector of) implements Metric {
+    /** Passes if the metric is below the given factor, which must be above 1. */
+    public Threshold below(double factor) {
+      return Threshold.below(this, factor);
+    }
+
+    @Override
+    public String toString() {
+      return "slowdown" + of;
     }
   }
 

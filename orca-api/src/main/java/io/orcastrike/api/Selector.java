@@ -23,6 +23,16 @@ public record Selector(Optional<String> scenario, Optional<String> step) {
     return new Selector(scenario, Optional.of(name));
   }
 
+  /** Tells whether the named scenario is selected. */
+  public boolean covers(String name) {
+    return scenario.map(name::equals).orElse(true);
+  }
+
+  /** Tells whether a workload has a selected scenario. */
+  public boolean covers(Workload workload) {
+    return workload.scenarios().stream().anyMatch(each -> covers(each.name()));
+  }
+
   /**
    * Returns the selection as it appears after a metric's name, such as {@code (pay, step card)}.
    */

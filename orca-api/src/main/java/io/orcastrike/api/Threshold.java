@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param comparison on which side of the bound it passes
  * @param bound milliseconds for latencies, per second for throughput, 0 to 1 for shares
  * @param over the length of the sliding window; empty: the whole run
- * @param holdingFor how long a breach must last without interruption to count
+ * @param holdingFor how many seconds of breaches are tolerated
  * @param aborts whether the run ends as soon as it is breached
  */
 public record Threshold(
@@ -28,30 +28,56 @@ public record Threshold(
   /** On which side of the bound a metric passes. */
   public enum Comparison {
     /** Less than the bound. */
-    BELOW,
+    BELOW("<"),
+    /** Less than or equal to the bound. */
+    AT_MOST("<="),
     /** More than the bound. */
-    ABOVE;
+    ABOVE(">"),
+    /** More than or equal to the bound. */
+    AT_LEAST(">=");
+
+    private final String symbol;
+
+    Comparison(String symbol) {
+      this.symbol = symbol;
+    }
+
+    /** Returns the operator, such as {@code <=}. */
+    public String symbol() {
+      return symbol;
+    }
+
+    /** Tells whether the bound is a minimum rather than a maximum. */
+    public boolean isMinimum() {
+      return this == ABOVE || this == AT_LEAST;
+    }
 
     /** Tells whether a value passes. */
     public boolean passes(double value, double bound) {
       return switch (this) {
         case BELOW -> value < bound;
+        case AT_MOST -> value <= bound;
         case ABOVE -> value > bound;
+        case AT_LEAST -> value >= bound;
       };
     }
   }
 
+  static Threshold of(Metric metric, Comparison comparison, double bound) {
+    return new Threshold(metric, comparison, bound, Optional.empty(), Duration.ZERO, false);
+  }
+
   static Threshold below(Metric metric, double bound) {
-    return new Threshold(metric, Comparison.BELOW, bound, Optional.empty(), Duration.ZERO, false);
+    return of(metric, Comparison.BELOW, bound);
   }
 
   static Threshold above(Metric metric, double bound) {
-    return new Threshold(metric, Comparison.ABOVE, bound, Optional.empty(), Duration.ZERO, false);
+    return of(metric, Comparison.ABOVE, bound);
   }
 
   /**
-   * Evaluates every sliding window of this length instead of the whole run. Fails if any window
-   * fails.
+   * Also evaluates every sliding window of this length, and fails if any of them fails. For a
+   * counter, the bound then applies to each window instead of the total.
    *
    * @param window whole seconds
    */
@@ -60,7 +86,8 @@ public record Threshold(
   }
 
   /**
-   * Counts a breach only if it lasts this long without interruption.
+   * Tolerates breaches for this long in total. That many of the worst seconds are left out, and the
+   * rest of the run is evaluated. A continuous breach that lasts longer fails in any case.
    *
    * @param time whole seconds
    */
@@ -77,7 +104,9 @@ public record Threshold(
   @Override
   public String toString() {
     return metric
-        + (comparison == Comparison.BELOW ? " < " : " > ")
+        + " "
+        + comparison.symbol()
+        + " "
         + boundText()
         + over.map(window -> " over " + ValueFormat.text(window)).orElse("")
         + (holdingFor.isZero() ? "" : " holding for " + ValueFormat.text(holdingFor))
@@ -91,6 +120,8 @@ public record Threshold(
       case Metric.ErrorRate errorRate -> percent();
       case Metric.CheckRate checkRate -> percent();
       case Metric.Dropped dropped -> percent();
+      case Metric.FailedTime failedTime -> percent();
+      case Metric.Slowdown slowdown -> ValueFormat.text(bound);
       case Metric.Counter counter -> ValueFormat.text(bound);
       case Metric.Distribution distribution -> ValueFormat.text(bound);
     };

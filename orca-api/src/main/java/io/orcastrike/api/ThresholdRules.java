@@ -1,8 +1,10 @@
 package io.orcastrike.api;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Validates a threshold against its plan. */
@@ -45,12 +47,52 @@ final class ThresholdRules {
         mistakes.checkName("distribution", distribution.name());
       }
       case Metric.Counter counter -> mistakes.checkName("counter", counter.name());
-      case Metric.Dropped dropped -> checkShare();
+      case Metric.Dropped dropped -> {
+        dropped.workload().ifPresent(this::checkWorkload);
+        checkShare();
+      }
+      case Metric.FailedTime failedTime -> {
+        checkWorkload(failedTime.workload());
+        mistakes.rule(
+            !hasArrivals(workload -> workload.name().equals(failedTime.workload())),
+            "failedTime needs a workload with users; use errorRate for an arrival rate");
+        checkShare();
+        checkWholeRun();
+      }
+      case Metric.Slowdown slowdown -> {
+        checkSelector(slowdown.of());
+        mistakes.rule(
+            hasArrivals(slowdown.of()::covers)
+                || plan.workloads().stream().noneMatch(slowdown.of()::covers),
+            "slowdown needs a scenario with an arrival rate; use a percentile for users");
+        checkBound(threshold.bound() > 1, "a factor to stay below must be > 1");
+        checkWholeRun();
+      }
     }
     double bound = threshold.bound();
     mistakes.rule(Double.isFinite(bound), "a bound must be finite, was " + bound);
     threshold.over().ifPresent(window -> checkTime("a window", window, 1));
     checkTime("holdingFor", threshold.holdingFor(), 0);
+  }
+
+  private boolean hasArrivals(Predicate<Workload> selected) {
+    return plan.workloads().stream()
+        .anyMatch(workload -> selected.test(workload) && workload.profile() instanceof ArrivalRate);
+  }
+
+  private void checkWorkload(String name) {
+    List<String> known = plan.workloads().stream().map(Workload::name).toList();
+    mistakes.rule(
+        known.contains(name),
+        "a threshold must name a workload of the plan, one of %s, was \"%s\""
+            .formatted(known, name));
+  }
+
+  private void checkWholeRun() {
+    mistakes.rule(
+        threshold.over().isEmpty() && threshold.holdingFor().isZero() && !threshold.aborts(),
+        "%s applies to the whole run; remove over, holdingFor and abort"
+            .formatted(threshold.metric()));
   }
 
   private void checkTime(String what, Duration time, int minSeconds) {
@@ -78,6 +120,7 @@ final class ThresholdRules {
     switch (threshold.comparison()) {
       case BELOW -> checkBound(threshold.bound() <= 1, "a share to stay below must be <= 1");
       case ABOVE -> checkBound(threshold.bound() < 1, "a share to stay above must be < 1");
+      case AT_MOST, AT_LEAST -> checkBound(threshold.bound() <= 1, "a share must be <= 1");
     }
   }
 
@@ -86,6 +129,7 @@ final class ThresholdRules {
     switch (threshold.comparison()) {
       case BELOW -> checkBound(threshold.bound() > 0, what + " to stay below must be > 0");
       case ABOVE -> checkBound(threshold.bound() >= 0, what + " to stay above must be >= 0");
+      case AT_MOST, AT_LEAST -> checkBound(threshold.bound() >= 0, what + " must be >= 0");
     }
   }
 

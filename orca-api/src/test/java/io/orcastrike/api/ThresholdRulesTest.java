@@ -4,6 +4,7 @@ import static io.orcastrike.api.Metric.checkRate;
 import static io.orcastrike.api.Metric.counter;
 import static io.orcastrike.api.Metric.dropped;
 import static io.orcastrike.api.Metric.errorRate;
+import static io.orcastrike.api.Metric.failedTime;
 import static io.orcastrike.api.Metric.maxOf;
 import static io.orcastrike.api.Metric.mean;
 import static io.orcastrike.api.Metric.meanOf;
@@ -11,6 +12,7 @@ import static io.orcastrike.api.Metric.p50;
 import static io.orcastrike.api.Metric.p95;
 import static io.orcastrike.api.Metric.percentile;
 import static io.orcastrike.api.Metric.percentileOf;
+import static io.orcastrike.api.Metric.slowdown;
 import static io.orcastrike.api.Metric.throughput;
 import static io.orcastrike.api.Plans.FINE;
 import static io.orcastrike.api.Rate.perSecond;
@@ -42,6 +44,13 @@ class ThresholdRulesTest {
         throughput().above(perSecond(0)),
         throughput("browse").step("login").below(perSecond(1e9)),
         dropped().below(0.001),
+        dropped("shoppers").below(0.5),
+        errorRate().atMost(0),
+        errorRate("browse").step("login").atMost(1),
+        checkRate("has items").atLeast(0),
+        checkRate("has items").atLeast(1),
+        slowdown().below(1.1),
+        slowdown("browse").below(10),
         counter("errors").below(-5),
         meanOf("size").above(-1),
         maxOf("size").below(0),
@@ -66,6 +75,24 @@ class ThresholdRulesTest {
         arguments(
             throughput("").above(perSecond(1)),
             "a threshold must name a scenario of the plan, one of [browse], was \"\""),
+        arguments(
+            dropped("browse").below(0.1),
+            "a threshold must name a workload of the plan, one of [shoppers], was \"browse\""),
+        arguments(
+            failedTime("staff").below(0.1),
+            "a threshold must name a workload of the plan, one of [shoppers], was \"staff\""),
+        arguments(
+            failedTime("shoppers").below(0.1),
+            "failedTime needs a workload with users; use errorRate for an arrival rate"),
+        arguments(slowdown().below(1), "a factor to stay below must be > 1, was 1"),
+        arguments(
+            slowdown().below(2).over(ofSeconds(5)),
+            "slowdown applies to the whole run; remove over, holdingFor and abort"),
+        arguments(
+            slowdown().below(2).holdingFor(ofSeconds(5)),
+            "slowdown applies to the whole run; remove over, holdingFor and abort"),
+        arguments(errorRate().atMost(1.5), "a share must be <= 1, was 1.5"),
+        arguments(checkRate("c").atLeast(-0.1), "a share must be >= 0, was -0.1"),
         arguments(p95().step(" ").below(TIME), "name of a step must not be blank, was \" \""),
         arguments(checkRate("").above(0.5), "name of a check must not be blank, was \"\""),
         arguments(counter("").above(5), "name of a counter must not be blank, was \"\""),
@@ -118,6 +145,40 @@ class ThresholdRulesTest {
   void saysRuleValueAndPlace(Threshold threshold, String mistake) {
     assertThat(Plans.mistakes(Plans.with(FINE).threshold(threshold)))
         .containsExactly("%s (threshold %s)".formatted(mistake, threshold));
+  }
+
+  @Test
+  void acceptsFailedTimeButNotSlowdownForUsers() {
+    Plan.Builder plan =
+        Plans.with(LoadProfile.users(5).hold(ofSeconds(60)))
+            .threshold(failedTime("shoppers").below(0.2))
+            .threshold(failedTime("shoppers").atMost(1))
+            .threshold(failedTime("shoppers").below(0.5).abort())
+            .threshold(slowdown("browse").below(2));
+
+    assertThat(Plans.mistakes(plan))
+        .containsExactly(
+            "failedTime(shoppers) applies to the whole run; remove over, holdingFor and abort"
+                + " (threshold failedTime(shoppers) < 50 % or abort)",
+            "slowdown needs a scenario with an arrival rate; use a percentile for users"
+                + " (threshold slowdown(browse) < 2)");
+  }
+
+  @Test
+  void reportsTheUnknownScenarioOfASlowdown() {
+    assertThat(Plans.mistakes(Plans.with(FINE).threshold(slowdown("pay").below(2))))
+        .first()
+        .asString()
+        .startsWith("a threshold must name a scenario of the plan");
+  }
+
+  @Test
+  void passesAValueEqualToTheBoundOnlyWithAtMostAndAtLeast() {
+    assertThat(Threshold.Comparison.values())
+        .filteredOn(comparison -> comparison.passes(1, 1))
+        .containsExactly(Threshold.Comparison.AT_MOST, Threshold.Comparison.AT_LEAST);
+    assertThat(errorRate().atMost(1)).hasToString("errorRate <= 100 %");
+    assertThat(checkRate("ok").atLeast(0)).hasToString("checkRate(ok) >= 0 %");
   }
 
   @Test

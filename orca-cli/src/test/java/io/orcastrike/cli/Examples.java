@@ -14,6 +14,7 @@ import io.orcastrike.report.Outcome;
 import io.orcastrike.report.Progress;
 import io.orcastrike.report.Progress.DroneStatus;
 import io.orcastrike.report.ProgressBuilder;
+import io.orcastrike.report.Rates;
 import io.orcastrike.report.RunInfo;
 import io.orcastrike.report.RunReport;
 import io.orcastrike.report.SeriesKey;
@@ -131,6 +132,9 @@ public final class Examples {
           .dropped(new Totals.Dropped(300, 0, 0))
           .build();
 
+  private static final Rates RATES =
+      new Rates(72, Map.of("shoppers", 72.0), 144_300 / 72.0, 2_000, 1_996);
+
   public static Progress progress() {
     List<Interval> recent = new ArrayList<>();
     for (int second = 0; second < 10; second++) {
@@ -153,6 +157,7 @@ public final class Examples {
         .state(Progress.State.RUNNING)
         .steering(Progress.Steering.PLANNED)
         .totals(TOTALS)
+        .rates(RATES)
         .series(series())
         .recent(recent)
         .oldestRunning(Duration.ofSeconds(1))
@@ -186,6 +191,7 @@ public final class Examples {
         .complete(true)
         .totals(TOTALS)
         .workloads(Map.of("shoppers", TOTALS))
+        .rates(RATES)
         .series(series())
         .thresholds(THRESHOLDS)
         .errors(ERRORS)

@@ -70,7 +70,7 @@ class VerdictTest {
             "");
 
     assertThat(exit).isEqualTo(99);
-    assertThat(console.out()).contains("threshold dropped < 5 % by default was broken: ");
+    assertThat(console.out()).contains("threshold dropped(buyers) < 5 % by default was broken: ");
   }
 
   @Test
@@ -106,11 +106,23 @@ class VerdictTest {
   void whoPausesWhenTheLoadEndsHasNotFailed() throws Exception {
     int exit =
         run(
-            "users(2).hold(ofSeconds(1)).grace(ZERO)",
-            "if (it.number() >= 4) it.pause(ofMinutes(1));",
+            "users(2).hold(ofSeconds(2)).grace(ZERO)",
+            "it.pause(it.number() < 2 ? ofSeconds(1) : ofMinutes(1));",
             ".threshold(errorRate().below(0.01))");
 
     assertThat(exit).isZero();
     assertThat(console.out()).startsWith("PASSED").contains("interrupted 2");
+  }
+
+  @Test
+  void failsIterationsThatPauseFarLongerThanAnySuccessTook() throws Exception {
+    int exit =
+        run(
+            "users(2).hold(ofSeconds(2)).grace(ZERO)",
+            "if (it.number() >= 4) it.pause(ofMinutes(1));",
+            ".threshold(errorRate().below(0.01))");
+
+    assertThat(exit).isEqualTo(99);
+    assertThat(console.out()).startsWith("FAILED").contains("failed 2", "never finished");
   }
 }

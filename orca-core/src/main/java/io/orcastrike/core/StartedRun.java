@@ -2,6 +2,7 @@ package io.orcastrike.core;
 
 import io.orcastrike.api.Parameters;
 import io.orcastrike.core.bundle.BundleLock;
+import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.leader.JournalWriter;
 import io.orcastrike.core.leader.Leader;
 import io.orcastrike.core.leader.ReportAssembler;
@@ -10,7 +11,6 @@ import io.orcastrike.core.leader.RunRecovery;
 import io.orcastrike.core.leader.RunSettings;
 import io.orcastrike.core.leader.RunSettingsBuilder;
 import io.orcastrike.core.leader.RunSinks;
-import io.orcastrike.core.leader.StopReason;
 import io.orcastrike.core.leader.TestLifecycle;
 import io.orcastrike.core.load.PlanOverrides;
 import io.orcastrike.report.Progress;

@@ -45,7 +45,8 @@ public final class ThresholdParser {
     // A name may contain < or > too: use the last one followed by a bound.
     for (int i = text.length() - 1; i > 0 && read == null; i--) {
       if (text.charAt(i) == '<' || text.charAt(i) == '>') {
-        Matcher matcher = BOUND.matcher(text.substring(i + 1));
+        Matcher matcher =
+            BOUND.matcher(text.substring(text.startsWith("=", i + 1) ? i + 2 : i + 1));
         read = matcher.matches() ? matcher : null;
         at = i;
       }
@@ -54,7 +55,12 @@ public final class ThresholdParser {
       throw wrong("be a metric, < or >, and a bound, such as p95(checkout) < 800 ms");
     }
     bound = read;
-    comparison = text.charAt(at) == '<' ? Comparison.BELOW : Comparison.ABOVE;
+    boolean orEqual = text.startsWith("=", at + 1);
+    if (text.charAt(at) == '<') {
+      comparison = orEqual ? Comparison.AT_MOST : Comparison.BELOW;
+    } else {
+      comparison = orEqual ? Comparison.AT_LEAST : Comparison.ABOVE;
+    }
     Matcher before = METRIC.matcher(text.substring(0, at));
     if (!before.matches()) {
       throw wrong("begin with a metric, such as p95(checkout), errorRate or throughput");
@@ -103,10 +109,15 @@ public final class ThresholdParser {
       }
       case "dropped" -> {
         check("%", Comparison.BELOW);
-        if (of != null) {
-          throw wrong("say no name behind dropped, which is of all loads");
-        }
-        yield new Metric.Dropped();
+        yield new Metric.Dropped(Optional.ofNullable(of));
+      }
+      case "failedTime" -> {
+        check("%", Comparison.BELOW);
+        yield new Metric.FailedTime(name());
+      }
+      case "slowdown" -> {
+        check("", Comparison.BELOW);
+        yield new Metric.Slowdown(selector());
       }
       case "throughput" -> {
         check("/s", comparison);
@@ -118,8 +129,8 @@ public final class ThresholdParser {
       }
       default ->
           throw wrong(
-              "look at p50, p95, p99.9, mean, max, errorRate, checkRate, throughput, dropped or"
-                  + " counter");
+              "look at p50, p95, p99.9, mean, max, errorRate, checkRate, throughput, dropped,"
+                  + " failedTime, slowdown or counter");
     };
   }
 
@@ -154,8 +165,8 @@ public final class ThresholdParser {
               ? "have a bound without a unit behind " + metric
               : "have a bound in %s behind %s".formatted(unit, metric));
     }
-    if (comparison != only) {
-      throw wrong("compare %s by %s".formatted(metric, only == Comparison.BELOW ? "<" : ">"));
+    if (comparison.isMinimum() != only.isMinimum()) {
+      throw wrong("compare %s by %s".formatted(metric, only.symbol()));
     }
   }
 

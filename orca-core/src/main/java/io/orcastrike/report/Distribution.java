@@ -94,6 +94,12 @@ public final class Distribution {
     return isEmpty() ? 0 : sum / count();
   }
 
+  /** Returns how many values are at least as large as the given one, to three digits. */
+  public long countFrom(long value) {
+    long lowest = value <= 0 ? 0 : histogram().lowestEquivalentValue(value);
+    return lowest == 0 ? count : count - Math.round(shareAtOrBelow(lowest - 1) * count);
+  }
+
   /** Returns the distribution of the values of both. */
   public Distribution plus(Distribution other) {
     if (isEmpty()) {

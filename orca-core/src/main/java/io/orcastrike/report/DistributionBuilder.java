@@ -29,6 +29,11 @@ public final class DistributionBuilder {
     collecting().recordValue(Math.max(0, value));
   }
 
+  /** Adds a value several times. */
+  public void record(long value, long times) {
+    collecting().recordValueWithCount(Math.max(0, value), times);
+  }
+
   /** Adds the values of a distribution. */
   public DistributionBuilder add(Distribution other) {
     if (!other.isEmpty()) {

@@ -12,7 +12,8 @@ import java.util.List;
  * @param drone its index in the team, from 0
  * @param name the display name
  * @param process the id of the drone process, new for each start
- * @param number identifies the interval within the process; all its parts share it
+ * @param number identifies the interval within the process; all its parts share it. It is negative
+ *     for the iterations that were cut off at the end of a grace period.
  * @param fromSecond of the run
  * @param toSecond of the run, exclusive
  * @param series the iterations and steps that ended

@@ -52,4 +52,9 @@ public record DroneResult(
     results = Map.copyOf(results);
     warnings = List.copyOf(warnings);
   }
+
+  /** Returns how late the drone was at a percentile, in microseconds: starts or wake-ups. */
+  public long lagMicros(double percent) {
+    return Math.max(lag.percentile(percent), probe.percentile(percent));
+  }
 }

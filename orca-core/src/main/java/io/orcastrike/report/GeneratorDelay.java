@@ -22,7 +22,10 @@ import java.util.Locale;
  * @param wakeUps microseconds that a thread woke late
  */
 public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
-  private static final long MAX_SILENT_MICROS = 5_000;
+  /** A 99th percentile of the delays up to this is normal on an idle machine. */
+  private static final Duration NORMAL = Duration.ofMillis(5);
+
+  private static final long MAX_SILENT_MICROS = 10_000;
 
   /** No delay is known, or the drone was never late. */
   public static final GeneratorDelay NONE =
@@ -67,26 +70,31 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
   }
 
   /**
-   * Returns a warning for each scenario where drone delay may exceed both 5 ms and a tenth of the
-   * 95th percentile.
+   * Returns a warning for each scenario where the estimated drone delay exceeds both 10 ms and a
+   * tenth of the 95th percentile. The estimate allows for one unusually late wake-up and counts the
+   * others at their mean.
    *
    * @param maxLag delays up to this limit cause no warnings
    */
   public List<String> warnings(List<SeriesStats> all, Duration maxLag) {
     List<String> warnings = new ArrayList<>();
-    if (isWithin(maxLag)) {
+    if (isWithin(maxLag) || isWithin(NORMAL)) {
       return warnings;
     }
     for (SeriesStats series : all) {
       SeriesKey key = series.key();
       if (key.isIteration() && key.outcome() == Outcome.SUCCEEDED && !key.warmUp()) {
         long p95 = series.response().percentile(95);
-        long own = Math.min(p95, micros(series, 95, all));
+        long estimate =
+            lateStart(series.response(), series.service(), 95)
+                + wakeUps.percentile(95)
+                + Math.round((stepsOf(key, all) - 1) * wakeUps.mean());
+        long own = Math.min(p95, estimate);
         if (own > MAX_SILENT_MICROS && own > p95 / 10) {
           warnings.add(
               String.format(
                   Locale.ROOT,
-                  "%s: p95 %,d ms, up to %,d of it the generator's",
+                  "%s: p95 is %,d ms, including about %,d ms of generator lag",
                   key.scenario(),
                   Math.round(p95 / 1e3),
                   Math.round(own / 1e3)));

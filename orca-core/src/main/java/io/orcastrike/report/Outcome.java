@@ -4,8 +4,8 @@ package io.orcastrike.report;
 public enum Outcome {
   /** Its code returned. */
   SUCCEEDED,
-  /** Its code threw, a requirement failed, or it was cut off at the end of the grace period. */
+  /** Its code threw, a requirement failed, or it was stuck when the grace period ended. */
   FAILED,
-  /** The run was aborted, or the drone lost its lease, while it ran. */
+  /** It was still making progress when the grace period ended, or the load was aborted. */
   INTERRUPTED
 }

@@ -14,6 +14,7 @@ import java.util.List;
  * @param state what the run is doing
  * @param steering how it is steered
  * @param totals up to now
+ * @param rates the averages up to now
  * @param series so far, excluding warm-up
  * @param recent the last seconds that all drones have covered, latest last; at most 60
  * @param oldestRunning the age of the longest-running iteration
@@ -30,6 +31,7 @@ public record Progress(
     State state,
     Steering steering,
     Totals totals,
+    Rates rates,
     List<SeriesStats> series,
     List<Interval> recent,
     Duration oldestRunning,

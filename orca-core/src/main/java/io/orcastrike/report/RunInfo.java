@@ -23,7 +23,7 @@ import java.util.Map;
  * @param parameters as given
  * @param tags as given, for finding runs again
  * @param note free text, as given
- * @param maxLag drone delays are ignored if their 99th percentile is at most this
+ * @param maxLag drone delays up to this are ignored
  * @param drones the team's names, in order
  * @param orcaVersion of the leader
  * @param javaVersion of the leader

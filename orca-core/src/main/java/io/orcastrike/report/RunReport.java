@@ -15,11 +15,13 @@ import java.util.Optional;
  *
  * @param info what was run
  * @param verdict the first that applies
- * @param reasons for a verdict other than passed, in plain words
+ * @param reasons why the run did not pass, and the warnings that belong beside the verdict
+ * @param invalid why the load differed from the plan; empty if it did not
  * @param elapsed from the start of the load to its end
  * @param complete whether all data of all drones has arrived and their totals agree
  * @param totals of the whole run
  * @param workloads totals by workload
+ * @param rates the averages of the measured load
  * @param series by workload, scenario, step and outcome; warm-up has series of its own
  * @param thresholds in the order of the plan
  * @param errors most frequent first, at most 100 groups
@@ -40,10 +42,12 @@ public record RunReport(
     RunInfo info,
     Verdict verdict,
     List<String> reasons,
+    List<String> invalid,
     Duration elapsed,
     boolean complete,
     Totals totals,
     Map<String, Totals> workloads,
+    Rates rates,
     List<SeriesStats> series,
     List<ThresholdResult> thresholds,
     List<ErrorGroup> errors,
@@ -62,6 +66,7 @@ public record RunReport(
   /** Copies the collections. */
   public RunReport {
     reasons = List.copyOf(reasons);
+    invalid = List.copyOf(invalid);
     workloads = inOrder(workloads);
     series = List.copyOf(series);
     thresholds = List.copyOf(thresholds);
@@ -81,6 +86,11 @@ public record RunReport(
 
   private static <V> Map<String, V> inOrder(Map<String, V> map) {
     return Collections.unmodifiableMap(new LinkedHashMap<>(map));
+  }
+
+  /** Returns the warnings that are not already among the reasons. */
+  public List<String> otherWarnings() {
+    return warnings.stream().filter(warning -> !reasons.contains(warning)).toList();
   }
 
   /** Returns the same report with these warnings instead of its own. */
@@ -109,6 +119,7 @@ public record RunReport(
         .info(info)
         .verdict(verdict)
         .elapsed(Duration.ZERO)
-        .totals(Totals.ZERO);
+        .totals(Totals.ZERO)
+        .rates(Rates.NONE);
   }
 }

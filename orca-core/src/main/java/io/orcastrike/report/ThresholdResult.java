@@ -29,7 +29,11 @@ public record ThresholdResult(
     OptionalLong firstBreach,
     String explanation) {
 
-  private static final Pattern UNIT = Pattern.compile("[<>] \\S+? ?(ms|%|/s)(?: |$)");
+  private static final int MAX_DIGITS = 9;
+  private static final Pattern UNIT = Pattern.compile("[<>]=? \\S+? ?(ms|%|/s)(?: |$)");
+
+  /** Matches the last operator, since the name of a sub-step contains one too. */
+  private static final Pattern MINIMUM = Pattern.compile(" >=? [^<>]*$");
 
   /** The outcome of a threshold. */
   public enum State {
@@ -54,10 +58,20 @@ public record ThresholdResult(
     return matcher.find() ? matcher.group(1) : "";
   }
 
-  /** Returns a value to three digits, in the unit of the bound, such as {@code 17.4 ms}. */
+  /**
+   * Returns a value in the unit of the bound, such as {@code 17.4 ms}. It has three digits, or as
+   * many as it takes to tell it from the bound.
+   */
   public String text(double value) {
     String unit = unit();
-    String number = threeDigits(unit.equals("%") ? value * 100 : value);
+    double scale = unit.equals("%") ? 100 : 1;
+    int digits = 3;
+    while (digits < MAX_DIGITS
+        && value != bound
+        && round(value * scale, digits).equals(round(bound * scale, digits))) {
+      digits++;
+    }
+    String number = round(value * scale, digits);
     return unit.isEmpty() || unit.equals("/s") ? number + unit : number + " " + unit;
   }
 
@@ -69,19 +83,19 @@ public record ThresholdResult(
     return state == State.NO_DATA ? "no data" : "over " + text(bound);
   }
 
-  private static String threeDigits(double value) {
-    if (Math.abs(value) >= 99.95 || value == 0) {
+  private static String round(double value, int digits) {
+    if (Math.abs(value) >= Math.pow(10, digits - 1) - 0.05 || value == 0) {
       return String.format(Locale.ROOT, "%,.0f", value).replace(',', ' ');
     }
     return new BigDecimal(value)
-        .round(new MathContext(3, RoundingMode.HALF_UP))
+        .round(new MathContext(digits, RoundingMode.HALF_UP))
         .stripTrailingZeros()
         .toPlainString();
   }
 
   /** Tells whether the bound is one that the value must stay above. */
   public boolean isMinimum() {
-    return expression.contains(" > ");
+    return MINIMUM.matcher(expression).find();
   }
 
   /**
@@ -101,12 +115,15 @@ public record ThresholdResult(
     if (margin().isEmpty()) {
       return "";
     }
+    if (observed.getAsDouble() == bound) {
+      return "equal to the bound";
+    }
     double margin = margin().getAsDouble();
     if (margin < -1 && !isMinimum()) {
-      return threeDigits(1 - margin) + " times the bound";
+      return round(1 - margin, 3) + " times the bound";
     }
     double percent = Math.abs(margin) * 100;
-    String amount = threeDigits(percent < 9.95 ? percent : Math.rint(percent)) + " %";
+    String amount = round(percent < 9.95 ? percent : Math.rint(percent), 3) + " %";
     if (margin >= 0) {
       return "margin " + amount;
     }

@@ -16,9 +16,9 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param planned due in the whole plan; with users, as many as were started or dropped
  * @param started begun
  * @param succeeded whose code returned
- * @param failed whose code threw, or which were cut off at the end of the grace period
- * @param interrupted which ran when the run was aborted or a drone lost its lease, or when a lost
- *     drone was last heard
+ * @param failed whose code threw, or which were stuck when the grace period ended
+ * @param interrupted which were still running when the grace period ended, the run was aborted, a
+ *     drone lost its lease, or a lost drone was last heard
  * @param dropped due, and not begun
  * @param notReached not yet due when the run ended
  * @param undelivered planned for a lost drone, with unknown outcome

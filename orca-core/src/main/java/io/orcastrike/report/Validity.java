@@ -31,8 +31,11 @@ public enum Validity {
       case USAGE, NO_QUORUM, NOT_PREPARED -> NO_LOAD;
       case INTERNAL_ERROR, NOT_COMPLETED, INTERRUPTED, TERMINATED ->
           report.series().isEmpty() ? NO_LOAD : PARTIAL;
-      case INVALID -> isDecided(report) ? NOT_AS_PLANNED : UNDECIDED;
+      case INVALID -> report.invalid().isEmpty() && !isDecided(report) ? UNDECIDED : NOT_AS_PLANNED;
       case PASSED, FAILED, INCONCLUSIVE -> {
+        if (!report.invalid().isEmpty()) {
+          yield NOT_AS_PLANNED;
+        }
         if (!isComplete(report)) {
           yield INCOMPLETE;
         }

@@ -81,6 +81,7 @@ class ArchitectureTest {
             "core",
             "core.bundle",
             "core.drone",
+            "core.internal.verdict",
             "core.leader",
             "core.load",
             "core.metrics",
@@ -147,6 +148,20 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAPackage(leader)
+        .check(classes);
+  }
+
+  @Test
+  void metricsKnowNothingOfThresholdsOrVerdicts() {
+    noClasses()
+        .that()
+        .resideInAPackage("io.orcastrike.core.metrics..")
+        .should()
+        .dependOnClassesThat(
+            resideInAPackage("io.orcastrike.core.internal.verdict..")
+                .or(
+                    nameMatching(
+                        "io\\.orcastrike\\.(api|report)\\.(Threshold|ThresholdResult|Metric|Verdict)(\\$.*)?")))
         .check(classes);
   }
 

@@ -46,7 +46,13 @@ public record SimulatedBalance(long planned, List<Totals> drones) {
     PlanOverrides shape = new PlanOverrides(0, 1, Optional.empty());
     RunPlan steered =
         RunPlan.of(plan, shape, SimulatedBalance.class.getClassLoader()).steered(time);
-    IterationBalance balance = new IterationBalance(steered, told, lasts, losses);
+    IterationBalance balance =
+        new IterationBalance(
+            steered,
+            told,
+            i -> lasts.containsKey(i) && lasts.get(i).sums().equals(told.get(i).build()),
+            lasts,
+            losses);
     return new SimulatedBalance(
         steered.schedules().getFirst().planned().orElseThrow(),
         IntStream.range(0, told.size()).mapToObj(balance::drone).toList());

@@ -12,7 +12,16 @@ import org.junit.jupiter.api.Test;
 
 class ThresholdParserTest {
   private static final List<String> NAMES =
-      List.of("checkout", "a b", "(a)", "x) < 5 ms", "p95", "stepping", "a < b", "ü, or abort");
+      List.of(
+          "checkout",
+          "a b",
+          "(a)",
+          "x) < 5 ms",
+          "p95",
+          "stepping",
+          "a < b",
+          "a >= 1",
+          "ü, or abort");
 
   @Test
   void readsWhateverAThresholdWrites() {
@@ -40,6 +49,13 @@ class ThresholdParserTest {
         Metric.throughput().above(perSecond(1.5)),
         Metric.throughput(name).below(perSecond(1_000_000)),
         Metric.dropped().below(0.5),
+        Metric.dropped(name).below(0.5),
+        Metric.errorRate(name).step(name).atMost(1),
+        Metric.checkRate(name).atLeast(0),
+        Metric.failedTime(name).below(0.2),
+        Metric.failedTime(name).atMost(1),
+        Metric.slowdown().below(2),
+        Metric.slowdown(name).below(1.5),
         Metric.counter(name).above(-5),
         Metric.counter(name).below(1e15),
         Metric.percentileOf(name, 90).above(0.25),
@@ -62,6 +78,8 @@ class ThresholdParserTest {
         .isEqualTo(Metric.p95("checkout").below(Duration.ofMillis(800)));
     assertThat(ThresholdParser.parse("  errorRate <1% over 1m or abort "))
         .isEqualTo(Metric.errorRate().below(0.01).over(Duration.ofMinutes(1)).abort());
+    assertThat(ThresholdParser.parse("errorRate<=100%")).isEqualTo(Metric.errorRate().atMost(1));
+    assertThat(ThresholdParser.parse("p95 <= 800 ms")).hasToString("p95 <= 800 ms");
     assertThat(ThresholdParser.parse("throughput > 100 /s"))
         .isEqualTo(Metric.throughput().above(perSecond(100)));
     assertThat(ThresholdParser.parse("p99 including failures < 2s"))
@@ -71,7 +89,7 @@ class ThresholdParserTest {
   @Test
   void saysWhatIsWrong() {
     refused("", "be a metric, < or >, and a bound, such as p95(checkout) < 800 ms");
-    refused("p95 <= 800 ms", "be a metric, < or >, and a bound");
+    refused("p95 =< 800 ms", "begin with a metric");
     refused("p95 = 800 ms", "be a metric, < or >, and a bound");
     refused("p95 < fast", "be a metric, < or >, and a bound");
     refused("p95 < 800 ms sometimes", "be a metric, < or >, and a bound");
@@ -89,7 +107,11 @@ class ThresholdParserTest {
     refused("checkRate(ok) < 99 %", "compare checkRate by >");
     refused("throughput > 100", "have a bound in /s behind throughput");
     refused("counter(a) > 1 ms", "have a bound without a unit behind counter");
-    refused("dropped(a) < 1 %", "say no name behind dropped");
+    refused("errorRate >= 1 %", "compare errorRate by <");
+    refused("failedTime < 20 %", "say of what, as in failedTime(name)");
+    refused("failedTime(a) > 20 %", "compare failedTime by <");
+    refused("slowdown < 2 s", "have a bound without a unit behind slowdown");
+    refused("slowdown > 2", "compare slowdown by <");
     refused("errorRate including failures < 1 %", "include failures only where");
   }
 

@@ -17,7 +17,7 @@ class GeneratorDelayTest {
   @Test
   void warnsWithRoundedTimes() {
     assertThat(delay.warnings(series, Duration.ofMillis(10)))
-        .containsExactly("checkout: p95 24 ms, up to 12 of it the generator's");
+        .containsExactly("checkout: p95 is 24 ms, including about 12 ms of generator lag");
   }
 
   @Test

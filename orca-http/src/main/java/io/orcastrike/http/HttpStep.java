@@ -68,6 +68,8 @@ final class HttpStep {
     Http http = call.user().http();
     if (http.settings().parts()) {
       exchange.parts().recordTo(iteration, http.names(name));
+    } else if (exchange.parts().waited()) {
+      exchange.parts().recordWaitTo(iteration, http.names(name));
     }
     if (exchange.parts().retries() > 0) {
       iteration.count("http retries", exchange.parts().retries());

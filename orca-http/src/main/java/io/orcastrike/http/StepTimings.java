@@ -46,9 +46,19 @@ final class StepTimings {
     return retries;
   }
 
+  /** Tells whether the step had to wait for a connection. */
+  boolean waited() {
+    return wait >= 0;
+  }
+
+  /** Records the wait for a connection, if there was one. */
+  void recordWaitTo(Iteration it, PartNames names) {
+    record(it, names.waiting(), wait);
+  }
+
   /** Records the phases that occurred. */
   void recordTo(Iteration it, PartNames names) {
-    record(it, names.waiting(), wait);
+    recordWaitTo(it, names);
     record(it, names.connect(), connect);
     record(it, names.tls(), tls);
     record(it, names.send(), send);
@@ -79,7 +89,7 @@ final class StepTimings {
 
     static PartNames of(String step) {
       return new PartNames(
-          step + PART + "wait",
+          step + PART + Iteration.POOL_WAIT,
           step + PART + "connect",
           step + PART + "TLS",
           step + PART + "send",

@@ -130,8 +130,8 @@ class ConnectionUseTest {
       waiting.join();
 
       assertThat(held.get().text()).isEqualTo("held");
-      assertThat(one.steps()).doesNotContain("GET /held > wait");
-      assertThat(other.steps()).startsWith("GET /", "GET / > wait");
+      assertThat(one.steps()).doesNotContain("GET /held > pool wait");
+      assertThat(other.steps()).startsWith("GET /", "GET / > pool wait");
       assertThat(http.openConnections()).isEqualTo(1);
     }
   }

@@ -1,6 +1,7 @@
 package io.orcastrike.junit;
 
 import static io.orcastrike.api.LoadProfile.iterations;
+import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.testkit.OrcaAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,6 +16,7 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.core.Orca;
+import io.orcastrike.report.Distribution;
 import io.orcastrike.report.RunReport;
 import io.orcastrike.report.SeriesKey;
 import io.orcastrike.report.SeriesStats;
@@ -63,12 +65,31 @@ class BadInputTest {
     RunReport report =
         LoadTestRunner.run(Truth.runAnywhere(plan(load, it -> never.await()).build()));
 
-    assertThat(report).isBalanced().isComplete().hasError("cut at the end of its grace");
-    assertThat(report).failed().isEqualTo(50);
+    assertThat(report).isBalanced().isComplete().hasVerdict(Verdict.FAILED);
+    assertThat(report).hasError("still running at the end of the grace period");
+    // Without a step or a success to compare with, only the oldest are known to have failed.
+    assertThat(report).failed().isPositive();
+    assertThat(report.totals().failed() + report.totals().interrupted()).isEqualTo(50);
     assertThat(report.elapsed()).isBetween(Duration.ofMillis(1_500), Duration.ofSeconds(4));
-    SeriesStats cut = report.series().get(0);
-    assertThat(cut.response().min()).as("cut - due").isGreaterThanOrEqualTo(500_000);
-    assertThat(cut.response().max()).as("cut - due").isGreaterThanOrEqualTo(1_450_000);
+    Distribution cut =
+        report.series().stream()
+            .map(SeriesStats::response)
+            .reduce(Distribution.EMPTY, Distribution::plus);
+    assertThat(cut.min()).as("cut - due").isGreaterThanOrEqualTo(500_000);
+    assertThat(cut.max()).as("cut - due").isGreaterThanOrEqualTo(1_450_000);
+  }
+
+  @Test
+  void failsEveryIterationWhoseStepOutlastsTheGracePeriod() throws Exception {
+    CountDownLatch never = new CountDownLatch(1);
+    LoadProfile load = users(50).hold(Duration.ofSeconds(2)).grace(Duration.ofMillis(500));
+    Plan plan = plan(load, it -> it.step("call", () -> never.await())).build();
+
+    RunReport report = LoadTestRunner.run(Truth.runAnywhere(plan));
+
+    assertThat(report).isBalanced().isComplete().hasVerdict(Verdict.FAILED);
+    assertThat(report).hasError("no answer during the whole grace period");
+    assertThat(report).failed().isEqualTo(50);
   }
 
   @Test

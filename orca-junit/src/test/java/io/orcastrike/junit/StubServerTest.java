@@ -65,7 +65,7 @@ class StubServerTest {
       client.call();
 
       List<StubServer.Request> log = server.log();
-      long first = log.get(0).arrivedNanos();
+      long first = log.stream().mapToLong(StubServer.Request::arrivedNanos).min().orElseThrow();
       assertThat(log)
           .allMatch(request -> request.repliedNanos().orElseThrow() - first >= end.toNanos());
       assertThat(log.get(2).repliedNanos().orElseThrow() - log.get(2).arrivedNanos())

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.ArrivalRate.WhenFull;
 import io.orcastrike.api.Plan;
 import io.orcastrike.report.RunReport;
+import io.orcastrike.report.ThresholdResult;
 import io.orcastrike.report.Verdict;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.testkit.StubClient;
@@ -88,8 +89,11 @@ class TrustTest {
 
     assertThat(report)
         .hasVerdict(Verdict.INVALID)
-        .hasReason("threshold p95(burn) < 250 ms is undecided")
+        .hasReason("give the drones more processor time")
         .isBalanced();
+    assertThat(report.thresholds().getFirst())
+        .extracting(ThresholdResult::expression, ThresholdResult::state)
+        .containsExactly("p95(burn) < 250 ms", ThresholdResult.State.UNDECIDED);
   }
 
   @Test
@@ -103,7 +107,10 @@ class TrustTest {
 
     RunReport report = LoadTestRunner.run(Truth.run(plan).clock(new LateClock()));
 
-    assertThat(report).hasVerdict(Verdict.INVALID).hasReason("since the generator was late");
+    assertThat(report)
+        .hasVerdict(Verdict.INVALID)
+        .hasReason("threshold p95(nothing) < 100 ms is undecided")
+        .hasReason("the generator was up to ");
     assertThat(report).isBalanced().started().isEqualTo(400);
   }
 

@@ -15,6 +15,7 @@ import io.orcastrike.report.LockedFile;
 import io.orcastrike.report.Outcome;
 import io.orcastrike.report.Progress;
 import io.orcastrike.report.ProgressBuilder;
+import io.orcastrike.report.Rates;
 import io.orcastrike.report.RunInfo;
 import io.orcastrike.report.RunReport;
 import io.orcastrike.report.SeriesKey;
@@ -91,6 +92,7 @@ public final class SampleReports {
                 : Progress.State.FINISHING)
         .steering(Progress.Steering.PLANNED)
         .totals(report.totals())
+        .rates(report.rates())
         .series(report.series().stream().filter(series -> !series.key().warmUp()).toList())
         .recent(recent.subList(Math.max(0, recent.size() - 60), recent.size()))
         .oldestRunning(Duration.ofMillis(7))
@@ -115,12 +117,24 @@ public final class SampleReports {
     /** Succeeded iterations of a scenario. */
     private static final int EACH = 1_000;
 
+    private Rates rates() {
+      Totals totals = totals(1);
+      double time = seconds;
+      return new Rates(
+          time,
+          Map.of(name, time),
+          totals.planned() / time,
+          totals.started() / time,
+          totals.succeeded() / time);
+    }
+
     RunReport report(Verdict verdict, List<String> reasons) {
       boolean began = drones > 0;
       return RunReport.builder(info(), verdict)
           .reasons(reasons)
           .elapsed(Duration.ofMillis(seconds * 1_000L + 7))
           .complete(began)
+          .rates(began ? rates() : Rates.NONE)
           .totals(totals(1))
           .workloads(began ? Map.of(name, totals(1)) : Map.of())
           .series(IntStream.range(0, scenarios).boxed().flatMap(i -> series(i).stream()).toList())
@@ -219,7 +233,7 @@ public final class SampleReports {
     }
 
     private ErrorGroup error(int kind) {
-      ErrorKey key = new ErrorKey(name, name, name + kind, 503, name);
+      ErrorKey key = new ErrorKey(name + "-0", name, name + kind, 503, name);
       return new ErrorGroup(key, 1, 1, 9, List.of(name + " " + kind), name);
     }
 

@@ -170,12 +170,7 @@ public final class FindCommand implements Callable<Integer> {
       throw TestErrorExplainer.of(test, e);
     }
     TrialRunner trials =
-        new TrialRunner(
-            console,
-            output,
-            new TrialEvaluator(arrivals(plan), first.settle()),
-            first.settle(),
-            files);
+        new TrialRunner(console, output, new TrialEvaluator(arrivals(plan)), first.settle(), files);
     trials.run(
         search,
         (rate, to) -> {

@@ -12,8 +12,7 @@ public final class ValidityOptions {
       names = "--max-lag",
       paramLabel = "TIME",
       description =
-          "Accept measured times as they are if the drones' p99 lag is at most this; by"
-              + " default the delay that lag may have added is taken into account.")
+          "Ignore delays of the drones up to this; by default every delay is taken into account.")
   @Nullable Duration maxLag;
 
   void applyTo(Orca.Builder builder) {

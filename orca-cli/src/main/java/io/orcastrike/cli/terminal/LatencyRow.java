@@ -1,6 +1,7 @@
 package io.orcastrike.cli.terminal;
 
 import io.orcastrike.report.Distribution;
+import io.orcastrike.report.Rates;
 import io.orcastrike.report.RunReport;
 import io.orcastrike.report.format.StepSummary;
 import java.util.ArrayList;
@@ -13,19 +14,19 @@ import java.util.stream.DoubleStream;
 /**
  * The summary table's lines for one scenario or step.
  *
- * @param seconds that the load lasted
+ * @param rates of the run
  */
-record LatencyRow(StepSummary summary, double seconds) {
+record LatencyRow(StepSummary summary, Rates rates) {
   private static final double[] PERCENTS = {50, 90, 95, 99, 99.9, 100};
   private static final double SAME_SHARE = 0.1;
   private static final long SAME_MICROS = 1_000;
 
   /** Returns a row per scenario, each followed by its steps. Omits sub-steps. */
   static List<LatencyRow> of(RunReport report) {
-    double seconds = Math.max(1e-3, report.elapsed().toNanos() / 1e9);
+
     return StepSummary.of(report.series()).stream()
         .filter(summary -> !summary.isPart())
-        .map(summary -> new LatencyRow(summary, seconds))
+        .map(summary -> new LatencyRow(summary, report.rates()))
         .toList();
   }
 
@@ -73,7 +74,7 @@ record LatencyRow(StepSummary summary, double seconds) {
     long count = summary.count();
     List<String> cells = new ArrayList<>(List.of(name, kind));
     cells.add(first ? TerminalText.count(count) : "");
-    cells.add(first ? TerminalText.threeDigits(count / seconds) : "");
+    cells.add(first ? TerminalText.threeDigits(rates.perSecond(summary.workload(), count)) : "");
     cells.add(
         first ? TerminalText.percent(count == 0 ? 0 : (double) summary.failed() / count) : "");
     for (double percent : PERCENTS) {

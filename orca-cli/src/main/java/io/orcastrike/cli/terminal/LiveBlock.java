@@ -83,7 +83,7 @@ public final class LiveBlock {
   private String load() {
     TerminalLine line = new TerminalLine(capabilities, width).label("load");
     line.add("target %s/s".formatted(TerminalText.rate(now.target())));
-    line.add("   achieved %s/s".formatted(TerminalText.rate(now.achieved())));
+    line.add("   started %s/s".formatted(TerminalText.rate(now.started())));
     line.add("   in flight %s".formatted(TerminalText.count(now.inFlight())));
     if (progress.oldestRunning().compareTo(Duration.ofSeconds(5)) >= 0) {
       line.add(
@@ -207,7 +207,7 @@ public final class LiveBlock {
     if (slowest.isEmpty()) {
       return "";
     }
-    double seconds = Math.max(1, progress.elapsed().toMillis() / 1e3);
+
     TerminalLine line = new TerminalLine(capabilities, width).label("slowest");
     String separator = "";
     for (SeriesStats series : slowest) {
@@ -218,7 +218,8 @@ public final class LiveBlock {
                   separator,
                   TerminalText.brief(name, 24),
                   millis(series.judged(), 99),
-                  TerminalText.threeDigits(series.count() / seconds));
+                  TerminalText.threeDigits(
+                      progress.rates().perSecond(series.key().workload(), series.count())));
       if (!line.fits(piece)) {
         break; // do not skip to a faster one that fits
       }

@@ -55,11 +55,11 @@ public final class ProgressLog implements ResultSink {
   static String line(Progress progress) {
     ProgressSummary now = new ProgressSummary(progress);
     Distribution response = now.response();
-    return "t=%ss target=%s/s achieved=%s/s err=%s%% p50=%s p95=%s p99=%s thresholds=%s/%s drones=%s/%s valid=%s%s"
+    return "t=%ss target=%s/s started=%s/s err=%s%% p50=%s p95=%s p99=%s thresholds=%s/%s drones=%s/%s valid=%s%s"
         .formatted(
             progress.elapsed().toSeconds(),
             rate(now.target()),
-            rate(now.achieved()),
+            rate(now.started()),
             String.format(Locale.ROOT, "%.2f", now.errorRate() * 100),
             millis(response, 50),
             millis(response, 95),

@@ -22,7 +22,7 @@ record ProgressSummary(Progress progress) {
     return last(interval -> (double) interval.target() / interval.seconds());
   }
 
-  double achieved() {
+  double started() {
     return last(interval -> (double) interval.started() / interval.seconds());
   }
 

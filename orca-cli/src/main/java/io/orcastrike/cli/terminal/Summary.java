@@ -1,11 +1,11 @@
 package io.orcastrike.cli.terminal;
 
 import io.orcastrike.report.Delivery;
+import io.orcastrike.report.Rates;
 import io.orcastrike.report.RunReport;
 import io.orcastrike.report.ThresholdResult;
 import io.orcastrike.report.Totals;
 import io.orcastrike.report.Verdict;
-import io.orcastrike.report.format.AverageRates;
 import io.orcastrike.report.format.NumberFormatter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -89,12 +89,14 @@ public final class Summary {
           threshold.firstBreach().isPresent()
               ? "first broken at " + NumberFormatter.clock(threshold.firstBreach().getAsLong())
               : "";
+      boolean isReason =
+          report.reasons().stream().anyMatch(reason -> reason.contains(threshold.expression()));
       table.row(
           report.verdict() == Verdict.INVALID ? TextStyle.DIM : judged.paint(),
           judged.mark(capabilities),
           capabilities.brief(threshold.expression(), 72),
           judged.observed(),
-          joined(threshold.marginText(), breach, threshold.explanation()));
+          joined(threshold.marginText(), breach, isReason ? "" : threshold.explanation()));
     }
     lines.addAll(table.lines());
   }
@@ -120,20 +122,23 @@ public final class Summary {
     if (!rest.isEmpty()) {
       lines.add("  " + String.join("  ", rest));
     }
-    AverageRates.of(report).ifPresent(this::addRates);
+    if (report.rates().seconds() > 0) {
+      addRates(report.rates());
+    }
   }
 
-  private void addRates(AverageRates rates) {
+  private void addRates(Rates rates) {
     lines.add(
-        "  target %s/s  achieved %s/s, on average over %s s"
+        "  planned %s/s  started %s/s  throughput %s/s, over %s s of measured load"
             .formatted(
-                TerminalText.rate(round(rates.target())),
-                TerminalText.rate(round(rates.achieved())),
+                TerminalText.rate(round(rates.planned())),
+                TerminalText.rate(round(rates.started())),
+                TerminalText.rate(round(rates.throughput())),
                 TerminalText.threeDigits(rates.seconds())));
   }
 
   private static double round(double rate) {
-    return Math.round(rate * 10) / 10.0;
+    return rate < 1 ? rate : Math.round(rate * 10) / 10.0;
   }
 
   private static void addCount(List<String> to, String name, long count) {
@@ -178,7 +183,7 @@ public final class Summary {
   }
 
   private void addWarnings(List<String> others) {
-    List<String> all = new ArrayList<>(report.warnings());
+    List<String> all = new ArrayList<>(report.otherWarnings());
     all.addAll(others);
     if (all.isEmpty()) {
       return;

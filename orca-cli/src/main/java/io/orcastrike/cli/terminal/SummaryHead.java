@@ -54,8 +54,7 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
     }
     long complete =
         report.drones().stream().filter(drone -> drone.state() == State.COMPLETE).count();
-    long lag =
-        report.drones().stream().mapToLong(drone -> drone.lag().percentile(99)).max().orElse(0);
+    long lag = report.drones().stream().mapToLong(drone -> drone.lagMicros(99)).max().orElse(0);
     DroneHealth worst =
         report.drones().stream()
             .map(DroneResult::health)

@@ -25,13 +25,13 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
     if (report.errors().isEmpty()) {
       return List.of();
     }
-    TextTable table = new TextTable(capabilities, "count", "share", "seen", "where").left(2, 3);
-    long ended = Math.max(1, report.totals().ended());
+    TextTable table = new TextTable(capabilities, "count", "of calls", "seen", "where").left(2, 3);
+
     for (ErrorGroup group : report.errors().stream().limit(MAX_ERRORS).toList()) {
       table.row(
           TextStyle.PLAIN,
           TerminalText.count(group.count()),
-          TerminalText.percent((double) group.count() / ended),
+          TerminalText.percent(group.share(report.series())),
           NumberFormatter.clock(group.firstSecond())
               + "-"
               + NumberFormatter.clock(group.lastSecond()),
@@ -109,8 +109,8 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
           drone.state() == DroneResult.State.COMPLETE ? TextStyle.PLAIN : TextStyle.BAD,
           capabilities.brief(drone.name(), MAX_NAME),
           TerminalText.count(drone.totals().started()),
-          TerminalText.millis(drone.lag().percentile(99)),
-          TerminalText.millis(drone.lag().max()),
+          TerminalText.millis(drone.lagMicros(99)),
+          TerminalText.millis(drone.lagMicros(100)),
           TerminalText.percent(drone.health().cpuShare()),
           TerminalText.percent(drone.health().gcShare()),
           drone.state() == DroneResult.State.COMPLETE ? "" : "its data is not complete");
@@ -130,7 +130,7 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
         : report.drones().stream()
             .sorted(
                 Comparator.comparing(DroneResult::state, Comparator.reverseOrder())
-                    .thenComparingLong(drone -> -drone.lag().percentile(99)))
+                    .thenComparingLong(drone -> -drone.lagMicros(99)))
             .limit(MAX_DRONES)
             .toList();
   }

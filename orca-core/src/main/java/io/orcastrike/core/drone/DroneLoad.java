@@ -7,13 +7,13 @@ import io.orcastrike.core.load.RunPlan;
 import io.orcastrike.core.load.Schedule;
 import io.orcastrike.core.load.SteeredTime;
 import io.orcastrike.core.recorder.MetricsRecorder;
-import io.orcastrike.report.Outcome;
 import io.orcastrike.spi.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * One drone's share of a run's load. Each workload ends by itself after its duration and grace
@@ -64,15 +64,14 @@ public final class DroneLoad {
       MetricsRecorder recorder) {
     this.partition = partition;
     this.assignments = new AssignmentTable(partition.of());
-    long warmUpEnd = t0;
+    long warmUp = Long.MAX_VALUE;
     for (Schedule schedule : plan.schedules()) {
       if (schedule.includes(partition)) {
         parts.add(new Part(new WorkloadRun(schedule, partition, clock, lease, t0, recorder)));
       }
-      long warmUp = schedule.profile().bounds().warmUp().toNanos();
-      warmUpEnd = Math.max(warmUpEnd, t0 + warmUp);
+      warmUp = Math.min(warmUp, schedule.profile().bounds().warmUp().toNanos());
     }
-    this.probe = new TimerProbe(clock, recorder, warmUpEnd);
+    this.probe = new TimerProbe(clock, recorder, t0 + warmUp);
   }
 
   /** Starts the drivers. No iteration starts before the run does. */
@@ -130,6 +129,7 @@ public final class DroneLoad {
    * @param now in nanoseconds of the clock
    */
   public void tick(long now) {
+    probe.recordOverdue(now);
     parts.forEach(part -> tick(part, now));
     if (isDone()) {
       probe.stop();
@@ -149,17 +149,16 @@ public final class DroneLoad {
     }
     if (aborted) {
       part.run.inFlight().close();
-      cut(part, Outcome.INTERRUPTED, "", now);
+      cut(part, IterationRun::abort, now);
     } else if (part.stoppedAt != 0 && now - part.stoppedAt >= grace(part)) {
-      String reason = "cut at the end of its grace of %s ms".formatted(grace(part) / 1_000_000);
-      cut(part, Outcome.FAILED, reason, now);
+      cut(part, iteration -> iteration.cutOff(part.stoppedAt), now);
     }
     boolean endless = part.cutAt != 0 && now - part.cutAt >= MAX_UNWINDING;
     part.done = part.stoppedAt != 0 && (endless || part.run.inFlight().isEmpty());
   }
 
-  private static void cut(Part part, Outcome outcome, String reason, long now) {
-    part.run.inFlight().cut(outcome, reason);
+  private static void cut(Part part, Consumer<IterationRun> cut, long now) {
+    part.run.inFlight().running().forEach(cut);
     if (part.cutAt == 0) {
       part.cutAt = now;
     }
@@ -206,6 +205,14 @@ public final class DroneLoad {
       }
     }
     return endless;
+  }
+
+  /** Returns, by workload, when the last iteration could start, in microseconds of the run. */
+  public Map<String, Long> stoppedMicros() {
+    Map<String, Long> stopped = new TreeMap<>();
+    parts.forEach(
+        part -> stopped.put(name(part), Math.max(0, part.stoppedAt - part.run.t0()) / 1_000));
+    return stopped;
   }
 
   /** Returns, by workload, how many of this drone's iterations were never due. */

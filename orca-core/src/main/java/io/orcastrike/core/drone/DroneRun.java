@@ -5,7 +5,6 @@ import io.orcastrike.core.load.LoadChange;
 import io.orcastrike.core.load.Partition;
 import io.orcastrike.core.metrics.CountAggregator;
 import io.orcastrike.core.metrics.MetricsSnapshot;
-import io.orcastrike.core.metrics.RunAggregator;
 import io.orcastrike.core.protocol.Effect;
 import io.orcastrike.core.protocol.FinalReportBuilder;
 import io.orcastrike.core.protocol.Loss;
@@ -50,8 +49,7 @@ final class DroneRun {
     this.clock = clock;
     this.t0 = begin.t0();
     this.lease = new Lease(clock, begin.leaseUntil());
-    this.recorder =
-        new MetricsRecorder(t0, RunAggregator.namesOf(test.plan().plan()), test.errors());
+    this.recorder = new MetricsRecorder(t0, test.plan().thresholdNames(), test.errors());
     this.load = TestCodeRunner.here(test.loaded().classLoader(), () -> start(begin));
     this.health = new HealthSampler(clock.nanos());
     this.startSkewMicros = Math.max(0, clock.nanos() - t0) / 1_000;
@@ -116,6 +114,7 @@ final class DroneRun {
       return Optional.empty();
     }
     cut = second;
+
     MetricsSnapshot snapshot =
         recorder.cut(second, health.sample(now), load.inFlight(), load.oldestMicros(now));
     sums.add(snapshot);
@@ -152,6 +151,7 @@ final class DroneRun {
         .warnings(warnings)
         .asked(List.copyOf(test.parameters().asked()))
         .startSkewMicros(startSkewMicros)
+        .stoppedMicros(load.stoppedMicros())
         .loadMicros((loadEnd - t0) / 1_000)
         .build();
   }

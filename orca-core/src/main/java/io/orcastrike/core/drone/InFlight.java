@@ -1,6 +1,5 @@
 package io.orcastrike.core.drone;
 
-import io.orcastrike.report.Outcome;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -58,12 +57,8 @@ final class InFlight {
     return Math.min(now, running().mapToLong(IterationRun::due).min().orElse(now));
   }
 
-  /** Records all running iterations as ended and interrupts them. */
-  void cut(Outcome outcome, String reason) {
-    running().forEach(iteration -> iteration.cut(outcome, reason));
-  }
-
-  private Stream<IterationRun> running() {
+  /** Returns the iterations that are running. */
+  Stream<IterationRun> running() {
     return users.stream().map(User::running).filter(Objects::nonNull);
   }
 }

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Used as {@link Iteration} says, and by the thread that cuts it.
  */
 public final class IterationRun implements Iteration {
+  private static final long NOT_PAUSING = Long.MIN_VALUE;
+
   private final WorkloadRun workload;
   private final long number;
   private final User user;
@@ -39,7 +41,10 @@ public final class IterationRun implements Iteration {
   private final AtomicLong pausedNanos = new AtomicLong();
   private volatile @Nullable Thread thread;
   private volatile long start;
-  private volatile boolean pausing;
+
+  /** When the current pause began. */
+  private volatile long pausingSince = NOT_PAUSING;
+
   private @Nullable RandomGenerator random;
 
   /** Caches the rows requested, so that asking again does not advance a per-drone feeder. */
@@ -98,15 +103,37 @@ public final class IterationRun implements Iteration {
         : Outcome.FAILED;
   }
 
-  /**
-   * Records a running iteration as ended and interrupts it. If it is in a pause, it counts as
-   * interrupted, not failed.
-   */
-  void cut(Outcome asked, String reason) {
+  /** Records a running iteration as interrupted, and interrupts it. */
+  void abort() {
     if (ended.compareAndSet(false, true)) {
-      Outcome outcome = pausing ? Outcome.INTERRUPTED : asked;
-      record(outcome, outcome == Outcome.FAILED ? new CutOffException(reason) : null);
+      record(Outcome.INTERRUPTED, null);
     }
+    interrupt();
+  }
+
+  /**
+   * Records a running iteration as unfinished, and interrupts it.
+   *
+   * @param graceStart when the grace period began that is now over
+   */
+  void cutOff(long graceStart) {
+    if (ended.compareAndSet(false, true)) {
+      Times times = times();
+      Optional<StepRecorder.Mark> stuck =
+          trail.current().filter(step -> step.begin() <= graceStart && pausingSince == NOT_PAUSING);
+      recorder.unfinished(
+          isWarmUp(),
+          times.response,
+          times.service,
+          times.paused,
+          stuck.map(StepRecorder.Mark::name).orElse(""),
+          stuck.map(step -> times.end - step.begin()).orElse(0L));
+      recordIfSlow(stuck.isPresent() ? Outcome.FAILED : Outcome.INTERRUPTED, times);
+    }
+    interrupt();
+  }
+
+  private void interrupt() {
     Thread running = thread;
     if (running != null) {
       running.interrupt();
@@ -125,19 +152,30 @@ public final class IterationRun implements Iteration {
     return workload.isWarmUp(due);
   }
 
-  private void record(Outcome outcome, @Nullable Throwable failure) {
+  private record Times(long end, long response, long service, long paused) {}
+
+  private Times times() {
+    long earlierPauses = pausedNanos.get(); // read first, so that no pause counts twice
+    long since = pausingSince;
     long end = workload.clock().nanos();
-    long paused = pausedNanos.get();
+    long paused = earlierPauses + (since == NOT_PAUSING ? 0 : end - since);
     long from = workload.schedule().hasDueTimes() ? due : start;
-    long response = end - from - paused;
-    long service = end - start - paused;
-    boolean warm = isWarmUp();
-    recorder.ended(outcome, warm, end, response, service, paused);
-    if (recorder.isSlow(warm, response)) {
-      recorder.slow(number, user.number(), outcome, start, end, response, service, trail);
-    }
+    return new Times(end, end - from - paused, end - start - paused, paused);
+  }
+
+  private void record(Outcome outcome, @Nullable Throwable failure) {
+    Times times = times();
+    recorder.ended(outcome, isWarmUp(), times.end, times.response, times.service, times.paused);
+    recordIfSlow(outcome, times);
     if (failure != null && counted.isNew(failure)) {
-      recorder.error(trail.step(), failure, trail.trace()); // may be interrupted mid-step
+      recorder.error("", failure, trail.trace());
+    }
+  }
+
+  private void recordIfSlow(Outcome outcome, Times times) {
+    if (recorder.isSlow(isWarmUp(), times.response)) {
+      recorder.slow(
+          number, user.number(), outcome, start, times.end, times.response, times.service, trail);
     }
   }
 
@@ -233,11 +271,11 @@ public final class IterationRun implements Iteration {
   @Override
   public void pause(Duration duration) throws InterruptedException {
     long begin = workload.clock().nanos();
-    pausing = true;
+    pausingSince = begin;
     try {
       workload.clock().sleepUntil(begin + duration.toNanos());
     } finally {
-      pausing = false;
+      pausingSince = NOT_PAUSING;
       pausedNanos.addAndGet(workload.clock().nanos() - begin);
     }
   }
@@ -277,14 +315,5 @@ public final class IterationRun implements Iteration {
     long end = workload.clock().nanos();
     recorder.step(name, outcome, isWarmUp(), end, end - begin);
     return trail.end(mark, outcome, end);
-  }
-
-  /** The error recorded for an iteration that was cut off. */
-  static final class CutOffException extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    CutOffException(String message) {
-      super(message, null, false, false);
-    }
   }
 }

@@ -2,6 +2,7 @@ package io.orcastrike.core.leader;
 
 import io.orcastrike.core.metrics.DroneIntervalMerger;
 import io.orcastrike.core.metrics.MetricsSnapshot;
+import io.orcastrike.core.metrics.SwarmIntervalBuilder;
 import io.orcastrike.core.protocol.Codec;
 import io.orcastrike.core.protocol.JournalEntry;
 import io.orcastrike.core.protocol.Message;
@@ -20,6 +21,7 @@ final class IntervalWriter {
   private final List<TeamMember> team;
   private final DroneIntervalMerger drones;
   private final SnapshotSplitter parts = new SnapshotSplitter(new Codec());
+  private final SwarmIntervalBuilder swarm = new SwarmIntervalBuilder(this::record);
   private int lost;
 
   IntervalWriter(JournalWriter log, List<TeamMember> team) {
@@ -44,14 +46,24 @@ final class IntervalWriter {
     drones.finish(drone);
   }
 
-  /** Writes what all drones together did in an interval. */
-  void swarm(Interval interval) {
+  /** Writes a drone's unfinished iterations as an interval of their own. */
+  void unfinished(MetricsSnapshot decided, int drone) {
+    record(drone, -decided.to(), decided);
+  }
+
+  /** Adds a second of all drones together. */
+  void swarm(Interval second) {
+    swarm.add(second);
+  }
+
+  private void record(Interval interval) {
     log.record(new JournalEntry.SwarmMetrics(interval, team.size(), lost));
   }
 
   /** Writes the open intervals once no more data will arrive. */
   void close() {
     drones.close();
+    swarm.close();
   }
 
   private void record(int drone, long number, MetricsSnapshot interval) {

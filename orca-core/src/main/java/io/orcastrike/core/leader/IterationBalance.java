@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.IntPredicate;
 
 /**
  * Accounts for each drone's planned iterations, by workload. All totals in a report are sums of
@@ -25,11 +26,13 @@ public final class IterationBalance {
    *
    * @param plan the plan with steering applied
    * @param received the counts received from each drone, by index
+   * @param complete tells whether a drone's data matches its checksum
    * @param lasts the final reports of the drones that sent one
    */
   public IterationBalance(
       RunPlan plan,
       List<CountAggregator> received,
+      IntPredicate complete,
       Map<Integer, Message.FinalReport> lasts,
       List<Loss> losses) {
     AssignmentTable assignments = new AssignmentTable(received.size());
@@ -40,7 +43,7 @@ public final class IterationBalance {
     for (int drone = 0; drone < received.size(); drone++) {
       CountAggregator sums = received.get(drone);
       Message.FinalReport last = lasts.get(drone);
-      boolean complete = last != null && last.sums().equals(sums.build());
+
       // Iterations a lost drone did not reach were still due.
       Map<String, Long> notReached =
           last == null || lost.contains(drone) ? Map.of() : last.notReached();
@@ -48,7 +51,9 @@ public final class IterationBalance {
       for (Schedule schedule : plan.schedules()) {
         String name = schedule.workload().name();
         OptionalLong planned = schedule.planned(assignments, drone, received.size());
-        totals.put(name, sums.settled(name, planned, notReached.getOrDefault(name, 0L), complete));
+        totals.put(
+            name,
+            sums.settled(name, planned, notReached.getOrDefault(name, 0L), complete.test(drone)));
       }
       drones.add(totals);
     }

@@ -5,9 +5,8 @@ import io.orcastrike.core.SteeringCommand;
 import io.orcastrike.core.SteeringResponse;
 import io.orcastrike.core.Swarm;
 import io.orcastrike.core.bundle.InlineBundle;
+import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.metrics.MetricsSnapshot;
-import io.orcastrike.core.metrics.RunAggregator;
-import io.orcastrike.core.metrics.RunResults;
 import io.orcastrike.core.protocol.Channels;
 import io.orcastrike.core.protocol.ClockReading;
 import io.orcastrike.core.protocol.Codec;
@@ -31,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -175,8 +175,8 @@ public final class Leader {
   /** Writes the remaining partial intervals. */
   private void endRecord() {
     if (results != null && intervals != null) {
+      results.aggregation().close();
       intervals.close();
-      results.aggregation().closeInterval();
     }
   }
 
@@ -396,10 +396,11 @@ public final class Leader {
     intervals = recorded;
     results =
         new RunResults(
-            test.plan().plan(),
-            new RunAggregator(test.plan().plan(), names.size(), reports.maxLag(), recorded::swarm),
+            Objects.requireNonNull(steering)::plan,
             names,
-            reports.maxLag());
+            reports.maxLag(),
+            recorded::unfinished,
+            recorded::swarm);
     reports.started(go.team(), t0);
     sinks.started(reports.info());
   }
@@ -444,7 +445,6 @@ public final class Leader {
       return;
     }
     current
-        .aggregation()
         .abortDemanded()
         .ifPresent(
             threshold ->

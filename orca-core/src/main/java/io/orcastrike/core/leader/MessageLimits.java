@@ -2,11 +2,13 @@ package io.orcastrike.core.leader;
 
 import io.orcastrike.core.metrics.MetricsChecksum;
 import io.orcastrike.core.metrics.MetricsSnapshot;
+import io.orcastrike.core.metrics.Unfinished;
 import io.orcastrike.core.protocol.Message;
 import io.orcastrike.report.CheckResult;
 import io.orcastrike.report.Distribution;
 import io.orcastrike.report.DroneHealth;
 import io.orcastrike.report.ErrorKey;
+import io.orcastrike.report.Outcome;
 import io.orcastrike.report.SeriesStats;
 import io.orcastrike.report.SlowIteration;
 import java.util.Collection;
@@ -81,6 +83,11 @@ final class MessageLimits {
     rule(snapshot.to() <= latest, "the end of recorded seconds", latest, snapshot.to());
     snapshot.workloads().forEach(this::check);
     snapshot.series().forEach(this::check);
+    snapshot.unfinished().forEach(this::check);
+    for (MetricsSnapshot.LongestSuccess longest : snapshot.longest()) {
+      names.requireScenario(longest.workload(), longest.scenario());
+      micros("the longest success", longest.micros());
+    }
     for (CheckResult check : snapshot.checks()) {
       names.requireScenario(check.scenario());
       text("a check", check.name(), MAX_NAME_LENGTH);
@@ -115,6 +122,23 @@ final class MessageLimits {
       longest("a response time", series.response());
     } else {
       rule(series.response().isEmpty(), "a step's response times", 0, series.response().count());
+    }
+  }
+
+  private void check(Unfinished unfinished) {
+    SeriesStats iterations = unfinished.iterations();
+    check(iterations);
+    text("a step", unfinished.step(), MAX_NAME_LENGTH);
+    longest("an age", unfinished.ages());
+    longest("a service time", unfinished.stepTimes());
+    long count = unfinished.count();
+    if (!iterations.key().isIteration()
+        || iterations.key().outcome() != Outcome.INTERRUPTED
+        || count == 0
+        || iterations.response().count() != count
+        || unfinished.ages().count() != count
+        || unfinished.stepTimes().count() != (unfinished.step().isEmpty() ? 0 : count)) {
+      throw new IllegalArgumentException("inconsistent counts of unfinished iterations");
     }
   }
 
@@ -163,6 +187,8 @@ final class MessageLimits {
     last.endless().keySet().forEach(names::requireWorkload);
     micros("startSkewMicros", last.startSkewMicros());
     micros("startSkewBoundMicros", last.startSkewBoundMicros());
+    last.stoppedMicros().keySet().forEach(names::requireWorkload);
+    last.stoppedMicros().values().forEach(stopped -> micros("stoppedMicros", stopped));
     micros("loadMicros", last.loadMicros());
   }
 

@@ -2,9 +2,13 @@ package io.orcastrike.core.leader;
 
 import io.orcastrike.api.Target;
 import io.orcastrike.core.LossPolicy;
+import io.orcastrike.core.internal.verdict.RunEnd;
+import io.orcastrike.core.internal.verdict.RunEndBuilder;
+import io.orcastrike.core.internal.verdict.RunEvaluator;
+import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.load.RunPlan;
 import io.orcastrike.core.load.Schedule;
-import io.orcastrike.core.metrics.RunResults;
+import io.orcastrike.core.metrics.DroneAggregator;
 import io.orcastrike.core.protocol.JournalEntry;
 import io.orcastrike.core.protocol.LeaderStateMachine;
 import io.orcastrike.core.protocol.Loss;
@@ -12,12 +16,11 @@ import io.orcastrike.core.protocol.Message;
 import io.orcastrike.core.protocol.TeamMember;
 import io.orcastrike.report.DroneLoss;
 import io.orcastrike.report.DroneResult;
-import io.orcastrike.report.GeneratorDelay;
+import io.orcastrike.report.DroneResultBuilder;
 import io.orcastrike.report.RunInfo;
 import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesStats;
+import io.orcastrike.report.RunReportBuilder;
 import io.orcastrike.report.SteeringEvent;
-import io.orcastrike.report.ThresholdResult;
 import io.orcastrike.report.Totals;
 import io.orcastrike.report.Verdict;
 import java.io.UncheckedIOException;
@@ -33,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -203,69 +207,46 @@ public final class ReportAssembler {
     List<DroneResult> drones = new ArrayList<>();
     boolean complete = true;
     long loadMicros = 0;
+    Map<String, Long> stoppedMicros = new HashMap<>();
     RunPlan plan = new SteeringHandler(test.plan(), machine).plan();
-    IterationBalance balance = new IterationBalance(plan, results.countsByDrone(), lasts, losses);
+    List<DroneAggregator> received = results.aggregation().drones();
+    IntPredicate agrees = i -> lasts.containsKey(i) && received.get(i).agrees(lasts.get(i).sums());
+    IterationBalance balance =
+        new IterationBalance(
+            plan, received.stream().map(DroneAggregator::sums).toList(), agrees, lasts, losses);
     for (int i = 0; i < team.size(); i++) {
       Message.FinalReport last = lasts.get(i);
-      boolean intact =
-          last != null && machine.isContiguous(i) && results.aggregation().agrees(i, last.sums());
+      boolean intact = agrees.test(i) && machine.isContiguous(i);
       complete &= intact;
       if (last != null) {
         loadMicros = Math.max(loadMicros, last.loadMicros());
+        last.stoppedMicros()
+            .forEach((name, micros) -> stoppedMicros.merge(name, micros, Math::max));
       }
       drones.add(drone(results, balance.drone(i), i, last, intact));
     }
-    if (results.aggregation().namesOverflowed()) {
-      warnings.add("more than 200 step names: the rest is counted under \"(other)\"");
-    }
-    PlanOrder order = PlanOrder.of(test.plan().plan());
     Map<String, Totals> workloads = balance.workloads();
-    Totals totals = workloads.values().stream().reduce(Totals.ZERO, Totals::plus);
-    Duration elapsed =
-        loadMicros == 0
-            ? Duration.ofSeconds(results.aggregation().covered())
-            : Duration.ofNanos(loadMicros * 1_000);
-    List<ThresholdResult> thresholds = results.thresholds(elapsed, complete ? 0 : unknown(totals));
-    List<SeriesStats> series = order.series(results.aggregation().series());
-    warnings.addAll(GeneratorDelay.of(drones).warnings(series, options.maxLag()));
-    VerdictRules judgement =
-        VerdictRulesBuilder.builder()
+    RunEnd end =
+        RunEndBuilder.builder()
             .ending(Optional.ofNullable(failure != null ? failure : ending))
             .failure(failureOf(machine, plan, workloads))
             .complete(complete)
             .lost(lostNames())
-            .totals(totals)
-            .measured(results.measured())
-            .mostFailed(results.mostFailed())
+            .workloads(workloads)
             .endless(endless())
-            .invalid(results.invalid())
-            .thresholds(thresholds)
+            .isTrial(options.shape().steady().isPresent())
             .build();
-    return RunReport.builder(info(), judgement.verdict())
-        .reasons(judgement.reasons())
-        .elapsed(elapsed)
-        .complete(complete)
-        .totals(totals)
-        .workloads(workloads)
-        .series(series)
-        .thresholds(thresholds)
-        .errors(results.aggregation().errorGroups())
-        .slowest(results.aggregation().slowest())
-        .checks(order.checks(results.aggregation().checks()))
-        .counters(results.aggregation().counters())
-        .distributions(results.aggregation().distributions())
-        .drones(drones)
+    RunReport report = results.report(info(), end, stoppedMicros, drones);
+    warnings.addAll(report.warnings());
+    return RunReportBuilder.builder(report)
+        .elapsed(
+            loadMicros == 0
+                ? Duration.ofSeconds(results.aggregation().covered())
+                : Duration.ofNanos(loadMicros * 1_000))
         .losses(lost)
-        .timeline(results.aggregation().intervals())
-        .timeSeries(order.timeSeries(results.aggregation().timeSeries()))
         .steering(steering)
         .warnings(warnings)
         .build();
-  }
-
-  /** Returns how many iterations may have ended unreported. */
-  private long unknown(Totals totals) {
-    return losses.isEmpty() ? totals.planned() : totals.undelivered() + totals.interrupted();
   }
 
   private boolean isLost(int drone) {
@@ -279,18 +260,23 @@ public final class ReportAssembler {
       Message.@Nullable FinalReport last,
       boolean intact) {
     TeamMember member = team.get(number);
-    DroneResult drone =
-        results.drone(
-            number,
-            member.process(),
-            intact ? DroneResult.State.COMPLETE : DroneResult.State.INCOMPLETE,
-            totals,
-            last == null ? 0 : last.startSkewMicros(),
-            last == null ? 0 : last.startSkewBoundMicros(),
-            last == null ? Map.of() : last.results(),
-            last == null ? List.of() : last.warnings());
-    drone.warnings().forEach(warning -> warnings.add(member.name() + ": " + warning));
-    return drone;
+    List<String> its =
+        new ArrayList<>(RunEvaluator.warnings(results.aggregation().drones().get(number)));
+    DroneResultBuilder drone =
+        results
+            .drone(number)
+            .process(member.process())
+            .state(intact ? DroneResult.State.COMPLETE : DroneResult.State.INCOMPLETE)
+            .totals(totals);
+    if (last != null) {
+      drone
+          .startSkewMicros(last.startSkewMicros())
+          .startSkewBoundMicros(last.startSkewBoundMicros())
+          .results(last.results());
+      its.addAll(last.warnings());
+    }
+    its.forEach(warning -> warnings.add(member.name() + ": " + warning));
+    return drone.warnings(its).build();
   }
 
   /** Returns why the run, or the load of a drone, could not go on. */

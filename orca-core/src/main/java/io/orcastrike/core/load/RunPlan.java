@@ -2,6 +2,7 @@ package io.orcastrike.core.load;
 
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Feeder;
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Threshold;
@@ -9,8 +10,10 @@ import io.orcastrike.api.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +72,25 @@ public final class RunPlan {
   /** Returns the schedules, in the order of the plan's workloads. */
   public List<Schedule> schedules() {
     return schedules;
+  }
+
+  /** Returns the names of the steps, checks and custom metrics that thresholds refer to. */
+  public Set<String> thresholdNames() {
+    Set<String> names = new HashSet<>();
+    for (Threshold threshold : plan.thresholds()) {
+      switch (threshold.metric()) {
+        case Metric.Latency latency -> latency.of().step().ifPresent(names::add);
+        case Metric.ErrorRate errorRate -> errorRate.of().step().ifPresent(names::add);
+        case Metric.Throughput throughput -> throughput.of().step().ifPresent(names::add);
+        case Metric.Slowdown slowdown -> slowdown.of().step().ifPresent(names::add);
+        case Metric.CheckRate checkRate -> names.add(checkRate.check());
+        case Metric.Counter counter -> names.add(counter.name());
+        case Metric.Distribution distribution -> names.add(distribution.name());
+        case Metric.Dropped dropped -> {}
+        case Metric.FailedTime failedTime -> {}
+      }
+    }
+    return names;
   }
 
   /** Says which feeders have too few rows for their loads, as far as that is known beforehand. */

@@ -71,7 +71,7 @@ public final class SteeredTime {
   }
 
   /** Returns how many changes there were. */
-  int changes() {
+  public int changes() {
     return pieces.size() - 1;
   }
 

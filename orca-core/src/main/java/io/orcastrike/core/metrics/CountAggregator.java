@@ -31,9 +31,10 @@ public final class CountAggregator {
 
   private record LoadKey(String workload, boolean warmUp) {}
 
-  /** Adds a snapshot. */
+  /** Adds a snapshot. Unfinished iterations count as interrupted. */
   public void add(MetricsSnapshot snapshot) {
     snapshot.series().forEach(part -> add(count(part)));
+    snapshot.unfinished().forEach(part -> add(count(part.iterations())));
     snapshot.workloads().forEach(this::add);
   }
 
@@ -87,11 +88,6 @@ public final class CountAggregator {
     return List.copyOf(loads.values());
   }
 
-  void add(CountAggregator other) {
-    other.series.values().forEach(this::add);
-    other.loads.values().forEach(this::add);
-  }
-
   /** Returns how many iterations or steps ended in series. */
   long count(Predicate<SeriesKey> selected) {
     long count = 0;
@@ -102,7 +98,7 @@ public final class CountAggregator {
   }
 
   /** Returns the totals of the selected workloads, without unreached iterations. */
-  Totals totals(Predicate<String> workload, boolean withWarmUp) {
+  public Totals totals(Predicate<String> workload, boolean withWarmUp) {
     long planned = 0;
     long started = 0;
     Totals.Dropped dropped = Totals.Dropped.ZERO;

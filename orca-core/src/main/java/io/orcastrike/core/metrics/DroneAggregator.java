@@ -3,33 +3,32 @@ package io.orcastrike.core.metrics;
 import io.orcastrike.report.Distribution;
 import io.orcastrike.report.DistributionBuilder;
 import io.orcastrike.report.DroneHealth;
-import io.orcastrike.report.Outcome;
 import io.orcastrike.report.SeriesKey;
-import io.orcastrike.report.SeriesStats;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Aggregates the snapshots of one drone.
  *
  * <p>Used by one thread at a time.
  */
-final class DroneAggregator {
+public final class DroneAggregator {
   private final CountAggregator sums = new CountAggregator();
-  private final DistributionBuilder judged = new DistributionBuilder();
+  private final CountAggregator received = new CountAggregator();
+  private final Map<SeriesKey, Unfinished> unfinished = new LinkedHashMap<>();
   private final DistributionBuilder lag = new DistributionBuilder();
   private final DistributionBuilder probe = new DistributionBuilder();
   private DroneHealth worst = DroneHealth.UNKNOWN;
   private MetricsSnapshot.DroneStats last = MetricsSnapshot.DroneStats.UNKNOWN;
   private boolean namesOverflowed;
+  private int unfinishedSecond;
   private int covered;
   private boolean finished;
 
   void add(MetricsSnapshot snapshot, boolean closes) {
-    sums.add(snapshot);
-    for (SeriesStats part : snapshot.series()) {
-      if (isJudged(part.key())) {
-        judged.add(part.response());
-      }
-    }
+    received.add(snapshot);
+    sums.add(MetricsSnapshotBuilder.builder(snapshot).unfinished(List.of()).build());
     if (closes) {
       covered = Math.max(covered, snapshot.to());
       last = snapshot.drone();
@@ -40,17 +39,30 @@ final class DroneAggregator {
     }
   }
 
-  private static boolean isJudged(SeriesKey key) {
-    return key.isIteration() && !key.warmUp() && key.outcome() != Outcome.INTERRUPTED;
+  /** Keeps unfinished iterations until the other drones have reported the same second. */
+  void hold(Unfinished iterations, int second) {
+    unfinished.merge(iterations.key(), iterations, Unfinished::plus);
+    unfinishedSecond = second;
   }
 
-  CountAggregator sums() {
+  /** Removes and returns the unfinished iterations that were reported up to a second. */
+  List<Unfinished> release(int second) {
+    if (unfinished.isEmpty() || second < unfinishedSecond) {
+      return List.of();
+    }
+    List<Unfinished> released = List.copyOf(unfinished.values());
+    unfinished.clear();
+    return released;
+  }
+
+  /** Returns the counts, with unfinished iterations once their outcome is decided. */
+  public CountAggregator sums() {
     return sums;
   }
 
-  /** Returns the response times of its iterations that ended, excluding warm-up. */
-  Distribution judged() {
-    return judged.build();
+  /** Tells whether the data received matches the drone's own checksum. */
+  public boolean agrees(MetricsChecksum recorded) {
+    return received.build().equals(recorded);
   }
 
   /** Notes that nothing more comes. */
@@ -58,32 +70,38 @@ final class DroneAggregator {
     finished = true;
   }
 
-  boolean isFinished() {
+  /** Tells whether the drone has sent everything or was lost. */
+  public boolean isFinished() {
     return finished;
   }
 
   /** Returns the second up to which all has arrived. */
-  int covered() {
+  public int covered() {
     return covered;
   }
 
-  Distribution lag() {
+  /** Returns by how many microseconds iterations started late. */
+  public Distribution lag() {
     return lag.build();
   }
 
-  Distribution probe() {
+  /** Returns by how many microseconds the probe woke late. */
+  public Distribution probe() {
     return probe.build();
   }
 
-  DroneHealth worst() {
+  /** Returns the worst health of any second. */
+  public DroneHealth worst() {
     return worst;
   }
 
-  MetricsSnapshot.DroneStats last() {
+  /** Returns the latest statistics. */
+  public MetricsSnapshot.DroneStats last() {
     return last;
   }
 
-  boolean namesOverflowed() {
+  /** Tells whether the drone counted step names under "other". */
+  public boolean namesOverflowed() {
     return namesOverflowed;
   }
 }

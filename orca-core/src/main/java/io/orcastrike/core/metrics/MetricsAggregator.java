@@ -3,28 +3,30 @@ package io.orcastrike.core.metrics;
 import io.orcastrike.report.CheckResult;
 import io.orcastrike.report.Distribution;
 import io.orcastrike.report.DistributionBuilder;
-import io.orcastrike.report.GeneratorDelay;
+import io.orcastrike.report.ErrorGroup;
 import io.orcastrike.report.SeriesKey;
 import io.orcastrike.report.SeriesStats;
 import io.orcastrike.report.SlowIteration;
 import io.orcastrike.report.Totals;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
- * Sums of snapshots: of a second, a window, a drone or the run. Adding is exact, so the order does
- * not matter.
+ * Sums of snapshots: of a second, a drone or the run. Adding is exact, so the order does not
+ * matter.
  *
  * <p>Used by one thread at a time.
  */
-final class MetricsAggregator {
+public final class MetricsAggregator {
   private final Map<SeriesKey, SeriesAggregator> series = new HashMap<>();
   private final CountAggregator sums = new CountAggregator();
   private final Map<CheckKey, CheckResult> checks = new HashMap<>();
@@ -32,8 +34,13 @@ final class MetricsAggregator {
   private final Map<String, DistributionBuilder> values = new TreeMap<>();
   private final ErrorAggregator errors = new ErrorAggregator();
   private final SlowIterationAggregator slow = new SlowIterationAggregator();
-  private final DistributionBuilder lag = new DistributionBuilder();
-  private final DistributionBuilder wakeUps = new DistributionBuilder();
+  private final Map<ScenarioKey, Long> longest = new HashMap<>();
+  private DelayHistory.Delay delay = DelayHistory.Delay.NONE;
+  private long oldestMicros;
+  private int to;
+  private boolean hasUnfinished;
+
+  private record ScenarioKey(String workload, String scenario) {}
 
   private record CheckKey(String scenario, String name) {}
 
@@ -53,19 +60,57 @@ final class MetricsAggregator {
     snapshot.distributions().forEach(part -> values(part.name()).add(part.distribution()));
     errors.add(snapshot);
     slow.add(snapshot);
-    lag.add(snapshot.drone().lag());
-    wakeUps.add(snapshot.drone().probe());
+    snapshot
+        .longest()
+        .forEach(
+            each ->
+                longest.merge(
+                    new ScenarioKey(each.workload(), each.scenario()), each.micros(), Math::max));
+    delay = delay.worst(DelayHistory.Delay.of(snapshot.drone()));
+    oldestMicros = Math.max(oldestMicros, snapshot.drone().oldestMicros());
+    to = Math.max(to, snapshot.to());
   }
 
-  /** Adds another; its errors and slowest iterations are in the sum of the run already. */
-  void add(MetricsAggregator other) {
-    other.series.forEach((key, part) -> sum(key).add(part));
-    sums.add(other.sums);
-    other.checks.values().forEach(this::add);
-    other.counters.forEach((name, amount) -> counters.merge(name, amount, Long::sum));
-    other.values.forEach((name, part) -> values(name).add(part));
-    lag.add(other.lag);
-    wakeUps.add(other.wakeUps);
+  /** Adds iterations that were unfinished, once their outcome is decided. */
+  void addUnfinished(MetricsSnapshot decided) {
+    add(decided);
+    hasUnfinished = true;
+  }
+
+  /** Tells whether this includes iterations that were cut off at the end of a grace period. */
+  public boolean hasUnfinished() {
+    return hasUnfinished;
+  }
+
+  /** Returns the end of the latest snapshot, in seconds of the run. */
+  int to() {
+    return to;
+  }
+
+  DelayHistory.Delay delay() {
+    return delay;
+  }
+
+  /** Returns the highest age of a running iteration at the end of a snapshot, in microseconds. */
+  public long oldestMicros() {
+    return oldestMicros;
+  }
+
+  /**
+   * Returns the length of the longest successful iteration in microseconds, pauses included.
+   *
+   * @param selected tests the names of workload and scenario
+   */
+  public OptionalLong longestSuccess(BiPredicate<String, String> selected) {
+    return longest.entrySet().stream()
+        .filter(each -> selected.test(each.getKey().workload(), each.getKey().scenario()))
+        .mapToLong(Map.Entry::getValue)
+        .max();
+  }
+
+  /** Returns the series without their times. */
+  public List<SeriesCount> counts() {
+    return sums.series();
   }
 
   /** Returns all that this holds, as a snapshot of those seconds. */
@@ -104,81 +149,49 @@ final class MetricsAggregator {
     series.forEach((key, part) -> sums.computeIfAbsent(key, SeriesAggregator::new).add(part));
   }
 
-  ErrorAggregator errors() {
-    return errors;
+  /** Returns the errors, most frequent first. */
+  public List<ErrorGroup> errors() {
+    return errors.groups();
   }
 
   List<SlowIteration> slowest() {
     return slow.slowest();
   }
 
-  /** Returns only the data needed to evaluate windows, since it is kept for the longest window. */
-  MetricsAggregator judged(ThresholdEvaluator judge) {
-    MetricsAggregator judged = new MetricsAggregator();
-    series.forEach(
-        (key, part) -> {
-          if (judge.appliesTo(key)) {
-            judged.sum(key).addJudged(part);
-          }
-        });
-    judged.sums.add(sums);
-    judged.checks.putAll(checks);
-    judged.counters.putAll(counters);
-    judged.values.putAll(values);
-    judged.lag.add(lag);
-    judged.wakeUps.add(wakeUps);
-    return judged;
-  }
-
   /** Merges the selected series' times that latency thresholds evaluate. */
-  Distribution judged(Predicate<SeriesKey> selected) {
-    DistributionBuilder sum = new DistributionBuilder();
-    series.forEach(
-        (key, part) -> {
-          if (selected.test(key)) {
-            sum.add(part.judged());
-          }
-        });
-    return sum.build();
+  public Distribution judged(Predicate<SeriesKey> selected) {
+    return merge(selected, SeriesAggregator::judged);
   }
 
   /** Returns the sum of series' service times. */
   Distribution service(Predicate<SeriesKey> selected) {
+    return merge(selected, SeriesAggregator::service);
+  }
+
+  private Distribution merge(
+      Predicate<SeriesKey> selected, Function<SeriesAggregator, DistributionBuilder> times) {
     DistributionBuilder sum = new DistributionBuilder();
     series.forEach(
         (key, part) -> {
           if (selected.test(key)) {
-            sum.add(part.build().service());
+            sum.add(times.apply(part));
           }
         });
     return sum.build();
   }
 
-  /** Returns by how much the drones themselves were late, excluding warm-up. */
-  GeneratorDelay generatorDelay() {
-    return new GeneratorDelay(lag.build(), wakeUps.build());
-  }
-
-  /** Returns the workloads in which iterations of a scenario ended. */
-  Set<String> workloadsWith(String scenario) {
-    return series.keySet().stream()
-        .filter(key -> key.scenario().equals(scenario))
-        .map(SeriesKey::workload)
-        .collect(Collectors.toSet());
-  }
-
   /** Returns how many iterations or steps ended in series. */
-  long count(Predicate<SeriesKey> selected) {
+  public long count(Predicate<SeriesKey> selected) {
     return sums.count(selected);
   }
 
   /** Returns the totals of the selected workloads, without unreached iterations. */
-  Totals totals(Predicate<String> workload, boolean withWarmUp) {
+  public Totals totals(Predicate<String> workload, boolean withWarmUp) {
     return sums.totals(workload, withWarmUp);
   }
 
   /** Returns a check's results over all scenarios. */
-  CheckResult check(String name) {
+  public CheckResult check(String name) {
     long passed = 0;
     long failed = 0;
     for (CheckResult check : checks.values()) {
@@ -190,14 +203,22 @@ final class MetricsAggregator {
     return new CheckResult("", name, passed, failed);
   }
 
-  List<CheckResult> checks() {
+  /** Returns the check results, in order. */
+  public List<CheckResult> checks() {
     return checks.values().stream()
         .sorted(Comparator.comparing(CheckResult::scenario).thenComparing(CheckResult::name))
         .toList();
   }
 
-  Map<String, Long> counters() {
-    return counters;
+  /** Returns the custom counters. */
+  public Map<String, Long> counters() {
+    return Collections.unmodifiableMap(counters);
+  }
+
+  /** Returns a custom distribution; empty if nothing was recorded. */
+  public Distribution distribution(String name) {
+    DistributionBuilder recorded = values.get(name);
+    return recorded == null ? Distribution.EMPTY : recorded.build();
   }
 
   Map<String, Distribution> distributions() {
@@ -206,7 +227,8 @@ final class MetricsAggregator {
     return result;
   }
 
-  List<SeriesStats> series(Predicate<SeriesKey> selected) {
+  /** Returns the selected series, in order. */
+  public List<SeriesStats> series(Predicate<SeriesKey> selected) {
     List<SeriesStats> result = new ArrayList<>();
     series.forEach(
         (key, sum) -> {

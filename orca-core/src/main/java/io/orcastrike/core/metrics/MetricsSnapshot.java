@@ -22,6 +22,8 @@ import java.util.stream.Stream;
  * @param to the second after its last
  * @param workloads how many iterations of each workload were due, begun and dropped
  * @param series the stats of iterations and steps that ended
+ * @param longest the longest successful iteration of each scenario
+ * @param unfinished iterations that were cut off at the end of a grace period; not in the series
  * @param checks check results, excluding warm-up
  * @param counters custom counters, excluding warm-up
  * @param distributions custom distributions, excluding warm-up
@@ -35,6 +37,8 @@ public record MetricsSnapshot(
     int to,
     List<WorkloadCounts> workloads,
     List<SeriesStats> series,
+    List<LongestSuccess> longest,
+    List<Unfinished> unfinished,
     List<CheckResult> checks,
     List<Counter> counters,
     List<CustomDistribution> distributions,
@@ -57,6 +61,8 @@ public record MetricsSnapshot(
     }
     workloads = List.copyOf(workloads);
     series = List.copyOf(series);
+    longest = List.copyOf(longest);
+    unfinished = List.copyOf(unfinished);
     checks = List.copyOf(checks);
     counters = List.copyOf(counters);
     distributions = List.copyOf(distributions);
@@ -67,6 +73,9 @@ public record MetricsSnapshot(
   /** Iterations of a workload that were due, begun and dropped. */
   public record WorkloadCounts(
       String workload, boolean warmUp, long planned, long started, Totals.Dropped dropped) {}
+
+  /** The length of a scenario's longest successful iteration, pauses and warm-up included. */
+  public record LongestSuccess(String workload, String scenario, long micros) {}
 
   /** What was added to a counter. */
   public record Counter(String name, long amount) {}
@@ -128,16 +137,6 @@ public record MetricsSnapshot(
     }
   }
 
-  /** Returns a snapshot of the same seconds that holds part of the series and nothing else. */
-  public MetricsSnapshot onlySeries(List<SeriesStats> part) {
-    return MetricsSnapshotBuilder.builder()
-        .from(from)
-        .to(to)
-        .series(part)
-        .drone(DroneStats.UNKNOWN)
-        .build();
-  }
-
   /** Returns a copy whose slowest iterations are attributed to a drone. */
   MetricsSnapshot of(int drone) {
     List<SlowIteration> its = slowest.stream().map(iteration -> iteration.of(drone)).toList();
@@ -160,6 +159,14 @@ public record MetricsSnapshot(
   public long unpackedBytes() {
     return Stream.of(
             series.stream().flatMap(part -> Stream.of(part.response(), part.service())),
+            unfinished.stream()
+                .flatMap(
+                    part ->
+                        Stream.of(
+                            part.iterations().response(),
+                            part.iterations().service(),
+                            part.ages(),
+                            part.stepTimes())),
             distributions.stream().map(CustomDistribution::distribution),
             Stream.of(drone.lag(), drone.probe()))
         .flatMap(distributions -> distributions)
@@ -170,7 +177,16 @@ public record MetricsSnapshot(
 
   /** Tells whether {@link #halves()} makes smaller ones. */
   public boolean isDivisible() {
-    return Stream.of(workloads, series, checks, counters, distributions, errors, slowest)
+    return Stream.of(
+            workloads,
+            series,
+            longest,
+            unfinished,
+            checks,
+            counters,
+            distributions,
+            errors,
+            slowest)
         .anyMatch(list -> list.size() > 1);
   }
 
@@ -182,6 +198,8 @@ public record MetricsSnapshot(
             .to(to)
             .workloads(first(workloads))
             .series(first(series))
+            .longest(first(longest))
+            .unfinished(first(unfinished))
             .checks(first(checks))
             .counters(first(counters))
             .distributions(first(distributions))
@@ -194,6 +212,8 @@ public record MetricsSnapshot(
             .to(to)
             .workloads(second(workloads))
             .series(second(series))
+            .longest(second(longest))
+            .unfinished(second(unfinished))
             .checks(second(checks))
             .counters(second(counters))
             .distributions(second(distributions))

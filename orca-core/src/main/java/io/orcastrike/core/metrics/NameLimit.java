@@ -4,8 +4,8 @@ import io.orcastrike.report.SeriesKey;
 import java.util.Set;
 
 /**
- * Limits the number of distinct names. The first names and those used by thresholds are kept; the
- * rest go under "other". Names are clipped and made safe to encode.
+ * Limits the number of distinct names. The first names and the reserved ones are kept; the rest go
+ * under "other". Names are clipped and made safe to encode.
  *
  * <p>Safe for use by many threads.
  */

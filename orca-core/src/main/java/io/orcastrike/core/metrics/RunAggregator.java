@@ -1,8 +1,5 @@
 package io.orcastrike.core.metrics;
 
-import io.orcastrike.api.Metric;
-import io.orcastrike.api.Plan;
-import io.orcastrike.api.Threshold;
 import io.orcastrike.report.CheckResult;
 import io.orcastrike.report.Distribution;
 import io.orcastrike.report.ErrorGroup;
@@ -14,18 +11,17 @@ import io.orcastrike.report.SeriesStats;
 import io.orcastrike.report.SlowIteration;
 import io.orcastrike.report.TimeSeries;
 import io.orcastrike.report.Totals;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /**
- * Merges the snapshots of a team, exactly and in any order, and evaluates thresholds each second.
+ * Merges the snapshots of a team, exactly and in any order, and passes on each second once all
+ * drones have reported it.
  *
  * <p>Used by one thread at a time.
  */
@@ -36,49 +32,46 @@ public final class RunAggregator {
   private final List<DroneAggregator> drones = new ArrayList<>();
   private final MetricsAggregator whole = new MetricsAggregator();
   private final TreeMap<Integer, MetricsAggregator> seconds = new TreeMap<>();
-  private final List<MetricsSnapshot> coarse = new ArrayList<>();
+  private final DelayHistory delays = new DelayHistory();
   private final Timeline timeline = new Timeline();
   private final TimeSeriesAggregator timeSeries = new TimeSeriesAggregator();
   private final TeamNameLimit names;
-  private final ThresholdEvaluator judge;
-  private final SwarmIntervalBuilder intervals;
+  private final Listener listener;
   private int covered;
 
+  /** The end of the latest snapshot that began in a covered second. */
+  private int coveredSnapshotsEnd;
+
+  /** Receives each second of the run, in order. */
+  public interface Listener {
+    /** Returns how many of the unfinished iterations failed. The others were interrupted. */
+    default long failed(Unfinished iterations, Second second) {
+      return 0;
+    }
+
+    /** Receives a drone's unfinished iterations with their outcomes. */
+    default void decided(int drone, MetricsSnapshot iterations) {}
+
+    /** Receives a second, after its unfinished iterations were added to it. */
+    default void covered(Second second, Interval interval) {}
+  }
+
   /** Creates an aggregator for a team of the given size. */
-  public RunAggregator(Plan plan, int team) {
-    this(plan, team, Duration.ZERO, interval -> {});
+  public RunAggregator(int team) {
+    this(team, Set.of(), new Listener() {});
   }
 
   /**
    * Creates an aggregator for a team of the given size.
    *
-   * @param maxLag the p99 lag up to which a drone counts as on time
-   * @param closed gets each interval, of all drones together, once it does not change any more
+   * @param reserved names that are never counted under "other"
    */
-  public RunAggregator(Plan plan, int team, Duration maxLag, Consumer<Interval> closed) {
-    this.intervals = new SwarmIntervalBuilder(closed);
+  public RunAggregator(int team, Set<String> reserved, Listener listener) {
     for (int i = 0; i < team; i++) {
       drones.add(new DroneAggregator());
     }
-    names = new TeamNameLimit(plan, team, Runtime.getRuntime().maxMemory());
-    judge = new ThresholdEvaluator(plan, warmUpEnd(plan), maxLag);
-  }
-
-  /** Returns the names that thresholds look at, which are always kept. */
-  public static Set<String> namesOf(Plan plan) {
-    Set<String> names = new HashSet<>();
-    for (Threshold threshold : plan.thresholds()) {
-      switch (threshold.metric()) {
-        case Metric.Latency latency -> latency.of().step().ifPresent(names::add);
-        case Metric.ErrorRate errorRate -> errorRate.of().step().ifPresent(names::add);
-        case Metric.Throughput throughput -> throughput.of().step().ifPresent(names::add);
-        case Metric.CheckRate checkRate -> names.add(checkRate.check());
-        case Metric.Counter counter -> names.add(counter.name());
-        case Metric.Distribution distribution -> names.add(distribution.name());
-        case Metric.Dropped dropped -> {}
-      }
-    }
-    return names;
+    this.names = new TeamNameLimit(reserved, team, Runtime.getRuntime().maxMemory());
+    this.listener = listener;
   }
 
   /**
@@ -91,55 +84,80 @@ public final class RunAggregator {
   public MetricsSnapshot add(int drone, MetricsSnapshot received, boolean closes) {
     drones.get(drone).add(received, closes);
     MetricsSnapshot added = names.limited(drone, received).of(drone);
-    add(added);
-    judgeCovered();
+    // Late data must not change seconds that were passed on; the totals include it.
+    int second = Math.max(covered, added.from());
+    whole.add(added);
+    seconds.computeIfAbsent(second, unused -> new MetricsAggregator()).add(added);
+    for (Unfinished iterations : received.unfinished()) {
+      // They were cut off at the end of the snapshot.
+      int cut = Math.max(second, added.to() - 1);
+      drones.get(drone).hold(names.limited(drone, iterations), cut);
+    }
+    coverUpTo(reached());
     return added;
-  }
-
-  private void add(MetricsSnapshot snapshot) {
-    whole.add(snapshot);
-    if (snapshot.from() >= covered) {
-      seconds.computeIfAbsent(snapshot.from(), second -> new MetricsAggregator()).add(snapshot);
-    } else {
-      // Late data must not change seconds already judged; the totals include it.
-      seconds.computeIfAbsent(covered, second -> new MetricsAggregator()).add(snapshot);
-    }
-    if (snapshot.to() - snapshot.from() > 1) {
-      coarse.add(snapshot.onlySeries(List.of()));
-    }
   }
 
   /** Marks a drone as finished or lost, and stops waiting for it. */
   public void finish(int drone) {
     drones.get(drone).finish();
-    judgeCovered();
+    coverUpTo(reached());
   }
 
-  private void judgeCovered() {
-    int reached = reached();
-    while (covered < reached) {
-      long inFlight = drones.stream().mapToLong(drone -> drone.last().inFlight()).sum();
-      intervals.add(cover(inFlight));
+  /**
+   * Passes on the seconds that only some drones have reported. Call when no more data will come.
+   */
+  public void close() {
+    coverUpTo(Math.max(whole.to(), seconds.isEmpty() ? 0 : seconds.lastKey() + 1));
+  }
+
+  private void coverUpTo(int end) {
+    while (covered < end) {
+      MetricsAggregator counts =
+          Objects.requireNonNullElseGet(seconds.remove(covered), MetricsAggregator::new);
+      delays.add(counts.delay());
+      coveredSnapshotsEnd = Math.max(coveredSnapshotsEnd, counts.to());
+      Second second =
+          new Second(covered, counts, whole, delays, coveredSnapshotsEnd <= covered + 1);
+      for (int drone = 0; drone < drones.size(); drone++) {
+        decide(drone, second);
+      }
+      Interval interval = interval(second);
+      timeline.add(interval);
+      timeSeries.add(covered, counts);
+      covered++;
+      listener.covered(second, interval);
     }
   }
 
-  /** Closes the last, partial interval of the whole team. */
-  public void closeInterval() {
-    intervals.close();
-  }
-
-  /** Finalizes the next second. */
-  private Interval cover(long inFlight) {
-    Interval latest = interval(covered, inFlight);
-    timeline.add(latest);
-    timeSeries.add(covered, seconds.getOrDefault(covered, new MetricsAggregator()));
-    seconds.computeIfPresent(covered, (second, counts) -> counts.judged(judge));
-    covered++;
-    judge.judge(covered, whole, this::window);
-    int kept = covered - judge.longestWindow();
-    seconds.headMap(kept).clear();
-    coarse.removeIf(span -> span.to() <= kept);
-    return latest;
+  /** Adds a drone's unfinished iterations to a second, as failed or interrupted. */
+  private void decide(int drone, Second second) {
+    List<Unfinished> unfinished = drones.get(drone).release(second.number());
+    if (unfinished.isEmpty()) {
+      return;
+    }
+    List<SeriesStats> series = new ArrayList<>();
+    List<MetricsSnapshot.Failures> errors = new ArrayList<>();
+    for (Unfinished iterations : unfinished) {
+      long failed = listener.failed(iterations, second);
+      series.addAll(iterations.series(failed));
+      if (failed > 0) {
+        errors.add(iterations.error(failed));
+      }
+    }
+    MetricsAggregator merged = new MetricsAggregator(); // a series must occur only once
+    merged.add(
+        MetricsSnapshotBuilder.builder()
+            .from(second.number())
+            .to(second.end())
+            .series(series)
+            .errors(errors)
+            .drone(MetricsSnapshot.DroneStats.UNKNOWN)
+            .build());
+    MetricsSnapshot decided = merged.snapshot(second.number(), second.end(), 0);
+    drones.get(drone).sums().add(decided);
+    whole.addUnfinished(decided);
+    second.counts().addUnfinished(decided);
+    listener.decided(drone, decided);
   }
 
   /**
@@ -157,19 +175,9 @@ public final class RunAggregator {
     return Math.max(slowest, furthest - MAX_BEHIND);
   }
 
-  /** Returns the first threshold that demands the run to end now. */
-  public Optional<Threshold> abortDemanded() {
-    return judge.abortDemanded();
-  }
-
   /** Returns the second up to which every drone's data has arrived. */
   public int covered() {
     return covered;
-  }
-
-  /** Tells whether the data received from a drone matches its checksum. */
-  public boolean agrees(int drone, MetricsChecksum recorded) {
-    return drones.get(drone).sums().build().equals(recorded);
   }
 
   /** Returns every series, in order. */
@@ -194,7 +202,7 @@ public final class RunAggregator {
 
   /** Returns the errors, most frequent first. */
   public List<ErrorGroup> errorGroups() {
-    return whole.errors().groups();
+    return whole.errors();
   }
 
   /** Returns the slowest iterations of each scenario, the slowest first. */
@@ -217,51 +225,33 @@ public final class RunAggregator {
     return names.overflowed();
   }
 
-  MetricsAggregator whole() {
+  /** Returns the latest intervals of the timeline. */
+  public List<Interval> lastIntervals(int count) {
+    return timeline.last(count);
+  }
+
+  /** Returns the sum of everything received. */
+  public MetricsAggregator whole() {
     return whole;
   }
 
-  List<DroneAggregator> drones() {
-    return drones;
+  /** Returns what each drone has sent, in the order of the team. */
+  public List<DroneAggregator> drones() {
+    return Collections.unmodifiableList(drones);
   }
 
-  DroneAggregator drone(int number) {
-    return drones.get(number);
-  }
-
-  Timeline timeline() {
-    return timeline;
-  }
-
-  ErrorAggregator errors() {
-    return whole.errors();
-  }
-
-  ThresholdEvaluator judge() {
-    return judge;
-  }
-
-  /** Returns how many whole seconds of warm-up come first; the longest of all workloads. */
-  static int warmUpEnd(Plan plan) {
-    return plan.workloads().stream()
-        .mapToInt(
-            workload -> (int) Math.ceil(workload.profile().bounds().warmUp().toMillis() / 1e3))
-        .max()
-        .orElse(0);
-  }
-
-  private Interval interval(int second, long inFlight) {
-    MetricsAggregator counts = seconds.getOrDefault(second, new MetricsAggregator());
+  private Interval interval(Second second) {
+    MetricsAggregator counts = second.counts();
     Totals totals = counts.totals(workload -> true, true);
     return IntervalBuilder.builder()
-        .fromSecond(second)
-        .toSecond(second + 1)
+        .fromSecond(second.number())
+        .toSecond(second.end())
         .target(totals.planned())
         .started(totals.started())
         .succeeded(totals.succeeded())
         .failed(totals.failed() + totals.interrupted())
         .dropped(totals.dropped().total())
-        .inFlight(inFlight)
+        .inFlight(drones.stream().mapToLong(drone -> drone.last().inFlight()).sum())
         .response(counts.judged(RunAggregator::isSuccess))
         .service(counts.service(RunAggregator::isSuccess))
         .build();
@@ -269,20 +259,5 @@ public final class RunAggregator {
 
   private static boolean isSuccess(SeriesKey key) {
     return key.isIteration() && key.outcome() == Outcome.SUCCEEDED;
-  }
-
-  /** Sums the last seconds; empty where a longer snapshot overlaps them only in part. */
-  private Optional<MetricsAggregator> window(int length) {
-    int from = covered - length;
-    for (MetricsSnapshot span : coarse) {
-      boolean apart = span.to() <= from || span.from() >= covered;
-      boolean within = span.from() >= from && span.to() <= covered;
-      if (!apart && !within) {
-        return Optional.empty();
-      }
-    }
-    MetricsAggregator sum = new MetricsAggregator();
-    seconds.subMap(from, covered).values().forEach(sum::add);
-    return Optional.of(sum);
   }
 }

@@ -1,6 +1,5 @@
 package io.orcastrike.core.metrics;
 
-import io.orcastrike.report.Distribution;
 import io.orcastrike.report.DistributionBuilder;
 import io.orcastrike.report.SeriesKey;
 import io.orcastrike.report.SeriesStats;
@@ -43,19 +42,15 @@ public final class SeriesAggregator {
     service.add(block.service());
   }
 
-  void addJudged(SeriesAggregator other) {
-    if (key.isIteration()) {
-      response.add(other.response);
-    } else {
-      service.add(other.service);
-    }
-  }
-
   /**
    * Returns the times for latency thresholds: response time of iterations, service time of steps.
    */
-  Distribution judged() {
-    return key.isIteration() ? response.build() : service.build();
+  DistributionBuilder judged() {
+    return key.isIteration() ? response : service;
+  }
+
+  DistributionBuilder service() {
+    return service;
   }
 
   TimeSeries.Point block(int from, int to) {

@@ -79,7 +79,7 @@ public enum Shortage {
   }
 
   /** Returns the message for a drone, with a remedy. */
-  String describe(String drone, long times) {
+  public String describe(String drone, long times) {
     return String.format(Locale.ROOT, "%s %s %,d times: %s", drone, happened, times, remedy);
   }
 }

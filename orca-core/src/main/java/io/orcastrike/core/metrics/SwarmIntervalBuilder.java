@@ -9,16 +9,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Used by one thread at a time.
  */
-final class SwarmIntervalBuilder {
+public final class SwarmIntervalBuilder {
   private final Consumer<Interval> closed;
   private @Nullable Interval open;
 
-  SwarmIntervalBuilder(Consumer<Interval> closed) {
+  /** Creates a builder that passes on each interval once it is complete. */
+  public SwarmIntervalBuilder(Consumer<Interval> closed) {
     this.closed = closed;
   }
 
   /** Adds a second, in order. */
-  void add(Interval second) {
+  public void add(Interval second) {
     join(second);
     if (isFull()) {
       close();
@@ -26,7 +27,7 @@ final class SwarmIntervalBuilder {
   }
 
   /** Closes the interval as it is. */
-  void close() {
+  public void close() {
     if (open != null) {
       closed.accept(open);
       open = null;

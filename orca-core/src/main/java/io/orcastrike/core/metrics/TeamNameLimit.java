@@ -1,6 +1,5 @@
 package io.orcastrike.core.metrics;
 
-import io.orcastrike.api.Plan;
 import io.orcastrike.core.recorder.ErrorRecorder;
 import io.orcastrike.core.recorder.MetricsRecorder;
 import io.orcastrike.report.CheckResult;
@@ -23,7 +22,7 @@ final class TeamNameLimit {
   /** Named distributions may use 1/SHARE of the memory in each aggregator. */
   private static final int SHARE = 16;
 
-  private final Set<String> judged;
+  private final Set<String> reserved;
   private final StepNameLimit steps;
   private final NameLimit checks;
   private final NameLimit counters;
@@ -34,25 +33,34 @@ final class TeamNameLimit {
   /**
    * Creates the limits for a run.
    *
+   * @param reserved names that are always kept
    * @param memory that the leader has, in bytes
    */
-  TeamNameLimit(Plan plan, int team, long memory) {
-    judged = RunAggregator.namesOf(plan);
-    steps = new StepNameLimit(MAX_STEPS, team, judged);
-    checks = new NameLimit(MetricsRecorder.MAX_NAMES, team, judged);
-    counters = new NameLimit(MetricsRecorder.MAX_NAMES, team, judged);
-    values = new NameLimit(MetricsRecorder.MAX_NAMES, team, judged);
+  TeamNameLimit(Set<String> reserved, int team, long memory) {
+    this.reserved = reserved;
+    steps = new StepNameLimit(MAX_STEPS, team, reserved);
+    checks = new NameLimit(MetricsRecorder.MAX_NAMES, team, reserved);
+    counters = new NameLimit(MetricsRecorder.MAX_NAMES, team, reserved);
+    values = new NameLimit(MetricsRecorder.MAX_NAMES, team, reserved);
     errors = new FairQuota<>(ErrorRecorder.MAX_GROUPS, team);
     distributions = new FairQuota<>(memory / SHARE, team);
   }
 
-  /** Returns what a drone sent, with names within its bounds. */
+  /** Returns unfinished iterations with their step's name within the limit. */
+  Unfinished limited(int drone, Unfinished iterations) {
+    return iterations.step().isEmpty()
+        ? iterations
+        : iterations.withStep(steps.admit(drone, iterations.step()));
+  }
+
+  /** Returns what a drone sent, with names within the limits and without unfinished iterations. */
   MetricsSnapshot limited(int drone, MetricsSnapshot snapshot) {
     return MetricsSnapshotBuilder.builder()
         .from(snapshot.from())
         .to(snapshot.to())
         .workloads(snapshot.workloads())
         .series(snapshot.series().stream().map(part -> limited(drone, part)).toList())
+        .longest(snapshot.longest())
         .checks(
             snapshot.checks().stream()
                 .map(
@@ -99,9 +107,10 @@ final class TeamNameLimit {
         isKept ? name : SeriesKey.OTHER, part.distribution());
   }
 
-  /** Tells whether a distribution fits in memory. Those used by thresholds are always kept. */
+  /** Tells whether a distribution fits in memory. Those with reserved names are always kept. */
   private boolean isKept(int drone, Object key, String name, Distribution distribution) {
-    return judged.contains(name) || distributions.admits(drone, key, distribution.unpackedBytes());
+    return reserved.contains(name)
+        || distributions.admits(drone, key, distribution.unpackedBytes());
   }
 
   private List<MetricsSnapshot.Failures> limited(

@@ -1,4 +1,4 @@
-/** The drones' metric snapshots, their aggregation at the leader, and threshold evaluation. */
+/** The drones' metric snapshots, and their aggregation at the leader. */
 @NullMarked
 package io.orcastrike.core.metrics;
 

@@ -221,6 +221,7 @@ public sealed interface Message {
    * @param asked the parameters its code has asked for
    * @param startSkewMicros how long after T0 its load began, by the leader's clock
    * @param startSkewBoundMicros the skew's error bound, in either direction
+   * @param stoppedMicros how long after T0 it stopped starting iterations, by workload
    * @param loadMicros how long after T0 its last iteration ended
    */
   @RecordBuilder
@@ -234,11 +235,13 @@ public sealed interface Message {
       List<String> asked,
       long startSkewMicros,
       long startSkewBoundMicros,
+      Map<String, Long> stoppedMicros,
       long loadMicros) {
     /** Copies the collections. */
     public FinalReport {
       notReached = Map.copyOf(notReached);
       endless = Map.copyOf(endless);
+      stoppedMicros = Map.copyOf(stoppedMicros);
       results = Map.copyOf(results);
       warnings = List.copyOf(warnings);
       asked = List.copyOf(asked);

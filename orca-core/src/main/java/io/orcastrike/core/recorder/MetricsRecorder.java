@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.UnaryOperator;
 
@@ -44,6 +45,8 @@ public final class MetricsRecorder {
   private final Map<String, LongAdder> counters = new ConcurrentHashMap<>();
   private final Map<String, SeriesRecorder> values = new ConcurrentHashMap<>();
   private final Map<ScenarioKey, SlowIterationRecorder> slow = new ConcurrentHashMap<>();
+  private final Map<ScenarioKey, LongAccumulator> longest = new ConcurrentHashMap<>();
+  private final UnfinishedRecorder unfinished = new UnfinishedRecorder();
   private final ErrorReader reader;
   private final ErrorRecorder errors;
   private final LongAdder excess = new LongAdder();
@@ -100,10 +103,13 @@ public final class MetricsRecorder {
 
   /** Returns a recorder for a scenario. Callers should cache it. */
   public ScenarioRecorder scenario(String workload, String scenario) {
-    SlowIterationRecorder slowest =
-        slow.computeIfAbsent(
-            new ScenarioKey(workload, scenario), key -> new SlowIterationRecorder());
-    return new ScenarioRecorder(this, workload, scenario, slowest);
+    ScenarioKey key = new ScenarioKey(workload, scenario);
+    return new ScenarioRecorder(
+        this,
+        workload,
+        scenario,
+        slow.computeIfAbsent(key, unused -> new SlowIterationRecorder()),
+        longest.computeIfAbsent(key, unused -> new LongAccumulator(Math::max, -1)));
   }
 
   /** Records the start delay caused by the drone. */
@@ -111,9 +117,9 @@ public final class MetricsRecorder {
     lag.record(second(startNanos), 0, lagNanos / 1_000, 0);
   }
 
-  /** Records by how much the probe woke late. */
-  public void probe(long nowNanos, long lateNanos) {
-    probe.record(second(nowNanos), 0, lateNanos / 1_000, 0);
+  /** Records by how much the probe woke late, in the second in which it was due. */
+  public void probe(long dueNanos, long lateNanos) {
+    probe.record(second(dueNanos), 0, lateNanos / 1_000, 0);
   }
 
   /** Counts iterations that started early because a load change arrived late. */
@@ -179,6 +185,8 @@ public final class MetricsRecorder {
             .to(to)
             .workloads(loads)
             .series(series)
+            .longest(cutLongest())
+            .unfinished(unfinished.cut())
             .checks(cutChecks())
             .counters(cutCounters())
             .distributions(cutValues(second))
@@ -198,6 +206,22 @@ public final class MetricsRecorder {
             .build();
     from = to;
     return snapshot;
+  }
+
+  private List<MetricsSnapshot.LongestSuccess> cutLongest() {
+    List<MetricsSnapshot.LongestSuccess> result = new ArrayList<>();
+    longest.forEach(
+        (key, max) -> {
+          long micros = max.getThenReset();
+          if (micros >= 0) {
+            result.add(new MetricsSnapshot.LongestSuccess(key.workload, key.scenario, micros));
+          }
+        });
+    return result;
+  }
+
+  UnfinishedRecorder unfinished() {
+    return unfinished;
   }
 
   private Map<Shortage, Long> shortages() {

@@ -5,6 +5,7 @@ import io.orcastrike.report.SeriesKey;
 import io.orcastrike.report.SlowIterationBuilder;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +23,7 @@ public final class ScenarioRecorder {
   private final String workload;
   private final String scenario;
   private final SlowIterationRecorder slowest;
+  private final LongAccumulator longestMicros;
   private final Cells iterations;
   private final Map<String, Cells> steps = new ConcurrentHashMap<>();
 
@@ -52,11 +54,16 @@ public final class ScenarioRecorder {
   }
 
   ScenarioRecorder(
-      MetricsRecorder recorder, String workload, String scenario, SlowIterationRecorder slowest) {
+      MetricsRecorder recorder,
+      String workload,
+      String scenario,
+      SlowIterationRecorder slowest,
+      LongAccumulator longestMicros) {
     this.recorder = recorder;
     this.workload = workload;
     this.scenario = scenario;
     this.slowest = slowest;
+    this.longestMicros = longestMicros;
     this.iterations = new Cells("");
   }
 
@@ -75,6 +82,33 @@ public final class ScenarioRecorder {
             responseNanos / 1_000,
             serviceNanos / 1_000,
             pausedNanos / 1_000);
+    if (outcome == Outcome.SUCCEEDED) {
+      longestMicros.accumulate((serviceNanos + pausedNanos) / 1_000);
+    }
+  }
+
+  /**
+   * Records an iteration that was cut off at the end of the grace period.
+   *
+   * @param step the step that ran for the whole grace period, or an empty string
+   * @param stepNanos how long that step has run
+   */
+  public void unfinished(
+      boolean warm,
+      long responseNanos,
+      long serviceNanos,
+      long pausedNanos,
+      String step,
+      long stepNanos) {
+    String name = step.isEmpty() ? "" : recorder.stepNames().admit(step);
+    recorder
+        .unfinished()
+        .add(
+            new SeriesKey(workload, scenario, name, Outcome.INTERRUPTED, warm),
+            responseNanos / 1_000,
+            serviceNanos / 1_000,
+            pausedNanos / 1_000,
+            stepNanos / 1_000);
   }
 
   /** Records how long an iteration waited for the in-flight limit. */

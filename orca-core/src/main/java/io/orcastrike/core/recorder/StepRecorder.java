@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,16 @@ public final class StepRecorder {
       this.name = name;
       this.around = around;
       this.begin = begin;
+    }
+
+    /** Returns the step's name. */
+    public String name() {
+      return name;
+    }
+
+    /** Returns when the step began, in nanoseconds of the run's clock. */
+    public long begin() {
+      return begin;
     }
 
     private static Mark timed(String name, long endNanos, long tookNanos) {
@@ -213,10 +224,9 @@ public final class StepRecorder {
     return mark == null ? trace : mark.trace;
   }
 
-  /** Returns the current step's name, or an empty string. */
-  public String step() {
-    Mark mark = (Mark) OPEN.getAcquire(this);
-    return mark == null ? "" : mark.name;
+  /** Returns the innermost open step of the iteration's own thread. */
+  public Optional<Mark> current() {
+    return Optional.ofNullable((Mark) OPEN.getAcquire(this));
   }
 
   /** Returns the iteration's steps. Open steps are timed up to now. */

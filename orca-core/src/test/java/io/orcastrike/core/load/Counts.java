@@ -3,6 +3,7 @@ package io.orcastrike.core.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.metrics.MetricsSnapshot;
+import io.orcastrike.core.metrics.Unfinished;
 import io.orcastrike.report.Outcome;
 import io.orcastrike.report.Totals;
 
@@ -13,6 +14,7 @@ public record Counts(
     long succeeded,
     long failed,
     long interrupted,
+    long unfinished,
     Totals.Dropped dropped,
     long notReached) {
 
@@ -31,6 +33,7 @@ public record Counts(
         ended(snapshot, Outcome.SUCCEEDED),
         ended(snapshot, Outcome.FAILED),
         ended(snapshot, Outcome.INTERRUPTED),
+        snapshot.unfinished().stream().mapToLong(Unfinished::count).sum(),
         dropped,
         notReached);
   }
@@ -49,12 +52,13 @@ public record Counts(
         succeeded + other.succeeded,
         failed + other.failed,
         interrupted + other.interrupted,
+        unfinished + other.unfinished,
         dropped.plus(other.dropped),
         notReached + other.notReached);
   }
 
   public Counts checkBalance() {
-    assertThat(started).as("%s", this).isEqualTo(succeeded + failed + interrupted);
+    assertThat(started).as("%s", this).isEqualTo(succeeded + failed + interrupted + unfinished);
     assertThat(planned).as("%s", this).isEqualTo(started + dropped.total() + notReached);
     return this;
   }

@@ -8,8 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.metrics.MetricsSnapshot;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.SeriesStats;
+import io.orcastrike.core.metrics.Unfinished;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -27,8 +26,8 @@ class EndOfLoadTest {
   private final AtomicInteger begun = new AtomicInteger();
 
   @Test
-  void cutsWhatStillRunsAtTheEndOfItsGraceAsFailed() {
-    Bench bench = Bench.started(Plans.of(ONE, it -> hang()));
+  void reportsAStepThatRanForTheWholeGracePeriodAsUnfinished() {
+    Bench bench = Bench.started(Plans.of(ONE, it -> it.step("pay", () -> hang())));
     bench.at(0).until(() -> begun.get() == 1);
     bench.at(1_000).until(bench.load::isStopped);
     bench.at(1_499);
@@ -36,16 +35,35 @@ class EndOfLoadTest {
     bench.at(1_500);
     MetricsSnapshot snapshot = bench.ended();
 
-    assertThat(Counts.of(snapshot, 0).checkBalance().failed()).isEqualTo(1);
-    SeriesStats cut = snapshot.series().get(0);
-    assertThat(cut.key().outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(cut.response().max()).isGreaterThanOrEqualTo(1_500_000);
-    assertThat(snapshot.errors())
-        .singleElement()
-        .satisfies(
-            error ->
-                assertThat(error.samples())
-                    .containsExactly("CutOffException: cut at the end of its grace of 500 ms"));
+    assertThat(Counts.of(snapshot, 0).checkBalance().unfinished()).isEqualTo(1);
+    Unfinished cut = snapshot.unfinished().getFirst();
+    assertThat(cut.iterations().response().max()).isBetween(1_500_000L, 1_502_000L);
+    assertThat(cut.step()).isEqualTo("pay");
+    assertThat(cut.stepTimes().max()).isBetween(1_500_000L, 1_502_000L);
+    assertThat(snapshot.series()).isEmpty();
+    assertThat(snapshot.errors()).isEmpty();
+    assertThat(bench.load.stoppedMicros()).isEqualTo(Map.of("load", 1_000_000L));
+  }
+
+  @Test
+  void doesNotBlameAStepThatBeganDuringTheGracePeriod() {
+    CountDownLatch resume = new CountDownLatch(1);
+    Bench bench =
+        Bench.started(
+            Plans.of(
+                ONE,
+                it -> {
+                  begun.incrementAndGet();
+                  resume.await();
+                  it.step("pay", () -> hang());
+                }));
+    bench.at(0).until(() -> begun.get() == 1);
+    bench.at(1_000).until(bench.load::isStopped);
+    bench.at(1_200);
+    resume.countDown();
+    bench.until(() -> begun.get() == 2).at(1_500);
+
+    assertThat(bench.ended().unfinished()).extracting(Unfinished::step).containsExactly("");
   }
 
   @Test
@@ -90,9 +108,9 @@ class EndOfLoadTest {
       free.set(true);
     }
     MetricsSnapshot snapshot = bench.until(() -> bench.load.inFlight() == 0).ended();
-    assertThat(Counts.of(snapshot, 0).checkBalance().failed()).isEqualTo(1);
+    assertThat(Counts.of(snapshot, 0).checkBalance().unfinished()).isEqualTo(1);
     assertThat(snapshot.checks()).isEmpty();
-    assertThat(snapshot.series()).hasSize(1);
+    assertThat(snapshot.series()).isEmpty();
   }
 
   @Test

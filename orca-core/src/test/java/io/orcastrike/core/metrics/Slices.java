@@ -26,6 +26,8 @@ public final class Slices {
   private final int to;
   private final List<MetricsSnapshot.WorkloadCounts> loads = new ArrayList<>();
   private final List<SeriesStats> series = new ArrayList<>();
+  private final List<MetricsSnapshot.LongestSuccess> longest = new ArrayList<>();
+  private final List<Unfinished> unfinished = new ArrayList<>();
   private final List<CheckResult> checks = new ArrayList<>();
   private final List<MetricsSnapshot.Counter> counters = new ArrayList<>();
   private final List<MetricsSnapshot.CustomDistribution> values = new ArrayList<>();
@@ -47,11 +49,11 @@ public final class Slices {
   }
 
   /** A plan of one load "load" with the scenarios "a" and "b". */
-  static Plan plan(Threshold... thresholds) {
+  public static Plan plan(Threshold... thresholds) {
     return plan(Duration.ZERO, thresholds);
   }
 
-  static Plan plan(Duration warmUp, Threshold... thresholds) {
+  public static Plan plan(Duration warmUp, Threshold... thresholds) {
     LoadProfile profile =
         LoadProfile.arrivalRate(Rate.perSecond(100)).hold(Duration.ofHours(1)).warmUp(warmUp);
     Plan.Builder plan =
@@ -75,7 +77,7 @@ public final class Slices {
     return builder.build();
   }
 
-  static Distribution times(long count, long value) {
+  public static Distribution times(long count, long value) {
     DistributionBuilder builder = new DistributionBuilder();
     for (long i = 0; i < count; i++) {
       builder.record(value);
@@ -87,11 +89,11 @@ public final class Slices {
     return new SeriesKey(scenario.equals("c") ? "other" : "load", scenario, step, outcome, false);
   }
 
-  Slices load(long planned, long started, long limit) {
+  public Slices load(long planned, long started, long limit) {
     return load("load", planned, started, limit, 0);
   }
 
-  Slices load(String workload, long planned, long started, long limit, long generator) {
+  public Slices load(String workload, long planned, long started, long limit, long generator) {
     loads.add(
         new MetricsSnapshot.WorkloadCounts(
             workload, false, planned, started, new Totals.Dropped(limit, generator, 0)));
@@ -99,32 +101,61 @@ public final class Slices {
   }
 
   /** So many iterations of scenario "a" that took so many milliseconds. */
-  Slices succeeded(long count, long millis) {
+  public Slices succeeded(long count, long millis) {
     return series(key("a", "", Outcome.SUCCEEDED), count, millis);
   }
 
-  Slices failed(long count, long millis) {
+  public Slices failed(long count, long millis) {
     return series(key("a", "", Outcome.FAILED), count, millis);
   }
 
-  Slices series(SeriesKey key, long count, long millis) {
+  public Slices series(SeriesKey key, long count, long millis) {
     Distribution service = times(count, millis * 1_000);
     Distribution response = key.isIteration() ? service : Distribution.EMPTY;
-    series.add(new SeriesStats(key, response, service, count));
+    series.add(new SeriesStats(key, response, service, 0));
     return this;
   }
 
-  Slices check(String scenario, String name, long passed, long failed) {
+  /** Adds iterations of scenario "a" that were due, started and ended. */
+  public Slices iterations(long succeeded, long failed, long millis) {
+    if (succeeded > 0) {
+      longest.add(new MetricsSnapshot.LongestSuccess("load", "a", millis * 1_000));
+    }
+    return load(succeeded + failed, succeeded + failed, 0).step("", succeeded, failed, millis);
+  }
+
+  /** Adds calls of a step of scenario "a". */
+  public Slices step(String name, long succeeded, long failed, long millis) {
+    if (succeeded > 0) {
+      series(key("a", name, Outcome.SUCCEEDED), succeeded, millis);
+    }
+    return failed > 0 ? series(key("a", name, Outcome.FAILED), failed, millis) : this;
+  }
+
+  /** Adds iterations of scenario "a" that started and were cut off, in a step unless it is "". */
+  public Slices unfinished(String step, long count, long millis) {
+    Distribution ages = times(count, millis * 1_000);
+    SeriesStats cut = new SeriesStats(key("a", "", Outcome.INTERRUPTED), ages, ages, 0);
+    unfinished.add(new Unfinished(cut, ages, step, step.isEmpty() ? Distribution.EMPTY : ages));
+    return load(count, count, 0);
+  }
+
+  /** Makes each of the probe's 100 wake-ups late by this much. */
+  public Slices late(long millis) {
+    return generator(Distribution.EMPTY, times(100, millis * 1_000), DroneHealth.UNKNOWN, false);
+  }
+
+  public Slices check(String scenario, String name, long passed, long failed) {
     checks.add(new CheckResult(scenario, name, passed, failed));
     return this;
   }
 
-  Slices counter(String name, long amount) {
+  public Slices counter(String name, long amount) {
     counters.add(new MetricsSnapshot.Counter(name, amount));
     return this;
   }
 
-  Slices value(String name, long... recorded) {
+  public Slices value(String name, long... recorded) {
     values.add(new MetricsSnapshot.CustomDistribution(name, micros(recorded)));
     return this;
   }
@@ -136,7 +167,8 @@ public final class Slices {
     return this;
   }
 
-  Slices generator(Distribution lag, Distribution probe, DroneHealth health, boolean overflowed) {
+  public Slices generator(
+      Distribution lag, Distribution probe, DroneHealth health, boolean overflowed) {
     generator =
         DroneStatsBuilder.builder()
             .lag(lag)
@@ -149,7 +181,7 @@ public final class Slices {
     return this;
   }
 
-  Slices lacking(Map<Shortage, Long> shortages) {
+  public Slices lacking(Map<Shortage, Long> shortages) {
     generator =
         DroneStatsBuilder.builder()
             .lag(Distribution.EMPTY)
@@ -166,6 +198,8 @@ public final class Slices {
         .to(to)
         .workloads(loads)
         .series(series)
+        .longest(longest)
+        .unfinished(unfinished)
         .checks(checks)
         .counters(counters)
         .distributions(values)

@@ -69,7 +69,7 @@ class TimeSeriesAggregatorTest {
         pay.record(value);
       }
       if (random.nextInt(20) == 0) {
-        counts.add(counts(CARD, second));
+        counts.add(counts(CARD, second).snapshot(second, second + 1, 0));
         card.record(second);
       }
       timeSeries.add(second, counts);

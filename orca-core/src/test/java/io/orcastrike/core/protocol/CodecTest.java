@@ -151,7 +151,14 @@ class CodecTest {
         .forEach(
             field -> {
               boolean isMap =
-                  Set.of("parameters", "tags", "values", "notReached", "endless", "results")
+                  Set.of(
+                              "parameters",
+                              "tags",
+                              "values",
+                              "notReached",
+                              "endless",
+                              "stoppedMicros",
+                              "results")
                           .contains(field.getKey())
                       && field.getValue().isObject();
               String pointer = path + "/" + field.getKey();

@@ -4,6 +4,7 @@ import io.orcastrike.core.metrics.DroneStatsBuilder;
 import io.orcastrike.core.metrics.MetricsSnapshot;
 import io.orcastrike.core.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.core.metrics.Shortage;
+import io.orcastrike.core.metrics.Unfinished;
 import io.orcastrike.core.protocol.Message.Phase;
 import io.orcastrike.report.CheckResult;
 import io.orcastrike.report.Distribution;
@@ -101,7 +102,13 @@ final class HostileDrone {
         any(Math.max(1, batch - random.nextInt(3))),
         ends ? null : snapshot(from, second),
         random.nextInt(10) > 0,
-        ends ? Slices.last(Slices.sums()) : null);
+        ends ? last() : null);
+  }
+
+  private Message.FinalReport last() {
+    return FinalReportBuilder.builder(Slices.last(Slices.sums()))
+        .stoppedMicros(Map.of(name("shoppers"), any(1_000_000)))
+        .build();
   }
 
   private MetricsSnapshot snapshot(int from, int to) {
@@ -115,6 +122,9 @@ final class HostileDrone {
                     new MetricsSnapshot.WorkloadCounts(
                         name("shoppers"), false, any(9), any(9), dropped())))
         .series(some(this::series))
+        .longest(
+            some(() -> new MetricsSnapshot.LongestSuccess(name("shoppers"), name("pay"), any(7))))
+        .unfinished(some(this::unfinished))
         .checks(some(() -> new CheckResult(name("pay"), anyName(), any(1), any(1))))
         .counters(some(() -> new MetricsSnapshot.Counter(anyName(), any(1))))
         .distributions(
@@ -144,6 +154,19 @@ final class HostileDrone {
     SeriesKey key = new SeriesKey(name("shoppers"), name("pay"), anyName(), outcome, lies());
     Distribution response = lies() ? distribution(7) : Distribution.EMPTY;
     return new SeriesStats(key, response, distribution(value()), any(3));
+  }
+
+  private Unfinished unfinished() {
+    Outcome outcome = lies() ? Outcome.SUCCEEDED : Outcome.INTERRUPTED;
+    SeriesKey key = new SeriesKey(name("shoppers"), name("pay"), name(""), outcome, lies());
+    Distribution times = distribution(1L << random.nextInt(lies() ? 62 : 12));
+    Supplier<Distribution> same = () -> lies() ? distribution(value()) : times;
+    String step = random.nextBoolean() ? anyName() : "";
+    return new Unfinished(
+        new SeriesStats(key, same.get(), same.get(), any(3)),
+        same.get(),
+        step,
+        step.isEmpty() && !lies() ? Distribution.EMPTY : same.get());
   }
 
   private MetricsSnapshot.Failures failures() {

@@ -12,6 +12,9 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.api.Rate;
 import io.orcastrike.core.LossPolicy;
 import io.orcastrike.core.leader.DroneMessageReader;
+import io.orcastrike.core.leader.RunResults;
+import io.orcastrike.core.load.PlanOverrides;
+import io.orcastrike.core.load.RunPlan;
 import io.orcastrike.core.metrics.MetricsSnapshot;
 import io.orcastrike.core.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.core.metrics.RunAggregator;
@@ -22,6 +25,7 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -213,7 +217,18 @@ final class HostileRun {
         case Effect.Go go -> {
           team = go.team();
           t0 = go.t0();
-          aggregation = new RunAggregator(TEST, team.size(), Duration.ZERO, interval -> settled++);
+          RunPlan plan =
+              RunPlan.of(
+                  TEST, new PlanOverrides(0, 1, Optional.empty()), getClass().getClassLoader());
+          List<String> names = team.stream().map(TeamMember::name).toList();
+          aggregation =
+              new RunResults(
+                      () -> plan,
+                      names,
+                      Duration.ZERO,
+                      (unfinished, drone) -> {},
+                      second -> settled++)
+                  .aggregation();
         }
         case Effect.Merge merge -> merge(merge.drone(), merge.batch());
         case Effect.Lost lost -> {
@@ -262,8 +277,10 @@ final class HostileRun {
       int place = team.stream().map(TeamMember::process).toList().indexOf(drone.identity.process());
       assertThat(leader.isContiguous(place)).isTrue();
       assertThat(
-              aggregation.agrees(
-                  place, Slices.sums(drone.snapshots.toArray(MetricsSnapshot[]::new))))
+              aggregation
+                  .drones()
+                  .get(place)
+                  .agrees(Slices.sums(drone.snapshots.toArray(MetricsSnapshot[]::new))))
           .isTrue();
       assertThat(aggregation.series())
           .filteredOn(series -> series.key().step().startsWith(drone.identity.secret()))

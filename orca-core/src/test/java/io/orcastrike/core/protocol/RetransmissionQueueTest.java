@@ -3,6 +3,7 @@ package io.orcastrike.core.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.metrics.MetricsSnapshot;
+import io.orcastrike.core.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.report.Distribution;
 import io.orcastrike.report.SeriesStats;
 import java.time.Duration;
@@ -121,6 +122,8 @@ class RetransmissionQueueTest {
     assertThat(Slices.sums(parts.toArray(MetricsSnapshot[]::new))).isEqualTo(Slices.sums(large));
     assertSame(parts, large, MetricsSnapshot::workloads);
     assertSame(parts, large, MetricsSnapshot::series);
+    assertSame(parts, large, MetricsSnapshot::longest);
+    assertSame(parts, large, MetricsSnapshot::unfinished);
     assertSame(parts, large, MetricsSnapshot::checks);
     assertSame(parts, large, MetricsSnapshot::counters);
     assertSame(parts, large, MetricsSnapshot::distributions);
@@ -148,7 +151,7 @@ class RetransmissionQueueTest {
             .mapToObj(
                 i -> new SeriesStats(Slices.key("" + i), Distribution.EMPTY, Slices.micros(9), 0))
             .toList();
-    outbox.add(Slices.of(0, 1).onlySeries(series), null, 0);
+    outbox.add(MetricsSnapshotBuilder.builder(Slices.of(0, 1)).series(series).build(), null, 0);
     List<Message.Batch> batches = due(0);
     assertThat(batches).hasSizeGreaterThan(4);
     for (Message.Batch batch : batches) {

@@ -5,6 +5,7 @@ import io.orcastrike.core.metrics.DroneStatsBuilder;
 import io.orcastrike.core.metrics.MetricsChecksum;
 import io.orcastrike.core.metrics.MetricsSnapshot;
 import io.orcastrike.core.metrics.MetricsSnapshotBuilder;
+import io.orcastrike.core.metrics.Unfinished;
 import io.orcastrike.report.CheckResult;
 import io.orcastrike.report.Distribution;
 import io.orcastrike.report.DistributionBuilder;
@@ -61,6 +62,8 @@ final class Slices {
             List.of(
                 new SeriesStats(key(""), micros(5, 7, 900_000_000), micros(4, 4, 800_000_000), 77),
                 new SeriesStats(key(hostile), Distribution.EMPTY, micros(3), 0)))
+        .longest(List.of(new MetricsSnapshot.LongestSuccess("shoppers", "pay", 900_000_000)))
+        .unfinished(List.of(unfinished(hostile, micros(6, 8)), unfinished("", micros(9))))
         .checks(List.of(new CheckResult("pay", hostile, 4, 1)))
         .counters(List.of(new MetricsSnapshot.Counter(hostile, -3)))
         .distributions(
@@ -79,6 +82,13 @@ final class Slices {
                 .namesOverflowed(true)
                 .build())
         .build();
+  }
+
+  /** Iterations that were cut off after these times, in a step unless its name is empty. */
+  static Unfinished unfinished(String step, Distribution times) {
+    SeriesStats iterations =
+        new SeriesStats(key("").with(Outcome.INTERRUPTED, false), times, times, 2);
+    return new Unfinished(iterations, times, step, step.isEmpty() ? Distribution.EMPTY : times);
   }
 
   private static ErrorKey error(String text) {
@@ -102,6 +112,8 @@ final class Slices {
         .to(5)
         .workloads(loads)
         .series(series)
+        .longest(numbered(names, i -> new MetricsSnapshot.LongestSuccess("shoppers", text + i, i)))
+        .unfinished(numbered(names, i -> unfinished(text + i, micros(i))))
         .checks(numbered(names, i -> new CheckResult("pay", text + i, i, 1)))
         .counters(numbered(names, i -> new MetricsSnapshot.Counter(text + i, i)))
         .distributions(
@@ -189,6 +201,7 @@ final class Slices {
         .asked(List.of("rate"))
         .startSkewMicros(12)
         .startSkewBoundMicros(3)
+        .stoppedMicros(Map.of("shoppers", 4_000_000L))
         .loadMicros(5_000_000)
         .build();
   }

@@ -7,7 +7,6 @@ import io.orcastrike.report.SeriesStats;
 import io.orcastrike.report.Totals;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -19,9 +18,8 @@ import java.util.function.Predicate;
  * <p>Immutable.
  *
  * @param arrivals the names of the workloads whose rate is searched
- * @param settle the time before evaluation starts
  */
-public record TrialEvaluator(Set<String> arrivals, Duration settle) {
+public record TrialEvaluator(Set<String> arrivals) {
   /**
    * A trial fails if a larger share of its arrivals is dropped at the in-flight limit. This is the
    * same share that a drone itself may drop.
@@ -67,12 +65,13 @@ public record TrialEvaluator(Set<String> arrivals, Duration settle) {
             .reduce(Distribution.EMPTY, Distribution::plus);
     long failed = count(report, key -> key.outcome() == io.orcastrike.report.Outcome.FAILED);
     long ended = failed + successes.count();
-    long loaded = Math.min(report.elapsed().toNanos(), report.info().planned().toNanos());
-    double seconds = (loaded - settle.toNanos()) / 1e9;
+    double seconds = report.rates().seconds();
+    long arrived = count(report, key -> arrivals.contains(key.workload()));
+    // A target that fell behind finished some iterations only after the load.
+    double served = report.rates().throughput() + failed / seconds;
     return TrialBuilder.builder()
         .rate(rate)
-        .achieved(
-            seconds <= 0 ? 0 : count(report, key -> arrivals.contains(key.workload())) / seconds)
+        .achieved(seconds <= 0 ? 0 : Math.min(arrived / seconds, served))
         .p50Micros(successes.percentile(50))
         .p95Micros(successes.percentile(95))
         .p99Micros(successes.percentile(99))

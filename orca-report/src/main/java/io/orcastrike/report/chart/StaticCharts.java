@@ -22,17 +22,17 @@ public final class StaticCharts {
 
   public HtmlWriter load() {
     double[] target = timeline.perSecond(Interval::target);
-    double[] achieved = timeline.perSecond(Interval::started);
+    double[] started = timeline.perSecond(Interval::started);
     double[] dropped = timeline.perSecond(Interval::dropped);
     double[] inFlight = timeline.each(Interval::inFlight);
     SvgChart plot =
         new SvgChart(
-                "Load over time: target, achieved and dropped iterations per second, in flight",
+                "Load over time: target, started and dropped iterations per second, in flight",
                 time,
-                Axis.upTo(max(target, achieved, dropped, inFlight)))
+                Axis.upTo(max(target, started, dropped, inFlight)))
             .line("in flight", ChartColor.GREY, false, timeline.middles(), inFlight)
             .line("target /s", ChartColor.ORANGE, true, timeline.middles(), target)
-            .line("achieved /s", ChartColor.BLUE, false, timeline.middles(), achieved);
+            .line("started /s", ChartColor.BLUE, false, timeline.middles(), started);
     if (max(dropped) > 0) {
       plot.line("dropped /s", ChartColor.RED, false, timeline.middles(), dropped);
     }

@@ -56,7 +56,7 @@ public final class SummaryMarkdown implements ResultSink {
     document.append(whereTheTimeWent(report));
     document.append(tables.slowest());
     document.append(tables.errors());
-    addTexts(document, "Warnings", report.warnings());
+    addTexts(document, "Warnings", report.otherWarnings());
     addTexts(
         document,
         "Results elsewhere",

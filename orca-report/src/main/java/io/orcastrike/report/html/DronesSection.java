@@ -69,8 +69,8 @@ final class DronesSection {
       table.count(drone.totals().started());
       table.count(drone.totals().failed());
       table.count(drone.totals().dropped().generator());
-      table.millis(drone.lag().percentile(99));
-      table.millis(drone.lag().max());
+      table.millis(drone.lagMicros(99));
+      table.millis(drone.lagMicros(100));
       table.millis(drone.startSkewMicros());
       table.share(drone.health().cpuShare());
       table.share(drone.health().gcShare());

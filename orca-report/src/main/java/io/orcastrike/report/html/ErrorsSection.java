@@ -1,6 +1,7 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.report.ErrorGroup;
+import io.orcastrike.report.SeriesStats;
 import io.orcastrike.report.format.HtmlWriter;
 import io.orcastrike.report.format.NumberFormatter;
 import java.util.List;
@@ -14,9 +15,9 @@ final class ErrorsSection {
   /**
    * Writes the table.
    *
-   * @param ended the number of iterations that ended, with any outcome
+   * @param run the series of the run
    */
-  static void write(HtmlWriter html, List<ErrorGroup> errors, long ended) {
+  static void write(HtmlWriter html, List<ErrorGroup> errors, List<SeriesStats> run) {
     html.begin("section", "id", "errors").element("h2", "Errors");
     if (errors.isEmpty()) {
       html.element("p", "None.", "class", "quiet").end();
@@ -28,14 +29,14 @@ final class ErrorsSection {
             "errors-table",
             "Errors by type, status and line",
             HtmlTable.Column.number("count"),
-            HtmlTable.Column.number("of iterations %"),
+            HtmlTable.Column.number("of calls %"),
             HtmlTable.Column.text("scenario"),
             HtmlTable.Column.text("step"),
             HtmlTable.Column.text("line"),
             HtmlTable.Column.text("message and response"),
             HtmlTable.Column.number("first at"),
             HtmlTable.Column.number("last at"));
-    double iterations = Math.max(1, ended);
+
     for (ErrorGroup group : errors.stream().limit(MAX_GROUPS).toList()) {
       table.row(
           "data-first",
@@ -43,7 +44,7 @@ final class ErrorsSection {
           "data-last",
           Long.toString(group.lastSecond()));
       table.count(group.count());
-      table.share(group.count() / iterations);
+      table.share(group.share(run));
       table.cell(group.key().scenario()).cell(group.key().step()).cell(group.key().place());
       table.expandable(
           group.message(),

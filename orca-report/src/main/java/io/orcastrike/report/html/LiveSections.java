@@ -41,8 +41,8 @@ final class LiveSections {
     html.end().end();
     ThresholdSection.write(html, progress.thresholds());
     ChartsSection.writePlaces(html);
-    StepsSection.write(html, rows, progress.elapsed().toNanos() / 1e9);
-    ErrorsSection.write(html, progress.errors(), progress.totals().ended());
+    StepsSection.write(html, rows, progress.rates());
+    ErrorsSection.write(html, progress.errors(), progress.series());
     drones();
   }
 

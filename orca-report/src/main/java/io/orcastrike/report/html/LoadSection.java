@@ -1,8 +1,8 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.report.Rates;
 import io.orcastrike.report.RunReport;
 import io.orcastrike.report.Totals;
-import io.orcastrike.report.format.AverageRates;
 import io.orcastrike.report.format.NumberFormatter;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,15 +30,15 @@ final class LoadSection {
 
   /** Returns the average rates of a run as text. */
   static String rates(RunReport report) {
-    return AverageRates.of(report).map(LoadSection::text).orElse("");
-  }
-
-  private static String text(AverageRates rates) {
-    return "Target %s/s, achieved %s/s, on average over %s s."
-        .formatted(
-            NumberFormatter.threeDigits(rates.target()),
-            NumberFormatter.threeDigits(rates.achieved()),
-            NumberFormatter.threeDigits(rates.seconds()));
+    Rates rates = report.rates();
+    return rates.seconds() == 0
+        ? ""
+        : "Planned %s/s, started %s/s, throughput %s/s, over %s s of measured load."
+            .formatted(
+                NumberFormatter.threeDigits(rates.planned()),
+                NumberFormatter.threeDigits(rates.started()),
+                NumberFormatter.threeDigits(rates.throughput()),
+                NumberFormatter.threeDigits(rates.seconds()));
   }
 
   private static void addIfAny(List<String> to, String name, long count) {

@@ -83,9 +83,9 @@ public final class ReportPage {
     }
     ThresholdSection.write(html, report.thresholds());
     ChartsSection.write(html, report, rows, earlier);
-    StepsSection.write(html, rows, report.elapsed().toNanos() / 1e9);
+    StepsSection.write(html, rows, report.rates());
     SlowestSection.write(html, report);
-    ErrorsSection.write(html, report.errors(), report.totals().ended());
+    ErrorsSection.write(html, report.errors(), report.series());
     CustomMetricsSection.write(html, report);
     DronesSection.write(html, report);
     RerunSection.write(html, report.info());

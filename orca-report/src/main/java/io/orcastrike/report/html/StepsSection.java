@@ -1,6 +1,7 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.report.Distribution;
+import io.orcastrike.report.Rates;
 import io.orcastrike.report.format.HtmlWriter;
 import io.orcastrike.report.format.NumberFormatter;
 import io.orcastrike.report.format.StepSummary;
@@ -13,12 +14,8 @@ final class StepsSection {
 
   private StepsSection() {}
 
-  /**
-   * Writes the table.
-   *
-   * @param over the duration for computing rates, in seconds
-   */
-  static void write(HtmlWriter html, List<StepSummary> rows, double over) {
+  /** Writes the table. */
+  static void write(HtmlWriter html, List<StepSummary> rows, Rates rates) {
     html.begin("section", "id", "steps").element("h2", "Scenarios and steps");
     html.element(
         "p",
@@ -45,13 +42,13 @@ final class StepsSection {
             HtmlTable.Column.number("p99 ms"),
             HtmlTable.Column.number("p99.9 ms"),
             HtmlTable.Column.number("max ms"));
-    double seconds = Math.max(1e-3, over);
+
     for (int i = 0; i < Math.min(MAX_ROWS, rows.size()); i++) {
       StepSummary row = rows.get(i);
       if (row.isIteration()) {
-        write(table, row, i, "response", seconds);
+        write(table, row, i, "response", rates);
       }
-      write(table, row, i, row.isWaiting() ? "waiting" : "service", seconds);
+      write(table, row, i, row.isWaiting() ? "waiting" : "service", rates);
     }
     table.end();
     if (rows.size() > MAX_ROWS) {
@@ -61,12 +58,13 @@ final class StepsSection {
   }
 
   private static void write(
-      HtmlTable table, StepSummary row, int number, String kind, double over) {
+      HtmlTable table, StepSummary row, int number, String kind, Rates rates) {
     Distribution times = kind.equals("response") ? row.response() : row.service();
     table.row("data-row", Integer.toString(number), "class", row.isIteration() ? "whole" : "");
     table.cell(row.scenario()).cell(row.step()).cell(kind);
     table.count(row.count());
-    table.number(NumberFormatter.threeDigits(row.count() / over), row.count() / over);
+    double rate = rates.perSecond(row.workload(), row.count());
+    table.number(NumberFormatter.threeDigits(rate), rate);
     double errors = row.count() == 0 ? 0 : (double) row.failed() / row.count();
     table.share(errors);
     for (double percent : PERCENTS) {

@@ -28,7 +28,7 @@ record ValiditySummary(StatusStyle tone, String headline, List<String> remarks) 
         };
     String text = validity.toString();
     String headline = text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
-    return new ValiditySummary(tone, headline, report.warnings());
+    return new ValiditySummary(tone, headline, report.otherWarnings());
   }
 
   /** Writes the summary, with the drones' health. */
@@ -53,7 +53,7 @@ record ValiditySummary(StatusStyle tone, String headline, List<String> remarks) 
     double cpu = 0;
     double gc = 0;
     for (DroneResult drone : report.drones()) {
-      lag = Math.max(lag, drone.lag().percentile(99));
+      lag = Math.max(lag, drone.lagMicros(99));
       cpu = Math.max(cpu, drone.health().cpuShare());
       gc = Math.max(gc, drone.health().gcShare());
     }

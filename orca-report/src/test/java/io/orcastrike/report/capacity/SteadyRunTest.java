@@ -44,7 +44,7 @@ class SteadyRunTest {
   private static final Duration HOLD = Duration.ofSeconds(1);
   private static final ArrivalRate PLANNED =
       arrivalRate(perSecond(0)).rampTo(perSecond(7), Duration.ofHours(1));
-  private static final TrialEvaluator READING = new TrialEvaluator(Set.of("load"), SETTLE);
+  private static final TrialEvaluator READING = new TrialEvaluator(Set.of("load"));
   private static final Threshold EASY = Metric.errorRate().below(0.5);
 
   @Test
@@ -57,7 +57,8 @@ class SteadyRunTest {
     assertThat(report.find(key(false)).orElseThrow().count()).isEqualTo(150);
     assertThat(report.thresholds())
         .extracting(ThresholdResult::expression)
-        .containsExactly("errorRate < 50 %", "dropped < 5 % by default");
+        .containsExactly(
+            "errorRate < 50 %", "dropped(load) < 5 % by default", "slowdown < 2 by default");
     assertThat(READING.of(150, report))
         .contains(
             TrialBuilder.builder()
@@ -88,7 +89,10 @@ class SteadyRunTest {
             .await();
     Trial trial = READING.of(100, report).orElseThrow();
     assertThat(trial.outcome()).isEqualTo(Capacity.Outcome.BROKEN);
-    assertThat(trial.reason()).isEqualTo("threshold errorRate < 10 % was broken: 50 %");
+    assertThat(trial.reason())
+        .isEqualTo(
+            "threshold errorRate < 10 % was broken: 50 %; most often in scenario \"scenario\":"
+                + " required: every other");
     assertThat(trial.errorRate()).isEqualTo(0.5);
     assertThat(trial.achieved()).isEqualTo(100);
   }

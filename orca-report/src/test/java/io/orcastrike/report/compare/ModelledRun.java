@@ -6,6 +6,7 @@ import io.orcastrike.report.DistributionBuilder;
 import io.orcastrike.report.Interval;
 import io.orcastrike.report.IntervalBuilder;
 import io.orcastrike.report.Outcome;
+import io.orcastrike.report.Rates;
 import io.orcastrike.report.RunInfo;
 import io.orcastrike.report.RunReport;
 import io.orcastrike.report.SeriesKey;
@@ -135,6 +136,14 @@ final class ModelledRun {
     }
   }
 
+  private Rates rates() {
+    double seconds = Math.min(planned, elapsed);
+    Map<String, Double> each = new HashMap<>();
+    workloads.keySet().forEach(workload -> each.put(workload, seconds));
+    double rate = workloads.values().stream().mapToLong(Totals::started).sum() / seconds;
+    return new Rates(seconds, each, rate, rate, rate);
+  }
+
   RunReport report() {
     List<SeriesStats> series = new ArrayList<>();
     List<TimeSeries> timeSeries = new ArrayList<>();
@@ -176,6 +185,7 @@ final class ModelledRun {
         .elapsed(Duration.ofNanos(Math.round(1e9 * elapsed)))
         .complete(true)
         .workloads(workloads)
+        .rates(rates())
         .series(series)
         .timeSeries(timeSeries)
         .timeline(timeline)

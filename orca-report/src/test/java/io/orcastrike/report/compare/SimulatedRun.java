@@ -8,6 +8,7 @@ import io.orcastrike.report.DroneResult;
 import io.orcastrike.report.DroneResultBuilder;
 import io.orcastrike.report.LockedFile;
 import io.orcastrike.report.Outcome;
+import io.orcastrike.report.Rates;
 import io.orcastrike.report.RunInfo;
 import io.orcastrike.report.RunReport;
 import io.orcastrike.report.SeriesKey;
@@ -282,6 +283,7 @@ public final class SimulatedRun {
         .elapsed(Duration.ofSeconds(seconds))
         .complete(complete)
         .workloads(Map.of("shoppers", Totals.ZERO))
+        .rates(rates(series))
         .series(series)
         .thresholds(List.of(threshold()))
         .checks(List.of(check()))
@@ -289,6 +291,19 @@ public final class SimulatedRun {
         .timeSeries(timeSeries)
         .steering(steering)
         .build();
+  }
+
+  private Rates rates(List<SeriesStats> series) {
+    double measured = seconds - warmUp;
+    double started = 0;
+    double succeeded = 0;
+    for (SeriesStats each : series) {
+      if (each.key().isIteration() && !each.key().warmUp()) {
+        started += each.count() / measured;
+        succeeded += each.key().outcome() == Outcome.SUCCEEDED ? each.count() / measured : 0;
+      }
+    }
+    return new Rates(measured, Map.of("shoppers", measured), started, started, succeeded);
   }
 
   private ThresholdResult threshold() {

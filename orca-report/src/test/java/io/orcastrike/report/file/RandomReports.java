@@ -14,6 +14,7 @@ import io.orcastrike.report.Interval;
 import io.orcastrike.report.IntervalBuilder;
 import io.orcastrike.report.LockedFile;
 import io.orcastrike.report.Outcome;
+import io.orcastrike.report.Rates;
 import io.orcastrike.report.RunInfo;
 import io.orcastrike.report.RunReport;
 import io.orcastrike.report.SeriesKey;
@@ -68,10 +69,12 @@ final class RandomReports {
     List<DroneResult> drones = list(full ? max : random.nextInt(max + 1), this::drone);
     return RunReport.builder(info(drones.stream().map(DroneResult::name).toList()), verdict)
         .reasons(list(this::text))
+        .invalid(list(this::text))
         .elapsed(Duration.ofNanos(random.nextLong(1L << 52)))
         .complete(random.nextBoolean())
         .totals(totals())
         .workloads(map(this::totals))
+        .rates(new Rates(amount(), map(this::amount), amount(), amount(), amount()))
         .series(list(full ? max : random.nextInt(max + 1), this::series))
         .thresholds(list(this::threshold))
         .errors(list(full ? max : few(), this::error))
@@ -109,6 +112,10 @@ final class RandomReports {
                         text(), Outcome.values()[random.nextInt(3)], micros(), micros(), text())))
         .moreSteps(whole())
         .build();
+  }
+
+  private double amount() {
+    return random.nextDouble(1e6);
   }
 
   private long micros() {

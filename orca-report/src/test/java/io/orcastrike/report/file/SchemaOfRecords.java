@@ -71,7 +71,7 @@ final class SchemaOfRecords {
       return node.put("type", "integer");
     } else if (raw == Duration.class) {
       return node.put("type", "number");
-    } else if (raw == double.class) {
+    } else if (raw == double.class || raw == Double.class) {
       node.putArray("type").add("number").add("string"); // "NaN" and "Infinity"
       return node;
     } else if (raw == OptionalDouble.class || raw == OptionalLong.class) {

@@ -149,6 +149,7 @@ class LivePageInBrowserTest {
         .state(Progress.State.RUNNING)
         .steering(Progress.Steering.PLANNED)
         .totals(REPORT.totals())
+        .rates(REPORT.rates())
         .series(REPORT.series())
         .recent(REPORT.timeline().subList(Math.max(0, second - 60), second))
         .oldestRunning(Duration.ofMillis(7))

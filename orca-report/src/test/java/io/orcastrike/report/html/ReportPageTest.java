@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.orcastrike.report.Rates;
 import io.orcastrike.report.RunReport;
 import io.orcastrike.report.RunReportBuilder;
 import io.orcastrike.report.SteeringEvent;
@@ -16,6 +17,7 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -123,17 +125,16 @@ class ReportPageTest {
   }
 
   @Test
-  void averagesTheRateOfAPausedRunOverItsWholeLength() {
-    RunReportBuilder longer =
+  void showsTheRatesOfTheMeasuredLoadHoweverLongTheRunTook() {
+    RunReportBuilder paused =
         RunReportBuilder.builder(SampleReports.passed())
             .elapsed(Duration.ofSeconds(100))
-            .steering(List.of());
-    assertThat(LoadSection.rates(longer.build()))
-        .contains("achieved 100/s, on average over 20.0 s");
+            .steering(List.of(new SteeringEvent(5, "pause", "terminal", true, "")))
+            .rates(new Rates(20, Map.of("shop", 20.0), 120, 110, 100));
 
-    longer.steering(List.of(new SteeringEvent(5, "pause", "terminal", true, "")));
-    assertThat(LoadSection.rates(longer.build()))
-        .contains("achieved 20.0/s, on average over 100 s");
+    assertThat(LoadSection.rates(paused.build()))
+        .isEqualTo("Planned 120/s, started 110/s, throughput 100/s, over 20.0 s of measured load.");
+    assertThat(LoadSection.rates(paused.rates(Rates.NONE).build())).isEmpty();
   }
 
   @Test

@@ -129,7 +129,7 @@ function drawLoad(page) {
   return draw(page, 'load', overTime(page, countScale(), [
     series('in flight', 'grey', told),
     series('target /s', 'orange', told, { dash: [6, 4] }),
-    series('achieved /s', 'blue', told),
+    series('started /s', 'blue', told),
     series('dropped /s', 'red', told),
   ]), [
     middles(time), time.inFlight, perSecond(time, time.target), perSecond(time, time.started),

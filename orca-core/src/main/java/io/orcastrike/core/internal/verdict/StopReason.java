@@ -1,4 +1,4 @@
-package io.orcastrike.core.leader;
+package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.report.Verdict;
 

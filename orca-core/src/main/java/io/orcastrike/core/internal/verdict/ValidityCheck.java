@@ -1,15 +1,16 @@
-package io.orcastrike.core.metrics;
+package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.api.LoadProfile;
-import io.orcastrike.api.Plan;
 import io.orcastrike.api.Users;
-import io.orcastrike.api.Workload;
+import io.orcastrike.core.load.Schedule;
+import io.orcastrike.core.metrics.DelayHistory;
+import io.orcastrike.core.metrics.DroneAggregator;
+import io.orcastrike.core.metrics.MetricsAggregator;
+import io.orcastrike.core.metrics.Shortage;
 import io.orcastrike.core.recorder.MetricsRecorder;
 import io.orcastrike.report.Distribution;
-import io.orcastrike.report.GeneratorDelay;
+import io.orcastrike.report.DistributionBuilder;
 import io.orcastrike.report.SeriesKey;
 import io.orcastrike.report.SeriesStats;
-import io.orcastrike.report.Totals;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,23 +20,21 @@ import java.util.Locale;
  * Checks that the load was generated as planned. If not, the run is invalid whatever its threshold
  * results.
  *
- * @param plan the run's plan
- * @param maxLag the p99 lag up to which a drone counts as on time
+ * @param maxLag delays of the drones up to this are ignored
  */
-record ValidityCheck(Plan plan, Duration maxLag) {
+record ValidityCheck(Measurements run, Duration maxLag) {
   /** The share of the load that may be missing. Two iterations are always tolerated. */
   private static final double MAX_LOST = 0.01;
 
   private static final long FEW = 2;
 
-  /** The share of its users' time that a drone's lag may take. */
+  /**
+   * The share of the run that a drone may be frozen, or of its users' time that its lag may take.
+   */
   private static final double MAX_DELAYED = 0.1;
 
-  /** Later arrivals are dropped, so allowing more lag than this also allows those drops. */
-  private static final Duration CATCH_UP = Duration.ofSeconds(1);
-
-  /** A wake-up delay up to this is normal on any machine. */
-  private static final long PROMPT_MICROS = 1_000;
+  /** A drone whose threads wake up later than this is frozen, not just busy. */
+  private static final Duration FROZEN = Duration.ofMillis(100);
 
   /** The minimum sample: one second of wake-ups. */
   private static final long MIN_WAKE_UPS = 100;
@@ -46,17 +45,12 @@ record ValidityCheck(Plan plan, Duration maxLag) {
   private static final double BUSY_CPU = 0.9;
   private static final double BUSY_GC = 0.1;
 
-  /**
-   * Returns why the run is invalid; empty if it is valid.
-   *
-   * @param names of the drones
-   * @param drones what each has sent, in the same order
-   */
-  List<String> reasons(MetricsAggregator whole, List<String> names, List<DroneAggregator> drones) {
+  /** Returns why the run is invalid; empty if it is valid. */
+  List<String> reasons() {
+    List<String> names = run.names();
+    List<DroneAggregator> drones = run.drones();
     List<String> reasons = new ArrayList<>();
-    if (!excusesDrops(maxLag)) {
-      addLost(reasons, whole, names, drones);
-    }
+    addLost(reasons, run.whole(), names, drones);
     addShortages(reasons, names, drones);
     for (int i = 0; i < drones.size(); i++) {
       long excess = drones.get(i).last().excess();
@@ -70,23 +64,56 @@ record ValidityCheck(Plan plan, Duration maxLag) {
                 excess));
       }
     }
-    GeneratorDelay delay = whole.generatorDelay();
-    if (delay.wakeUps().count() >= MIN_WAKE_UPS && !delay.isWithin(maxLag)) {
-      for (Workload workload : plan.workloads()) {
-        if (isClosed(workload.profile())) {
-          addDelayed(reasons, workload.name(), whole, delay.wakeUps());
+    if (!addFrozen(reasons) && wakeUps().count() >= MIN_WAKE_UPS) {
+      for (Schedule workload : run.plan().schedules()) {
+        if (workload.profile() instanceof Users users && users.pacing().isZero()) {
+          addDelayed(reasons, workload);
         }
       }
     }
     return reasons;
   }
 
-  /** Tells whether drops caused by drone lag are ignored. */
-  static boolean excusesDrops(Duration maxLag) {
-    return maxLag.compareTo(CATCH_UP) > 0;
+  /** Tells whether the drones' lag can explain that a closed workload did this share too little. */
+  boolean explainsShortfall(Schedule workload, double share) {
+    return delayedShare(workload) >= share;
   }
 
-  private static void addLost(
+  /** Reports the drone that was frozen longest, and tells whether that was too long. */
+  private boolean addFrozen(List<String> reasons) {
+    long limit = Math.max(FROZEN.toNanos(), maxLag.toNanos()) / 1_000;
+    int worst = 0;
+    long frozen = 0;
+    long all = 0;
+    for (int i = 0; i < run.drones().size(); i++) {
+      Distribution probe = run.drones().get(i).probe();
+      long late = probe.countFrom(limit);
+      if (late > frozen && late > MAX_DELAYED * probe.count() && probe.count() >= MIN_WAKE_UPS) {
+        worst = i;
+        frozen = late;
+        all = probe.count();
+      }
+    }
+    if (frozen > 0) {
+      reasons.add(
+          String.format(
+                  Locale.ROOT,
+                  "%s was frozen or overloaded for %,.1f of %,.1f s",
+                  run.names().get(worst),
+                  frozen * (DelayHistory.Delay.PROBE_MICROS / 1e6),
+                  all * (DelayHistory.Delay.PROBE_MICROS / 1e6))
+              + REMEDY);
+    }
+    return frozen > 0;
+  }
+
+  private Distribution wakeUps() {
+    DistributionBuilder wakeUps = new DistributionBuilder();
+    run.drones().forEach(drone -> wakeUps.add(drone.probe()));
+    return wakeUps.build();
+  }
+
+  private void addLost(
       List<String> reasons,
       MetricsAggregator whole,
       List<String> names,
@@ -159,46 +186,49 @@ record ValidityCheck(Plan plan, Duration maxLag) {
     return isKnown ? unresolved : 0;
   }
 
-  private static long lost(DroneAggregator drone) {
-    Totals.Dropped dropped = drone.sums().totals(workload -> true, false).dropped();
-    return dropped.generator() + dropped.late();
+  private long lost(DroneAggregator drone) {
+    return GeneratorLag.lost(drone.sums().totals(workload -> true, false), maxLag);
   }
 
-  /** Tells whether this is a closed workload, where the target's speed determines the load. */
-  private static boolean isClosed(LoadProfile profile) {
-    return profile instanceof Users users && users.pacing().isZero();
-  }
-
-  /**
-   * Reports drone lag that reduced the users' load without causing drops. The estimate is capped
-   * both by the share of late wake-ups and by the delay per step.
-   */
-  private static void addDelayed(
-      List<String> reasons, String workload, MetricsAggregator whole, Distribution wakeUps) {
-    long iterations = 0;
-    long steps = 0;
-    double micros = 0;
-    for (SeriesStats series :
-        whole.series(key -> !key.warmUp() && key.workload().equals(workload) && !key.isPart())) {
-      if (series.key().isIteration()) {
-        iterations += series.count();
-        micros += series.service().mean() * series.count() + series.pausedMicros();
-      } else if (!series.key().step().equals(SeriesKey.WAITING)) {
-        steps += series.count();
-      }
-    }
-    double late = 1 - wakeUps.shareAtOrBelow(PROMPT_MICROS);
-    double share = Math.min(late, Math.max(iterations, steps) * wakeUps.mean() / micros);
-    if (iterations > 0 && share > MAX_DELAYED) {
+  /** Reports drone lag that reduced the users' load without causing drops. */
+  private void addDelayed(List<String> reasons, Schedule workload) {
+    double share = delayedShare(workload);
+    if (share > MAX_DELAYED) {
       reasons.add(
           String.format(
                   Locale.ROOT,
                   "the drones were late for up to %.0f %% of the users' time, so that load \"%s\""
                       + " was less than planned",
                   share * 100,
-                  workload)
+                  workload.workload().name())
               + REMEDY);
     }
+  }
+
+  /**
+   * Estimates the share of the users' time that the drones' lag took. The estimate is capped both
+   * by the share of late wake-ups and by the delay per step.
+   */
+  private double delayedShare(Schedule workload) {
+    String name = workload.workload().name();
+    long iterations = 0;
+    long steps = 0;
+    double micros = 0;
+    for (SeriesStats series :
+        run.whole().series(key -> !key.warmUp() && key.workload().equals(name))) {
+      if (series.key().isIteration()) {
+        iterations += series.count();
+        micros += series.service().mean() * series.count() + series.pausedMicros();
+      } else if (Selection.isStep(series.key())) {
+        steps += series.count();
+      }
+    }
+    Distribution wakeUps = wakeUps();
+    if (iterations == 0 || wakeUps.percentile(99) <= maxLag.toNanos() / 1_000) {
+      return 0;
+    }
+    double late = 1 - wakeUps.shareAtOrBelow(DelayHistory.Delay.PROMPT_MICROS);
+    return Math.min(late, Math.max(iterations, steps) * wakeUps.mean() / micros);
   }
 
   /** Returns the warnings about a drone, whether or not the run is valid. */

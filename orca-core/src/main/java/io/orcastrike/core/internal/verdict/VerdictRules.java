@@ -1,79 +1,90 @@
-package io.orcastrike.core.leader;
+package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.Iterations;
+import io.orcastrike.core.load.Schedule;
 import io.orcastrike.report.ThresholdResult;
 import io.orcastrike.report.ThresholdResult.State;
 import io.orcastrike.report.Totals;
 import io.orcastrike.report.Verdict;
-import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 
 /**
  * Determines the verdict of a run that generated load. The first matching rule wins.
  *
- * @param ending why the run ended early
- * @param failure why the protocol could not go on
- * @param complete whether all data has arrived
- * @param lost the drones that were lost
- * @param measured iterations that ended after the warm-up, with any outcome
- * @param mostFailed whether the target failed most of the time
- * @param endless iterations that did not end although interrupted, by workload
+ * @param outOfTime the fixed iterations that were cut off by time
+ * @param measured iterations that succeeded or failed after the warm-up
+ * @param mostFailed whether most iterations failed for reasons other than the drones
  * @param invalid why the load differed from the plan
  */
-@RecordBuilder
 record VerdictRules(
-    Optional<StopReason> ending,
-    Optional<String> failure,
-    boolean complete,
-    List<String> lost,
-    Totals totals,
+    RunEnd end,
+    List<String> outOfTime,
     long measured,
     boolean mostFailed,
-    Map<String, Long> endless,
     List<String> invalid,
     List<ThresholdResult> thresholds) {
 
+  /** Says so if a workload's fixed iterations did not all start within its maximum duration. */
+  static Optional<String> outOfTime(Schedule workload, RunEnd end) {
+    Totals totals = end.workloads().getOrDefault(workload.workload().name(), Totals.ZERO);
+    if (!(workload.profile() instanceof Iterations)
+        || totals.notReached() == 0
+        || !end.isRegular()
+        || end.isTrial()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        String.format(
+            Locale.ROOT,
+            "only %,d of %,d iterations of workload \"%s\" started within its maximum duration",
+            totals.started(),
+            totals.planned(),
+            workload.workload().name()));
+  }
+
   Verdict verdict() {
-    Optional<Verdict> ended = ending.map(StopReason::verdict).filter(v -> v != Verdict.FAILED);
+    Optional<Verdict> ended =
+        end.ending().map(StopReason::verdict).filter(v -> v != Verdict.FAILED);
     if (ended.isPresent()) {
       return ended.get();
     }
     if (!notCompleted().isEmpty()) {
       return Verdict.NOT_COMPLETED;
     }
-    boolean broken = ending.isPresent() || measured == 0 || any(State.FAILED) || any(State.NO_DATA);
+    boolean broken =
+        end.ending().isPresent() || measured == 0 || any(State.FAILED) || any(State.NO_DATA);
     if (broken && (invalid.isEmpty() || mostFailed)) {
       return Verdict.FAILED;
     }
     if (!invalid.isEmpty() || any(State.UNDECIDED)) {
       return Verdict.INVALID;
     }
-    return any(State.INCONCLUSIVE) || !lost.isEmpty() ? Verdict.INCONCLUSIVE : Verdict.PASSED;
+    return any(State.INCONCLUSIVE) || !end.lost().isEmpty() ? Verdict.INCONCLUSIVE : Verdict.PASSED;
   }
 
   List<String> reasons() {
     List<String> reasons = new ArrayList<>();
-    ending.ifPresent(end -> reasons.add(end.reason()));
+    end.ending().ifPresent(ending -> reasons.add(ending.reason()));
     reasons.addAll(notCompleted());
     if (mostFailed && !invalid.isEmpty()) {
       reasons.add(
           String.format(
               Locale.ROOT,
-              "%,d of %,d iterations failed, which no fault of the drones excuses",
-              totals.failed(),
-              totals.started()));
+              "%,d of %,d iterations failed, too many to attribute to the drones",
+              end.totals().failed(),
+              end.totals().started()));
     }
     reasons.addAll(invalid);
-    if (failure.isEmpty() && !lost.isEmpty()) {
+    if (end.failure().isEmpty() && !end.lost().isEmpty()) {
       reasons.add(
           String.format(
               Locale.ROOT,
               "the run went on without %s: %,d iterations were not delivered",
-              String.join(", ", lost),
-              totals.undelivered()));
+              String.join(", ", end.lost()),
+              end.totals().undelivered()));
     }
     if (measured == 0) {
       if (reasons.isEmpty()) {
@@ -102,7 +113,13 @@ record VerdictRules(
 
   private static String explain(ThresholdResult threshold, String what) {
     List<String> why = new ArrayList<>();
-    threshold.observed().ifPresent(observed -> why.add(threshold.text(observed)));
+    threshold
+        .observed()
+        .ifPresent(
+            observed ->
+                why.add(
+                    threshold.text(observed)
+                        + (observed == threshold.bound() ? ", equal to the bound" : "")));
     if (!threshold.explanation().isEmpty()) {
       why.add(threshold.explanation());
     }
@@ -111,26 +128,28 @@ record VerdictRules(
 
   private List<String> notCompleted() {
     List<String> reasons = new ArrayList<>();
-    failure.ifPresent(reasons::add);
-    endless.forEach(
-        (workload, count) ->
-            reasons.add(
-                String.format(
-                    Locale.ROOT,
-                    "%,d iterations of load \"%s\" did not end, not even when interrupted",
-                    count,
-                    workload)));
-    if (failure.isEmpty() && lost.isEmpty() && !complete) {
+    end.failure().ifPresent(reasons::add);
+    reasons.addAll(outOfTime);
+    end.endless()
+        .forEach(
+            (workload, count) ->
+                reasons.add(
+                    String.format(
+                        Locale.ROOT,
+                        "%,d iterations of load \"%s\" did not end, not even when interrupted",
+                        count,
+                        workload)));
+    if (end.failure().isEmpty() && end.lost().isEmpty() && !end.complete()) {
       reasons.add("data of a drone is missing");
-    } else if (failure.isEmpty() && endless.isEmpty() && !isAccountedFor()) {
-      reasons.add("the counts do not balance: " + totals);
+    } else if (end.failure().isEmpty() && end.endless().isEmpty() && !isAccountedFor()) {
+      reasons.add("the counts do not balance: " + end.totals());
     }
     return reasons;
   }
 
   /** Only a lost drone may leave anything undelivered. */
   private boolean isAccountedFor() {
-    return totals.balanced() && (totals.undelivered() == 0 || !lost.isEmpty());
+    return end.totals().balanced() && (end.totals().undelivered() == 0 || !end.lost().isEmpty());
   }
 
   private boolean any(State state) {

@@ -1,53 +1,89 @@
-package io.orcastrike.core.metrics;
+package io.orcastrike.core.internal.verdict;
 
+import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
+import io.orcastrike.core.metrics.DroneAggregator;
+import io.orcastrike.core.metrics.Shortage;
+import io.orcastrike.core.metrics.Slices;
 import io.orcastrike.report.Distribution;
-import io.orcastrike.report.DistributionBuilder;
 import io.orcastrike.report.DroneHealth;
+import io.orcastrike.report.RunReport;
 import io.orcastrike.report.SeriesKey;
+import io.orcastrike.report.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ValidityCheckTest {
   private static final Distribution ON_TIME = Slices.times(1_000, 50);
 
-  private final MetricsAggregator whole = new MetricsAggregator();
-  private final List<String> names = new ArrayList<>();
-  private final List<DroneAggregator> drones = new ArrayList<>();
+  private final List<Slices> drones = new ArrayList<>();
   private Plan plan = Slices.plan();
 
-  private void drone(Slices snapshots) {
-    MetricsSnapshot snapshot = snapshots.build();
-    DroneAggregator sum = new DroneAggregator();
-    sum.add(snapshot, true);
-    whole.add(snapshot);
-    drones.add(sum);
-    names.add("d" + drones.size());
+  private void drone(Slices snapshot) {
+    drones.add(snapshot);
+  }
+
+  private ScriptedRun run() {
+    ScriptedRun run = new ScriptedRun(plan, drones.size());
+    IntStream.range(0, drones.size()).forEach(i -> run.add(i, drones.get(i)));
+    return run;
   }
 
   private List<String> reasons() {
-    return new ValidityCheck(plan, Duration.ZERO).reasons(whole, names, drones);
+    return run().report().invalid();
+  }
+
+  private List<DroneAggregator> received() {
+    return run().results().aggregation().drones();
   }
 
   @Test
-  void findsNothingWhereTheLoadWasMadeHoweverLate() {
+  void isInvalidRatherThanFailedIfADroneWasFrozen() {
+    RunReport report =
+        ScriptedRun.of(Metric.p95().below(ofMillis(100)))
+            .seconds(7, s -> s.iterations(100, 0, 5).late(0))
+            .seconds(3, s -> s.iterations(100, 0, 700).late(700))
+            .report();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.INVALID);
+    assertThat(report.reasons())
+        .isEqualTo(report.invalid())
+        .singleElement()
+        .asString()
+        .startsWith("d1 was frozen or overloaded for 3.0 of 10.0 s");
+  }
+
+  @Test
+  void toleratesAFreezeOfATenthOfTheRun() {
+    ScriptedRun run =
+        ScriptedRun.of()
+            .seconds(9, s -> s.iterations(100, 0, 5).late(0))
+            .second(s -> s.iterations(100, 0, 700).late(700));
+
+    assertThat(run.verdict()).isEqualTo(Verdict.PASSED);
+  }
+
+  @Test
+  void acceptsLateArrivalsIfAllStarted() {
     drone(
         Slices.second(0)
             .load(1_000, 1_000, 0)
             .succeeded(1_000, 5)
-            .generator(late(700_000), late(700_000), DroneHealth.UNKNOWN, false));
+            .generator(late(700_000), late(90_000), DroneHealth.UNKNOWN, false));
 
     assertThat(reasons()).isEmpty();
   }
 
   @Test
-  void missesMoreThanOneInAHundredThatTheDronesDropped() {
+  void isInvalidIfTheDronesDroppedMoreThanOnePercent() {
     drone(Slices.second(0).load("load", 10_000, 10_000, 0, 0));
     drone(Slices.second(0).load("load", 10_000, 9_800, 0, 200));
     assertThat(reasons()).isEmpty();
@@ -60,7 +96,7 @@ class ValidityCheckTest {
   }
 
   @Test
-  void doesNotMindASlowTargetNorTwoOfAFew() {
+  void toleratesDropsAtTheLimitAndTwoOfTheDrones() {
     drone(Slices.second(0).load("load", 1_000, 200, 800, 0));
     drone(Slices.second(0).load("load", 40, 38, 0, 2));
 
@@ -68,7 +104,7 @@ class ValidityCheckTest {
   }
 
   @Test
-  void tellsWhatADroneLackedWithTheRemedy() {
+  void reportsAShortageWithItsRemedy() {
     drone(Slices.second(0).load(100, 100, 0).lacking(Map.of(Shortage.FILES, 30L)));
 
     assertThat(reasons())
@@ -79,15 +115,15 @@ class ValidityCheckTest {
   void blamesADroneForANameOnlyIfAnotherKnowsIt() {
     drone(Slices.second(0).load(100, 100, 0).lacking(Map.of(Shortage.NAME, 100L)));
     assertThat(reasons()).isEmpty();
-    assertThat(ValidityCheck.unresolved(drones)).isZero();
+    assertThat(ValidityCheck.unresolved(received())).isZero();
 
     drone(Slices.second(0).load(100, 100, 0).succeeded(100, 1));
     assertThat(reasons()).singleElement().asString().startsWith("d1 cannot resolve a name");
-    assertThat(ValidityCheck.unresolved(drones)).isEqualTo(100);
+    assertThat(ValidityCheck.unresolved(received())).isEqualTo(100);
   }
 
   @Test
-  void missesUsersTimeThatTheDronesTook() {
+  void isInvalidIfLagTookMuchOfTheUsersTime() {
     plan =
         Plan.named("closed")
             .load("load", LoadProfile.users(5).hold(Duration.ofSeconds(9)))
@@ -120,21 +156,20 @@ class ValidityCheckTest {
             .generator(ON_TIME, ON_TIME, new DroneHealth(0.95, 0.2, 10), true));
 
     assertThat(reasons()).isEmpty();
-    assertThat(ValidityCheck.warnings(drones.getFirst()))
+    assertThat(ValidityCheck.warnings(received().getFirst()))
         .containsExactly(
             "used up to 95 % of its processors",
             "spent up to 20 % of a second in garbage collection",
             "met more than 400 step names: the rest is under \"%s\", and names first seen late are partial"
                 .formatted(SeriesKey.OTHER));
-    assertThat(ValidityCheck.warnings(new DroneAggregator())).isEmpty();
+    assertThat(
+            ValidityCheck.warnings(
+                new ScriptedRun(plan, 1).results().aggregation().drones().getFirst()))
+        .isEmpty();
   }
 
   /** A generator that is always so late. */
   private static Distribution late(long micros) {
-    DistributionBuilder builder = new DistributionBuilder();
-    for (int i = 0; i < 100; i++) {
-      builder.record(micros);
-    }
-    return builder.build();
+    return Slices.times(100, micros);
   }
 }

@@ -1,4 +1,4 @@
-package io.orcastrike.core.leader;
+package io.orcastrike.core.internal.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,18 +36,16 @@ class VerdictRulesTest {
   private List<ThresholdResult> thresholds = List.of(threshold(State.PASSED));
 
   private VerdictRules judgement() {
-    return VerdictRulesBuilder.builder()
-        .ending(ending)
-        .failure(failure)
-        .complete(complete)
-        .lost(lost)
-        .totals(totals)
-        .measured(measured)
-        .mostFailed(mostFailed)
-        .endless(endless)
-        .invalid(invalid)
-        .thresholds(thresholds)
-        .build();
+    RunEnd end =
+        RunEndBuilder.builder()
+            .ending(ending)
+            .failure(failure)
+            .complete(complete)
+            .lost(lost)
+            .workloads(Map.of("shoppers", totals))
+            .endless(endless)
+            .build();
+    return new VerdictRules(end, List.of(), measured, mostFailed, invalid, thresholds);
   }
 
   private static ThresholdResult threshold(State state) {

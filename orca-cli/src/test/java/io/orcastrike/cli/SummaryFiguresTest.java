@@ -1,0 +1,127 @@
+package io.orcastrike.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.testkit.StubScript;
+import io.orcastrike.testkit.StubServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks the summary of real runs whose figures are known in advance. */
+class SummaryFiguresTest {
+  @TempDir Path folder;
+  private TestConsole console;
+
+  @BeforeEach
+  void createConsole() {
+    console = new TestConsole().in(folder);
+  }
+
+  @Test
+  void headlineNamesThePoolWhenUsersWaitForConnections() throws Exception {
+    String out = runAgainstSlowStub(2);
+
+    assertThat(out).startsWith("PASSED").containsOnlyOnce("Orca's own connections");
+    assertThat(out.lines().toList().get(1))
+        .contains("waiting for one of Orca's own connections", "sharedConnections");
+  }
+
+  @Test
+  void doesNotBlameThePoolForASlowTarget() throws Exception {
+    assertThat(runAgainstSlowStub(12)).startsWith("PASSED").doesNotContain("sharedConnections");
+  }
+
+  @Test
+  void errorShareIsOfCallsWhenErrorsAreCaughtAndRetried() throws Exception {
+    run(
+        "iterations(20).users(2)",
+        """
+        for (int attempt = 1; attempt <= 4; attempt++) {
+          boolean fails = attempt < 4;
+          try {
+            it.step("pay", () -> { if (fails) throw new java.io.IOException("busy"); });
+          } catch (java.io.IOException retry) {
+          }
+        }
+        """);
+
+    // 60 errors in 20 iterations, which made 80 calls.
+    assertThat(console.out()).startsWith("PASSED").containsPattern("(?m)^ +60 +75 % ");
+    assertThat(page().select("#errors-table tbody td").eachText()).startsWith("60", "75");
+  }
+
+  @Test
+  void ratesExcludeTheWarmUp() throws Exception {
+    run(
+        "arrivalRate(perSecond(10)).hold(ofSeconds(4)).warmUp(ofSeconds(2))",
+        "it.step(\"pay\", () -> {});");
+
+    assertThat(console.out())
+        .contains("planned 10/s  started 10/s  throughput 10/s, over 2.00 s of measured load")
+        .containsPattern("(?m)^ *buy +\\w* +20 +10\\.0 ")
+        .containsPattern("(?m)^ *pay +\\w* +20 +10\\.0 ");
+    assertThat(page().select("#steps tbody tr"))
+        .isNotEmpty()
+        .allSatisfy(
+            row -> assertThat(row.select("td").eachText()).containsSequence(List.of("20", "10.0")));
+  }
+
+  private String runAgainstSlowStub(int connections) throws IOException {
+    try (StubServer server = StubServer.start(StubScript.after(Duration.ofMillis(100)))) {
+      run(
+          "iterations(36).users(12)",
+          "http.user(it).get(\"/\");",
+          """
+          private Http http;
+
+          public void prepare(DroneContext drone) {
+            http = Http.to("%s").sharedConnections(%s).open(drone);
+          }
+
+          public void cleanup() {
+            http.close();
+          }
+          """
+              .formatted(server.address(), connections));
+    }
+    return console.out();
+  }
+
+  private void run(String load, String body) throws IOException {
+    run(load, body, "");
+  }
+
+  private void run(String load, String body, String members) throws IOException {
+    Files.writeString(
+        folder.resolve("Figures.java"),
+        """
+        import static io.orcastrike.api.LoadProfile.*;
+        import static io.orcastrike.api.Rate.perSecond;
+        import static java.time.Duration.*;
+        import io.orcastrike.api.*;
+        import io.orcastrike.http.Http;
+
+        public final class Figures implements LoadTest {
+          public Plan plan(Parameters parameters) {
+            return Plan.named("figures").load("buyers", %s).scenario("buy", it -> { %s }).build();
+          }
+          %s
+        }
+        """
+            .formatted(load, body, members));
+    int exit = console.run("run", "Figures.java", "--max-lag", "1m", "--out", "out");
+    assertThat(exit).as("%s%s", console.out(), console.err()).isZero();
+  }
+
+  private Document page() throws IOException {
+    return Jsoup.parse(folder.resolve("out/report.html"));
+  }
+}

@@ -1,0 +1,178 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Iterations;
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Scenario;
+import io.orcastrike.api.Selector;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.Users;
+import io.orcastrike.api.Workload;
+import io.orcastrike.report.SeriesKey;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+
+/**
+ * The thresholds that apply unless the plan replaces them. The table in docs/measuring.md lists
+ * them.
+ */
+record DefaultThresholds(Plan plan) {
+  /**
+   * The share of a scenario's iterations that may fail, or of a workload's arrivals that may be
+   * dropped.
+   */
+  static final double MAX_SHARE = 0.05;
+
+  /**
+   * The limit per scenario if there is an overall error threshold, which can miss a rare scenario.
+   */
+  static final double MAX_UNSEEN = 0.5;
+
+  /** The share of the users' time that may go to failures, or of their paced starts to drops. */
+  private static final double MAX_LOST_TIME = 0.2;
+
+  /** A step or check that fails this often practically never succeeds. */
+  private static final double NEARLY_ALWAYS = 0.98;
+
+  private static final double HARDLY_EVER = 0.02;
+
+  /** Returns the defaults that are known before the run. */
+  List<Threshold> all() {
+    List<Threshold> defaults = new ArrayList<>();
+    scenarios().forEach(scenario -> errorRate(scenario).ifPresent(defaults::add));
+    for (Workload workload : plan.workloads()) {
+      failedTime(workload).ifPresent(defaults::add);
+      dropped(workload).ifPresent(defaults::add);
+    }
+    defaults.add(Metric.slowdown().below(StepHistory.BEHIND));
+    return defaults;
+  }
+
+  private Optional<Threshold> errorRate(String scenario) {
+    Metric.ErrorRate metric = Metric.errorRate(scenario);
+    OptionalDouble overall = bound(Metric.errorRate()::equals);
+    if (bound(metric::equals).isPresent() || (overall.isPresent() && scenarios().size() == 1)) {
+      return Optional.empty();
+    }
+    return below(
+        metric, overall.isEmpty() ? MAX_SHARE : Math.max(MAX_UNSEEN, overall.getAsDouble()));
+  }
+
+  private Optional<Threshold> failedTime(Workload workload) {
+    Metric.FailedTime metric = Metric.failedTime(workload.name());
+    if (workload.profile() instanceof ArrivalRate || bound(metric::equals).isPresent()) {
+      return Optional.empty();
+    }
+    return below(metric, Math.max(MAX_LOST_TIME, allowedErrors(of -> of.covers(workload))));
+  }
+
+  private Optional<Threshold> dropped(Workload workload) {
+    Metric.Dropped metric = Metric.dropped(workload.name());
+    OptionalDouble overall = bound(Metric.dropped()::equals);
+    if (bound(metric::equals).isPresent()
+        || (overall.isPresent() && plan.workloads().size() == 1)) {
+      return Optional.empty();
+    }
+    return switch (workload.profile()) {
+      case ArrivalRate rate -> below(metric, Math.max(MAX_SHARE, overall.orElse(0)));
+      case Users users ->
+          users.pacing().isZero()
+              ? Optional.empty()
+              : below(metric, Math.max(MAX_LOST_TIME, overall.orElse(0)));
+      case Iterations iterations -> Optional.empty();
+    };
+  }
+
+  /**
+   * Returns the time up to which a step's calls count as fast for the default on slowdown; empty if
+   * the plan replaces that default. A threshold on the time of several scenarios together can miss
+   * a rare one, so it only excuses times within its bound.
+   */
+  OptionalLong slowdownFloorMicros(SeriesKey step) {
+    long floor = 0;
+    for (Threshold threshold : plan.thresholds()) {
+      if (threshold.metric() instanceof Metric.Slowdown slowdown
+          && slowdown.of().covers(step.scenario())) {
+        return OptionalLong.empty();
+      }
+      if (threshold.metric() instanceof Metric.Latency latency
+          && latency.of().covers(step.scenario())
+          && latency.of().step().map(step.step()::equals).orElse(true)) {
+        if (!latency.of().equals(Selector.ALL)
+            || scenarios().size() == 1
+            || !threshold.holdingFor().isZero()) {
+          return OptionalLong.empty();
+        }
+        floor = Math.max(floor, (long) (threshold.bound() * 1_000 / StepHistory.BEHIND));
+      }
+    }
+    return OptionalLong.of(floor);
+  }
+
+  /** Returns the default on a step's error rate. It counts from three failures on. */
+  Optional<Threshold> step(String scenario, String step) {
+    boolean isReplaced =
+        bound(
+                metric ->
+                    metric instanceof Metric.ErrorRate rate
+                        && rate.of().covers(scenario)
+                        && rate.of().step().equals(Optional.of(step)))
+            .isPresent();
+    return isReplaced
+        ? Optional.empty()
+        : below(
+            Metric.errorRate(scenario).step(step),
+            Math.max(NEARLY_ALWAYS, allowedErrors(of -> of.covers(scenario))));
+  }
+
+  /**
+   * Returns the default on a check's pass rate in one scenario. It counts from three failures on.
+   */
+  Optional<Threshold> check(String scenario, String check) {
+    Metric.CheckRate metric = Metric.checkRate(check);
+    return bound(metric::equals).isPresent() || allowedErrors(of -> of.covers(scenario)) >= 1
+        ? Optional.empty()
+        : Optional.of(metric.above(HARDLY_EVER));
+  }
+
+  /** Returns the highest error rate that the plan allows the selected iterations. */
+  private double allowedErrors(Predicate<Selector> selected) {
+    return bound(
+            metric ->
+                metric instanceof Metric.ErrorRate rate
+                    && rate.of().step().isEmpty()
+                    && selected.test(rate.of()))
+        .orElse(0);
+  }
+
+  /** Returns the highest bound that the plan has for the selected metrics. */
+  private OptionalDouble bound(Predicate<Metric> selected) {
+    return plan.thresholds().stream()
+        .filter(each -> selected.test(each.metric()))
+        .mapToDouble(Threshold::bound)
+        .max();
+  }
+
+  /** Returns a threshold on a share, unless the plan allows everything. */
+  private static Optional<Threshold> below(Metric metric, double share) {
+    return share >= 1
+        ? Optional.empty()
+        : Optional.of(
+            new Threshold(
+                metric, Threshold.Comparison.BELOW, share, Optional.empty(), Duration.ZERO, false));
+  }
+
+  private List<String> scenarios() {
+    return plan.workloads().stream()
+        .flatMap(workload -> workload.scenarios().stream())
+        .map(Scenario::name)
+        .distinct()
+        .toList();
+  }
+}

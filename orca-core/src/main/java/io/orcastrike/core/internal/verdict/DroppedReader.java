@@ -1,0 +1,41 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.api.Selector;
+import io.orcastrike.core.load.RunPlan;
+import io.orcastrike.report.Totals;
+import java.util.Optional;
+
+/**
+ * Reads the share of planned iterations that were dropped.
+ *
+ * @param workload empty: all workloads
+ */
+record DroppedReader(Optional<String> workload) implements MetricReader {
+  @Override
+  public Sample sample(RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
+    Totals load =
+        lag.second().counts().totals(name -> workload.map(name::equals).orElse(true), false);
+    Sample sample = new Sample();
+    sample.load(load, Selector.ALL, lag);
+    sample.count = (double) sample.overflow + sample.lost;
+    sample.total = sample.planned;
+    sample.excused = sample.excusedOverflow + sample.lost;
+    sample.delayMicros = sample.excused > 0 ? lag.stalledDuring(Selector.ALL) : 0;
+    if (breaches.isPresent() && sample.count > 0) {
+      breaches.get().add(lag.second().number(), Sample.of(sample.count, sample.count));
+    }
+    return sample;
+  }
+
+  @Override
+  public Optional<MetricReading> read(Sample sample, long missing) {
+    // An iteration can be dropped in a later second than it was due.
+    double planned = Math.max(sample.count, sample.total);
+    double share = sample.count / planned;
+    return planned == 0
+        ? Optional.empty()
+        : Optional.of(
+            new MetricReading(
+                share, Math.max(0, sample.count - sample.excused) / planned, share, sample.count));
+  }
+}

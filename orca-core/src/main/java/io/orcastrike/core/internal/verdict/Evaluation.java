@@ -1,0 +1,18 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.report.ThresholdResult;
+import io.orcastrike.report.Verdict;
+import java.util.List;
+
+/**
+ * The verdict of a run, with what it rests on.
+ *
+ * @param reasons why it did not pass, and the warnings that belong beside the verdict
+ * @param invalid why the load differed from the plan
+ */
+public record Evaluation(
+    Verdict verdict,
+    List<String> reasons,
+    List<String> invalid,
+    List<ThresholdResult> thresholds,
+    List<String> warnings) {}

@@ -1,0 +1,81 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.api.Scenario;
+import io.orcastrike.core.load.RunPlan;
+import io.orcastrike.core.load.Schedule;
+import io.orcastrike.core.metrics.Second;
+import io.orcastrike.report.Outcome;
+import io.orcastrike.report.SeriesKey;
+import io.orcastrike.report.SeriesStats;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Reads the share of a workload's user time that was spent in iterations that failed. */
+final class FailedTimeReader implements MetricReader {
+  private final String workload;
+  private long failures;
+
+  FailedTimeReader(String workload) {
+    this.workload = workload;
+  }
+
+  @Override
+  public Sample sample(RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
+    Second second = lag.second();
+    Schedule schedule = Selection.workload(plan, workload);
+    double end = second.number() + 0.5;
+    double afterLoad = Math.max(0, end - schedule.end() / 1e9);
+    Sample sample = new Sample();
+    for (SeriesStats series : second.counts().series(this::isFailure)) {
+      double micros =
+          series.service().mean() + (double) series.pausedMicros() / Math.max(1, series.count());
+      double measured =
+          series.key().warmUp()
+              ? Math.min(micros / 1e6, end - Selection.warmUpEnd(schedule))
+              : micros / 1e6;
+      double seconds = Math.max(0, measured - afterLoad);
+      sample.count += seconds * series.count();
+      sample.delayMicros =
+          Math.max(sample.delayMicros, lag.delay(Selection.of(series.key()), series.service()));
+      sample.excused += Math.min(seconds, sample.delayMicros / 1e6) * series.count();
+      failures += series.count();
+    }
+    return sample;
+  }
+
+  private boolean isFailure(SeriesKey key) {
+    return key.isIteration() && key.outcome() == Outcome.FAILED && key.workload().equals(workload);
+  }
+
+  @Override
+  public Sample whole(Sample seconds, Measurements run) {
+    Sample whole = new Sample().add(seconds);
+    whole.total = run.userSeconds(Selection.workload(run.plan(), workload));
+    return whole;
+  }
+
+  @Override
+  public Optional<MetricReading> read(Sample sample, long missing) {
+    double share = Math.min(1, sample.count / sample.total);
+    return sample.total == 0
+        ? Optional.empty()
+        : Optional.of(
+            new MetricReading(
+                share,
+                Math.min(1, (sample.count - sample.excused) / sample.total),
+                share,
+                failures));
+  }
+
+  @Override
+  public String explain(Sample whole, Measurements run, boolean passed) {
+    Set<String> scenarios =
+        Selection.workload(run.plan(), workload).workload().scenarios().stream()
+            .map(Scenario::name)
+            .collect(Collectors.toSet());
+    return passed
+        ? ""
+        : ErrorRateReader.commonestError(run, key -> scenarios.contains(key.scenario()));
+  }
+}

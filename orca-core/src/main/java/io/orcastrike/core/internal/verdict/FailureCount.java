@@ -1,0 +1,85 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.api.Selector;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.core.metrics.SeriesCount;
+import io.orcastrike.report.CheckResult;
+import io.orcastrike.report.Outcome;
+import io.orcastrike.report.ThresholdResult;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+
+/**
+ * How often a step or check of a scenario failed, excluding warm-up.
+ *
+ * @param name says which step or check it is
+ * @param byDefault its default threshold; empty if the plan replaces it
+ */
+record FailureCount(String name, Optional<Threshold> byDefault, long failed, long all) {
+  /** Returns the steps and checks that failed at least three times. */
+  static List<FailureCount> of(Measurements run) {
+    DefaultThresholds defaults = new DefaultThresholds(run.plan().plan());
+    List<FailureCount> counts = new ArrayList<>();
+    run.whole().counts().stream()
+        .map(SeriesCount::key)
+        .filter(key -> Selection.isStep(key) && key.outcome() == Outcome.FAILED && !key.warmUp())
+        .map(Selection::of)
+        .distinct()
+        .sorted(Comparator.comparing(Selector::toString))
+        .forEach(
+            of -> {
+              String scenario = of.scenario().orElseThrow();
+              String step = of.step().orElseThrow();
+              long failed = run.whole().count(Selection.series(of, Outcome.FAILED));
+              long all = failed + run.whole().count(Selection.series(of, Outcome.SUCCEEDED));
+              counts.add(
+                  new FailureCount(
+                      Selection.name(scenario, step), defaults.step(scenario, step), failed, all));
+            });
+    for (CheckResult check : run.whole().checks()) {
+      counts.add(
+          new FailureCount(
+              "check \"%s\" of \"%s\"".formatted(check.name(), check.scenario()),
+              defaults.check(check.scenario(), check.name()),
+              check.failed(),
+              check.failed() + check.passed()));
+    }
+    counts.removeIf(count -> count.failed < ThresholdTracker.MIN_BEYOND);
+    return counts;
+  }
+
+  /** Returns the result of the default threshold, if that failed. */
+  Optional<ThresholdResult> failure() {
+    return byDefault.flatMap(
+        threshold -> {
+          double share =
+              (double) (threshold.comparison().isMinimum() ? all - failed : failed) / all;
+          return threshold.comparison().passes(share, threshold.bound())
+              ? Optional.empty()
+              : Optional.of(
+                  new ThresholdResult(
+                      threshold.toString(),
+                      ThresholdResult.State.FAILED,
+                      OptionalDouble.of(share),
+                      threshold.bound(),
+                      OptionalLong.empty(),
+                      text()));
+        });
+  }
+
+  /** Returns a warning if it failed more often than not, and no threshold says so. */
+  Optional<String> warning() {
+    return failed * 2 > all && byDefault.isPresent() && failure().isEmpty()
+        ? Optional.of(text())
+        : Optional.empty();
+  }
+
+  private String text() {
+    return String.format(Locale.ROOT, "%s failed %,d of %,d times", name, failed, all);
+  }
+}

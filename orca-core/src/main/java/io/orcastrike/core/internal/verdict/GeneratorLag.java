@@ -1,0 +1,127 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.api.Selector;
+import io.orcastrike.core.metrics.DelayHistory;
+import io.orcastrike.core.metrics.MetricsAggregator;
+import io.orcastrike.core.metrics.Second;
+import io.orcastrike.core.metrics.SeriesCount;
+import io.orcastrike.report.Distribution;
+import io.orcastrike.report.Outcome;
+import io.orcastrike.report.SeriesKey;
+import io.orcastrike.report.Totals;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Bounds how much of a second's measurements the drones' own delays can explain. The bounds are
+ * generous, because they only decide between a failed and an undecided threshold.
+ *
+ * @param maxLag delays up to this are ignored
+ */
+record GeneratorLag(Second second, Duration maxLag) {
+  /** A delay can still show after this long, because the drone has to catch up. */
+  private static final int AFTEREFFECT_SECONDS = 3;
+
+  /** A failure that is faster than this is not a timeout. */
+  private static final long MIN_TIMEOUT_MICROS = 100_000;
+
+  /** A step may wait several times, and an iteration may have more steps than the average. */
+  private static final int WAKE_UPS_PER_STEP = 2;
+
+  /** Later arrivals are dropped, so allowing more lag than this also allows those drops. */
+  private static final Duration CATCH_UP = Duration.ofSeconds(1);
+
+  /** Returns the iterations that the drones dropped for reasons of their own. */
+  static long lost(Totals load, Duration maxLag) {
+    return maxLag.compareTo(CATCH_UP) > 0 ? 0 : load.dropped().generator() + load.dropped().late();
+  }
+
+  /** Returns for how many microseconds the drones stalled in this second. */
+  long stalled() {
+    return last(1).stalled();
+  }
+
+  /** Returns for how many microseconds the drones stalled while something of this length ran. */
+  long stalledDuring(long micros) {
+    return during(micros).stalled();
+  }
+
+  /** Returns for how many microseconds the drones stalled while the selected iterations ran. */
+  long stalledDuring(Selector of) {
+    return stalledDuring(longest(second.whole(), of));
+  }
+
+  /** Returns by how many microseconds the drones may have lengthened each of these times. */
+  long delay(Selector of, Distribution micros) {
+    if (of.step().isPresent()) {
+      return wakeUps(during(micros.max()), 1);
+    }
+    DelayHistory.Delay delay = during(Math.max(micros.max(), longest(second.counts(), of)));
+    return delay.start() + (delay.stalled() == 0 ? 0 : wakeUps(delay, steps(of)));
+  }
+
+  /** Returns how many of the selected failures may be timeouts that the drones caused. */
+  long timeouts(Selector of) {
+    Distribution failures =
+        second.counts().judged(key -> key.outcome() == Outcome.FAILED && of.covers(key.scenario()));
+    long delay = during(failures.max()).wakeUp();
+    return Math.max(0, failures.countFrom(MIN_TIMEOUT_MICROS) - failures.countFrom(2 * delay));
+  }
+
+  /**
+   * Returns how many of the drops at the in-flight limit the drones may have caused: by starting
+   * overdue iterations at once, and by making each iteration hold its place for longer.
+   */
+  double drops(Selector of, Totals load) {
+    long dropped = load.dropped().limit();
+    if (dropped == 0) {
+      return 0;
+    }
+    Selector iterations = new Selector(of.scenario(), Optional.empty());
+    Distribution micros =
+        second.counts().judged(key -> key.isIteration() && of.covers(key.scenario()));
+    DelayHistory.Delay delay = during(longest(second.whole(), of));
+    double longer = micros.isEmpty() ? 1 : delay(iterations, micros) / Math.max(1, micros.mean());
+    double share =
+        Math.max(delay.start(), delay.wakeUp()) / 1e6 + Math.min(longer, delay.stalled() / 1e6);
+    return Math.min(dropped, Math.max(dropped, load.planned()) * share);
+  }
+
+  private static long wakeUps(DelayHistory.Delay delay, long steps) {
+    return Math.min(delay.stalled(), WAKE_UPS_PER_STEP * steps * delay.wakeUp());
+  }
+
+  /** Returns the average number of steps per iteration, for the selected scenario that has most. */
+  private long steps(Selector of) {
+    Map<String, Long> steps = new HashMap<>();
+    Map<String, Long> iterations = new HashMap<>();
+    for (SeriesCount series : second.whole().counts()) {
+      SeriesKey key = series.key();
+      if (of.covers(key.scenario()) && (key.isIteration() || Selection.isStep(key))) {
+        (key.isIteration() ? iterations : steps).merge(key.scenario(), series.count(), Long::sum);
+      }
+    }
+    long most = 1;
+    for (Map.Entry<String, Long> each : iterations.entrySet()) {
+      most =
+          Math.max(
+              most,
+              Math.ceilDiv(steps.getOrDefault(each.getKey(), 0L), Math.max(1, each.getValue())));
+    }
+    return most;
+  }
+
+  private static long longest(MetricsAggregator counts, Selector of) {
+    return counts.longestSuccess((workload, scenario) -> of.covers(scenario)).orElse(0);
+  }
+
+  private DelayHistory.Delay during(long micros) {
+    return last(micros / 1_000_000 + AFTEREFFECT_SECONDS);
+  }
+
+  private DelayHistory.Delay last(long seconds) {
+    return second.delays().last(seconds, maxLag.toNanos() / 1_000);
+  }
+}

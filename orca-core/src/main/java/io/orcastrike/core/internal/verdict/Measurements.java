@@ -1,0 +1,83 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.core.load.RunPlan;
+import io.orcastrike.core.load.Schedule;
+import io.orcastrike.core.metrics.DroneAggregator;
+import io.orcastrike.core.metrics.MetricsAggregator;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * What is known of a run, at its end or while it is in progress.
+ *
+ * @param plan the plan with steering applied
+ * @param whole the sum of all drones
+ * @param drones what each drone has sent
+ * @param names the drones' names, in the same order
+ * @param stopped by workload, the seconds after which no more iterations could start
+ */
+public record Measurements(
+    RunPlan plan,
+    MetricsAggregator whole,
+    List<DroneAggregator> drones,
+    List<String> names,
+    ToDoubleFunction<String> stopped) {
+  private static final int STEPS_PER_SECOND = 10;
+
+  /** Returns how long a workload's measured load lasted, in seconds. */
+  double seconds(Schedule workload) {
+    return between(start(workload), end(workload));
+  }
+
+  /** Returns how long the measured load of several workloads lasted, in seconds. */
+  double seconds(List<Schedule> workloads) {
+    double end = workloads.stream().mapToDouble(this::end).max().orElse(0);
+    return between(start(workloads), end);
+  }
+
+  /**
+   * Returns the combined rate of several workloads. One with a longer warm-up than the others is
+   * assumed to have had its measured rate in the meantime.
+   */
+  double perSecond(List<Schedule> workloads, ToDoubleFunction<String> count) {
+    double start = start(workloads);
+    double sum = 0;
+    for (Schedule workload : workloads) {
+      if (seconds(workload) > 0) {
+        double rate = count.applyAsDouble(workload.workload().name()) / seconds(workload);
+        sum += rate * (between(start, end(workload)) / seconds(workloads));
+      }
+    }
+    return sum;
+  }
+
+  /** Returns the number of users multiplied by the seconds of a workload's measured load. */
+  double userSeconds(Schedule workload) {
+    long steps = (long) Math.clamp(seconds(workload) * STEPS_PER_SECOND, 1, 10_000);
+    double step = seconds(workload) / steps;
+    double sum = 0;
+    for (long i = 0; i < steps; i++) {
+      sum += step * workload.target(start(workload) + (i + 0.5) * step);
+    }
+    return sum;
+  }
+
+  /** Rounds to nanoseconds, so that 0.4 s to 1.4 s is exactly one second. */
+  private static double between(double start, double end) {
+    return Math.max(0, Math.round((end - start) * 1e9) / 1e9);
+  }
+
+  private static double start(List<Schedule> workloads) {
+    return workloads.stream().mapToDouble(Measurements::start).min().orElse(0);
+  }
+
+  /** Uses the profile's time, which stands still while the run is paused. */
+  private static double start(Schedule workload) {
+    return workload.time().profileAt(workload.profile().bounds().warmUp().toNanos()) / 1e9;
+  }
+
+  private double end(Schedule workload) {
+    long nanos = (long) (stopped.applyAsDouble(workload.workload().name()) * 1e9);
+    return workload.time().profileAt(Math.min(workload.end(), nanos)) / 1e9;
+  }
+}

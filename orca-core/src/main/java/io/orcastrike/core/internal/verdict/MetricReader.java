@@ -1,0 +1,46 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.core.load.RunPlan;
+import java.util.Optional;
+
+/**
+ * Reads the metric of one threshold, excluding warm-up.
+ *
+ * <p>Used by one thread at a time.
+ */
+interface MetricReader {
+  /** Receives what counts against the threshold, by the second in which it happened. */
+  @FunctionalInterface
+  interface Breaches {
+    void add(int second, Sample breach);
+  }
+
+  /**
+   * Measures a second. Called once for each, in order.
+   *
+   * @param breaches present if the threshold tolerates some
+   */
+  Sample sample(RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches);
+
+  /**
+   * Computes the metric; empty if nothing was measured.
+   *
+   * @param missing iterations that may have ended without being reported
+   */
+  Optional<MetricReading> read(Sample sample, long missing);
+
+  /** Returns the sample of the whole run, given the sum of its seconds. */
+  default Sample whole(Sample seconds, Measurements run) {
+    return seconds;
+  }
+
+  /** Tells whether a window that ends with the latest second can be evaluated. */
+  default boolean accepts(int windowStart) {
+    return true;
+  }
+
+  /** Returns what a reader of the result should know about the value; may be empty. */
+  default String explain(Sample whole, Measurements run, boolean passed) {
+    return "";
+  }
+}

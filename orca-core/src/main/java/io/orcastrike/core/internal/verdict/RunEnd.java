@@ -1,0 +1,47 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.report.Totals;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * How a run ended, as far as its measurements do not show it.
+ *
+ * @param ending why the run ended early
+ * @param failure why the protocol or a drone's load could not go on
+ * @param complete whether all data has arrived
+ * @param lost the drones that were lost
+ * @param workloads the final counts of each workload
+ * @param endless iterations that did not end although interrupted, by workload
+ * @param isTrial whether a capacity search chose the duration, so that fixed iterations need not
+ *     finish
+ */
+@RecordBuilder
+public record RunEnd(
+    Optional<StopReason> ending,
+    Optional<String> failure,
+    boolean complete,
+    List<String> lost,
+    Map<String, Totals> workloads,
+    Map<String, Long> endless,
+    boolean isTrial) {
+  /** Returns the counts of all workloads together. */
+  public Totals totals() {
+    return workloads.values().stream().reduce(Totals.ZERO, Totals::plus);
+  }
+
+  /** Returns how many iterations may have ended without being reported. */
+  long missing() {
+    if (complete) {
+      return 0;
+    }
+    return lost.isEmpty() ? totals().planned() : totals().undelivered() + totals().interrupted();
+  }
+
+  /** Tells whether the load ran until its planned end. */
+  boolean isRegular() {
+    return ending.isEmpty() && failure.isEmpty();
+  }
+}

@@ -1,0 +1,216 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.api.Iterations;
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Selector;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.core.load.RunPlan;
+import io.orcastrike.core.load.Schedule;
+import io.orcastrike.core.metrics.DroneAggregator;
+import io.orcastrike.core.metrics.Second;
+import io.orcastrike.core.metrics.Unfinished;
+import io.orcastrike.report.Rates;
+import io.orcastrike.report.ThresholdResult;
+import io.orcastrike.report.Totals;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Evaluates a run. It receives each second once, and keeps only what its thresholds need, so that a
+ * run of any length fits in memory.
+ *
+ * <p>Used by one thread at a time.
+ */
+public final class RunEvaluator {
+  private static final String BY_DEFAULT = " by default";
+
+  private final Duration maxLag;
+  private final Slowdowns slowdowns = new Slowdowns();
+  private final StallDetector stalls = new StallDetector();
+  private final List<ThresholdTracker> thresholds;
+  private final List<ThresholdTracker> defaults;
+
+  /** Tells whether most iterations failed. That fails even a run whose load was not as planned. */
+  private final ThresholdTracker mostSucceed = tracker(Metric.errorRate().atMost(0.5));
+
+  /**
+   * Creates the evaluator for a plan.
+   *
+   * @param maxLag delays of the drones up to this are ignored
+   */
+  public RunEvaluator(Plan plan, Duration maxLag) {
+    DefaultThresholds rules = new DefaultThresholds(plan);
+    this.maxLag = maxLag;
+    this.thresholds = plan.thresholds().stream().map(this::tracker).toList();
+    this.defaults =
+        rules.all().stream()
+            .map(
+                threshold ->
+                    threshold.metric() instanceof Metric.Slowdown
+                        ? new ThresholdTracker(
+                            threshold, new SlowdownReader(slowdowns, rules::slowdownFloorMicros))
+                        : tracker(threshold))
+            .toList();
+  }
+
+  private ThresholdTracker tracker(Threshold threshold) {
+    MetricReader reader =
+        switch (threshold.metric()) {
+          case Metric.Latency latency -> new StatisticReader(threshold, latency.statistic());
+          case Metric.Distribution values -> new StatisticReader(threshold, values.statistic());
+          case Metric.ErrorRate errorRate -> new ErrorRateReader(errorRate.of());
+          case Metric.CheckRate checkRate -> new CheckRateReader(checkRate.check());
+          case Metric.Dropped dropped -> new DroppedReader(dropped.workload());
+          case Metric.FailedTime failedTime -> new FailedTimeReader(failedTime.workload());
+          case Metric.Slowdown slowdown -> SlowdownReader.of(slowdowns, slowdown.of());
+          case Metric.Throughput throughput -> new TotalReader(threshold, slowdowns);
+          case Metric.Counter counter -> new TotalReader(threshold, slowdowns);
+        };
+    return new ThresholdTracker(threshold, reader);
+  }
+
+  /** Returns how many of the iterations that were cut off in a second failed. */
+  public long failed(RunPlan plan, Unfinished iterations, Second second) {
+    return UnfinishedRule.failed(plan, iterations, new GeneratorLag(second, maxLag));
+  }
+
+  /**
+   * Adds a second. Call once for each, in order.
+   *
+   * @param plan the plan with steering applied
+   */
+  public void add(RunPlan plan, Second second) {
+    GeneratorLag lag = new GeneratorLag(second, maxLag);
+    slowdowns.add(plan, lag);
+    stalls.add(lag);
+    mostSucceed.add(plan, lag);
+    thresholds.forEach(tracker -> tracker.add(plan, lag));
+    defaults.forEach(tracker -> tracker.add(plan, lag));
+  }
+
+  /** Returns the first threshold that demands the run to end now. */
+  public Optional<Threshold> abortDemanded() {
+    return thresholds.stream()
+        .filter(ThresholdTracker::demandsAbort)
+        .map(ThresholdTracker::threshold)
+        .findFirst();
+  }
+
+  /**
+   * Returns the results of the plan's thresholds, followed by those of the defaults.
+   *
+   * @param missing iterations that may have ended without being reported
+   */
+  public List<ThresholdResult> thresholds(Measurements run, long missing) {
+    List<ThresholdResult> results = new ArrayList<>();
+    thresholds.forEach(tracker -> results.add(tracker.result(run, missing)));
+    Stream.concat(
+            defaults.stream().flatMap(tracker -> defaultResult(tracker, run, missing).stream()),
+            FailureCount.of(run).stream().flatMap(count -> count.failure().stream()))
+        .forEach(result -> results.add(markAsDefault(result)));
+    return results;
+  }
+
+  /** Returns the result of a default, if it applies to this run and is worth showing. */
+  private static Optional<ThresholdResult> defaultResult(
+      ThresholdTracker tracker, Measurements run, long missing) {
+    ThresholdResult result = tracker.result(run, missing);
+    Metric metric = tracker.threshold().metric();
+    boolean isLeftOut =
+        switch (result.state()) {
+          case NO_DATA -> true; // a rare scenario may have none
+          case PASSED ->
+              metric instanceof Metric.ErrorRate && result.bound() >= DefaultThresholds.MAX_UNSEEN;
+          // Fixed iterations last until the last one ends, so one straggler can fill the time.
+          case FAILED, UNDECIDED, INCONCLUSIVE ->
+              metric instanceof Metric.FailedTime failedTime
+                  && Selection.workload(run.plan(), failedTime.workload()).profile()
+                      instanceof Iterations
+                  && tracker.reading(run).orElseThrow().beyond() < ThresholdTracker.MIN_BEYOND;
+        };
+    return isLeftOut ? Optional.empty() : Optional.of(result);
+  }
+
+  private static ThresholdResult markAsDefault(ThresholdResult result) {
+    return new ThresholdResult(
+        result.expression() + BY_DEFAULT,
+        result.state(),
+        result.observed(),
+        result.bound(),
+        result.firstBreach(),
+        result.explanation());
+  }
+
+  /** Returns why the load was not generated as planned; empty if it was. */
+  public List<String> invalid(Measurements run) {
+    return new ValidityCheck(run, maxLag).reasons();
+  }
+
+  /** Returns the warnings about a drone, whether or not the run is valid. */
+  public static List<String> warnings(DroneAggregator drone) {
+    return ValidityCheck.warnings(drone);
+  }
+
+  /** Returns the average rates of the measured load. */
+  public Rates rates(Measurements run) {
+    List<Schedule> all = run.plan().schedules();
+    Map<String, Double> seconds = new HashMap<>();
+    all.forEach(each -> seconds.put(each.workload().name(), run.seconds(each)));
+    return new Rates(
+        run.seconds(all),
+        seconds,
+        run.perSecond(all, name -> run.whole().totals(name::equals, false).planned()),
+        run.perSecond(all, name -> run.whole().totals(name::equals, false).started()),
+        slowdowns.throughput(run, Selector.ALL));
+  }
+
+  /** Returns the verdict of a run that has ended. */
+  public Evaluation evaluate(Measurements run, RunEnd end) {
+    List<ThresholdResult> results = thresholds(run, end.missing());
+    ValidityCheck validity = new ValidityCheck(run, maxLag);
+    List<String> invalid = new ArrayList<>(validity.reasons());
+    List<String> outOfTime = new ArrayList<>();
+    for (Schedule workload : run.plan().schedules()) {
+      VerdictRules.outOfTime(workload, end)
+          .ifPresent(
+              reason -> {
+                Totals totals =
+                    end.workloads().getOrDefault(workload.workload().name(), Totals.ZERO);
+                if (invalid.isEmpty()
+                    && !validity.explainsShortfall(
+                        workload, (double) totals.notReached() / totals.planned())) {
+                  outOfTime.add(reason);
+                } else {
+                  invalid.add(reason + ", since the generator was late");
+                }
+              });
+    }
+    Totals measured = run.whole().totals(workload -> true, false);
+    long ended = measured.succeeded() + measured.failed();
+    double failed = mostSucceed.reading(run).map(MetricReading::low).orElse(0.0) * ended;
+    boolean mostFailed = (failed - ValidityCheck.unresolved(run.drones())) * 2 > measured.started();
+    VerdictRules rules = new VerdictRules(end, outOfTime, ended, mostFailed, invalid, results);
+
+    List<String> reasons = new ArrayList<>();
+    List<String> warnings = new ArrayList<>(stalls.warnings(run));
+    if (end.isRegular() && invalid.isEmpty()) {
+      warnings.addAll(Warnings.interrupted(run));
+    }
+    Warnings.poolWait(run).ifPresent(reasons::add);
+    reasons.addAll(rules.reasons());
+    reasons.addAll(warnings);
+    Warnings.poolWait(run).ifPresent(warnings::addFirst);
+    FailureCount.of(run).forEach(count -> count.warning().ifPresent(warnings::add));
+    Warnings.oneDroneFails(run).ifPresent(warnings::add);
+    if (end.isRegular() && end.complete()) {
+      warnings.addAll(Warnings.neverRan(run));
+    }
+    return new Evaluation(rules.verdict(), reasons, invalid, results, warnings);
+  }
+}

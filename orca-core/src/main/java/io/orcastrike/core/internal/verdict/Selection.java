@@ -1,0 +1,70 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.api.Selector;
+import io.orcastrike.core.load.RunPlan;
+import io.orcastrike.core.load.Schedule;
+import io.orcastrike.report.Outcome;
+import io.orcastrike.report.SeriesKey;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Finds the series and workloads that a metric's selector refers to. */
+final class Selection {
+  private Selection() {}
+
+  /** Matches the selected series with an outcome, excluding warm-up. */
+  static Predicate<SeriesKey> series(Selector of, Outcome outcome) {
+    String step = of.step().orElse("");
+    return key ->
+        !key.warmUp()
+            && key.outcome() == outcome
+            && of.covers(key.scenario())
+            && key.step().equals(step);
+  }
+
+  /** Returns the workloads that have a selected scenario. */
+  static List<Schedule> workloads(RunPlan plan, Selector of) {
+    return plan.schedules().stream().filter(each -> of.covers(each.workload())).toList();
+  }
+
+  /** Matches the names of the workloads that have a selected scenario. */
+  static Predicate<String> workloadNames(RunPlan plan, Selector of) {
+    return workloads(plan, of).stream()
+            .map(each -> each.workload().name())
+            .collect(Collectors.toSet())
+        ::contains;
+  }
+
+  static Schedule workload(RunPlan plan, String name) {
+    return plan.schedules().stream()
+        .filter(each -> each.workload().name().equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Returns the end of a workload's warm-up, in seconds of the run. */
+  static double warmUpEnd(Schedule workload) {
+    return workload.profile().bounds().warmUp().toNanos() / 1e9;
+  }
+
+  /** Returns the selector of exactly one scenario or step. */
+  static Selector of(SeriesKey key) {
+    return new Selector(
+        Optional.of(key.scenario()),
+        key.isIteration() ? Optional.empty() : Optional.of(key.step()));
+  }
+
+  /** Tells whether this is a step of the test, and not a sub-step or Orca's own waiting. */
+  static boolean isStep(SeriesKey key) {
+    return !key.isIteration() && !key.isPart() && !key.step().equals(SeriesKey.WAITING);
+  }
+
+  /** Names a scenario or step in a message. */
+  static String name(String scenario, String step) {
+    return step.isEmpty()
+        ? "scenario \"%s\"".formatted(scenario)
+        : "step \"%s\" of \"%s\"".formatted(step, scenario);
+  }
+}

@@ -1,0 +1,75 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.api.Selector;
+import io.orcastrike.core.load.RunPlan;
+import io.orcastrike.report.SeriesKey;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+
+/**
+ * Reads the factor by which the worst step slowed down.
+ *
+ * @param floorMicros selects the steps, as in {@link Slowdowns#worst}
+ */
+record SlowdownReader(Slowdowns slowdowns, Function<SeriesKey, OptionalLong> floorMicros)
+    implements MetricReader {
+  static SlowdownReader of(Slowdowns slowdowns, Selector of) {
+    return new SlowdownReader(
+        slowdowns,
+        key ->
+            of.covers(key.scenario()) && of.step().map(key.step()::equals).orElse(true)
+                ? OptionalLong.of(0)
+                : OptionalLong.empty());
+  }
+
+  @Override
+  public Sample sample(RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
+    return new Sample();
+  }
+
+  @Override
+  public Sample whole(Sample seconds, Measurements run) {
+    Sample whole = new Sample();
+    slowdowns
+        .worst(floorMicros)
+        .ifPresent(
+            worst -> {
+              whole.count = worst.factor();
+              whole.excused = worst.factor() - worst.atLeast();
+            });
+    return whole;
+  }
+
+  @Override
+  public Optional<MetricReading> read(Sample sample, long missing) {
+    return sample.count == 0
+        ? Optional.empty()
+        : Optional.of(
+            new MetricReading(
+                sample.count,
+                sample.count - sample.excused,
+                sample.count,
+                Double.POSITIVE_INFINITY));
+  }
+
+  @Override
+  public String explain(Sample whole, Measurements run, boolean passed) {
+    return passed ? "" : slowdowns.worst(floorMicros).map(SlowdownReader::describe).orElse("");
+  }
+
+  private static String describe(StepHistory.Slowdown worst) {
+    return String.format(
+        Locale.ROOT,
+        "%s slowed to %.1f s; from %s to %s the target served %,.1f/s%s",
+        Selection.name(worst.step().scenario(), worst.step().step()),
+        worst.micros() / 1e6,
+        Warnings.clock(worst.from()),
+        Warnings.clock(worst.to()),
+        worst.served(),
+        worst.started() - worst.served() < 0.1
+            ? ""
+            : String.format(Locale.ROOT, " of %,.1f/s", worst.started()));
+  }
+}

@@ -1,0 +1,126 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Selector;
+import io.orcastrike.core.load.RunPlan;
+import io.orcastrike.core.load.Schedule;
+import io.orcastrike.core.metrics.Second;
+import io.orcastrike.core.metrics.SeriesCount;
+import io.orcastrike.report.Distribution;
+import io.orcastrike.report.Outcome;
+import io.orcastrike.report.SeriesKey;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Watches whether the target keeps up with the workloads that have an arrival rate.
+ *
+ * <p>Used by one thread at a time.
+ */
+final class Slowdowns {
+  private final Map<SeriesKey, StepHistory> histories = new LinkedHashMap<>();
+
+  /** The successes that ended during the measured load, whenever they were due. */
+  private final Map<SeriesKey, Long> served = new HashMap<>();
+
+  void add(RunPlan plan, GeneratorLag lag) {
+    Second second = lag.second();
+    for (SeriesCount series : second.counts().counts()) {
+      SeriesKey key = series.key();
+      Schedule workload = Selection.workload(plan, key.workload());
+      if (key.outcome() != Outcome.SUCCEEDED || !(workload.profile() instanceof ArrivalRate)) {
+        continue;
+      }
+      double middle = second.number() + 0.5;
+      if (middle >= Selection.warmUpEnd(workload) && middle <= workload.end() / 1e9) {
+        served.merge(key.with(Outcome.SUCCEEDED, false), series.count(), Long::sum);
+      }
+      // With pauses, the time of an iteration does not tell when it began.
+      if (!key.isPart() && series.pausedMicros() == 0) {
+        Distribution micros = second.counts().judged(key::equals);
+        long delay =
+            micros.max() > StepHistory.FLOOR_MICROS ? lag.delay(Selection.of(key), micros) : 0;
+        histories.computeIfAbsent(key, unused -> new StepHistory()).add(second, micros, delay);
+      }
+    }
+  }
+
+  /**
+   * Returns the slowdown of the worst step. A scenario without steps counts as one step.
+   *
+   * @param floorMicros for each step, the time up to which its calls count as equally fast; empty
+   *     to leave the step out
+   */
+  Optional<StepHistory.Slowdown> worst(Function<SeriesKey, OptionalLong> floorMicros) {
+    Set<String> withSteps =
+        histories.keySet().stream()
+            .filter(Selection::isStep)
+            .map(SeriesKey::scenario)
+            .collect(Collectors.toSet());
+    List<StepHistory.Slowdown> all = new ArrayList<>();
+    histories.forEach(
+        (key, history) -> {
+          if (!key.warmUp() && (!key.isIteration() || !withSteps.contains(key.scenario()))) {
+            StepHistory warmUp =
+                histories.getOrDefault(key.with(Outcome.SUCCEEDED, true), new StepHistory());
+            floorMicros
+                .apply(key)
+                .ifPresent(floor -> history.slowdown(key, warmUp, floor).ifPresent(all::add));
+          }
+        });
+    return all.stream()
+        .max(
+            Comparator.comparingDouble(StepHistory.Slowdown::atLeast)
+                .thenComparingDouble(StepHistory.Slowdown::factor));
+  }
+
+  /** Returns the selected workloads. For a step, those in which it occurred, if there are any. */
+  List<Schedule> workloads(Measurements run, Selector of) {
+    List<Schedule> selected = Selection.workloads(run.plan(), of);
+    List<Schedule> withStep =
+        selected.stream()
+            .filter(
+                each ->
+                    run.whole()
+                            .count(
+                                key ->
+                                    key.workload().equals(each.workload().name())
+                                        && of.step().equals(Optional.of(key.step())))
+                        > 0)
+            .toList();
+    return withStep.isEmpty() ? selected : withStep;
+  }
+
+  /** Returns the throughput per second, as {@link Metric#throughput()} defines it. */
+  double throughput(Measurements run, Selector of) {
+    Predicate<SeriesKey> succeeded = Selection.series(of, Outcome.SUCCEEDED);
+    Predicate<SeriesKey> didNotFail = succeeded.or(Selection.series(of, Outcome.INTERRUPTED));
+    return run.perSecond(
+        workloads(run, of),
+        workload -> {
+          Predicate<SeriesKey> its = key -> key.workload().equals(workload);
+          return fellBehind(its.and(key -> of.covers(key.scenario())))
+              ? served.entrySet().stream()
+                  .filter(each -> its.and(succeeded).test(each.getKey()))
+                  .mapToLong(Map.Entry::getValue)
+                  .sum()
+              : run.whole().count(its.and(didNotFail));
+        });
+  }
+
+  private boolean fellBehind(Predicate<SeriesKey> steps) {
+    return worst(key -> steps.test(key) ? OptionalLong.of(0) : OptionalLong.empty())
+        .filter(slowdown -> slowdown.atLeast() >= StepHistory.BEHIND)
+        .isPresent();
+  }
+}

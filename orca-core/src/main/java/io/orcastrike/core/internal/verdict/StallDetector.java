@@ -1,0 +1,72 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.core.metrics.Second;
+import io.orcastrike.core.metrics.SeriesCount;
+import io.orcastrike.report.Outcome;
+import io.orcastrike.report.SeriesKey;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Finds the longest time in which a workload's calls were waiting and none finished. A closed
+ * workload starts nothing during such a stall, so its percentiles hardly show it.
+ *
+ * <p>Used by one thread at a time.
+ */
+final class StallDetector {
+  private static final int MIN_SECONDS = 5;
+
+  /** A stall is this many times longer than p5 of its step; otherwise the call is just slow. */
+  private static final int UNUSUAL = 10;
+
+  private final Map<String, Integer> lastFinished = new HashMap<>();
+  private final Map<String, Stall> longest = new LinkedHashMap<>();
+
+  /** A time in which nothing finished, and a step that ran throughout it. */
+  private record Stall(SeriesKey step, int from, int to) {
+    int seconds() {
+      return to - from;
+    }
+  }
+
+  void add(GeneratorLag lag) {
+    Second second = lag.second();
+    List<SeriesCount> finished = second.counts().counts();
+    for (SeriesCount series : finished) {
+      SeriesKey key = series.key();
+      Stall stall =
+          new Stall(
+              key,
+              Math.max(
+                  lastFinished.getOrDefault(key.workload(), 0), second.start(series.maxMicros())),
+              second.number());
+      if (stall.seconds() >= MIN_SECONDS
+          && Selection.isStep(key)
+          && !key.warmUp()
+          && lag.stalledDuring(series.maxMicros()) < series.maxMicros() / 2) {
+        longest.merge(key.workload(), stall, (a, b) -> a.seconds() >= b.seconds() ? a : b);
+      }
+    }
+    finished.forEach(series -> lastFinished.put(series.key().workload(), second.end()));
+  }
+
+  List<String> warnings(Measurements run) {
+    return longest.values().stream()
+        .filter(stall -> stall.seconds() * 1e6 > UNUSUAL * (double) fast(run, stall.step))
+        .map(
+            stall ->
+                "workload \"%s\" stalled: nothing finished from %s to %s, while %s waited for an answer"
+                    .formatted(
+                        stall.step.workload(),
+                        Warnings.clock(stall.from),
+                        Warnings.clock(stall.to),
+                        Selection.name(stall.step.scenario(), stall.step.step())))
+        .toList();
+  }
+
+  private static long fast(Measurements run, SeriesKey step) {
+    return run.whole().judged(step.with(Outcome.SUCCEEDED, false)::equals).percentile(5);
+  }
+}

@@ -1,0 +1,163 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Selector;
+import io.orcastrike.api.Statistic;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.core.load.RunPlan;
+import io.orcastrike.core.metrics.Second;
+import io.orcastrike.report.Distribution;
+import io.orcastrike.report.Outcome;
+import io.orcastrike.report.SeriesKey;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Reads a percentile, mean or maximum of times or of a custom distribution. Arrivals that were
+ * dropped at the in-flight limit count as slower than any bound.
+ */
+final class StatisticReader implements MetricReader {
+  private final Threshold threshold;
+  private final Statistic statistic;
+
+  /** Recorded values per unit of the bound. */
+  private final double unit;
+
+  /** The smallest recorded value that is not below the bound. */
+  private final long limit;
+
+  StatisticReader(Threshold threshold, Statistic statistic) {
+    this.threshold = threshold;
+    this.statistic = statistic;
+    this.unit = threshold.metric() instanceof Metric.Latency ? 1_000 : 1;
+    this.limit = (long) Math.ceil(threshold.bound() * unit);
+  }
+
+  @Override
+  public Sample sample(RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
+    Second second = lag.second();
+    if (threshold.metric() instanceof Metric.Latency latency) {
+      return times(latency, plan, lag, breaches);
+    }
+    Distribution values =
+        second.counts().distribution(((Metric.Distribution) threshold.metric()).name());
+    Sample sample = sample(values);
+    if (breaches.isPresent() && sample.count > 0) {
+      double sum = 0;
+      for (Distribution.Bucket bucket : values.buckets()) {
+        boolean isBeyond = (bucket.upTo() < limit) == threshold.comparison().isMinimum();
+        sum += isBeyond ? (double) bucket.upTo() * bucket.count() : 0;
+      }
+      breaches.get().add(second.number(), Sample.of(sample.count, sum));
+    }
+    return sample;
+  }
+
+  private Sample sample(Distribution values) {
+    long above = values.countFrom(limit);
+    Sample sample =
+        Sample.of(
+            threshold.comparison().isMinimum() ? values.count() - above : above,
+            statistic instanceof Statistic.Mean ? values.mean() * values.count() : 0);
+    sample.values.add(values);
+    return sample;
+  }
+
+  private Sample times(
+      Metric.Latency latency, RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
+    Second second = lag.second();
+    Selector of = latency.of();
+    Predicate<SeriesKey> selected = Selection.series(of, Outcome.SUCCEEDED);
+    if (latency.failuresToo()) {
+      selected = selected.or(Selection.series(of, Outcome.FAILED));
+    }
+    Distribution micros = second.counts().judged(selected);
+    Sample sample = sample(micros);
+    sample.load(second.counts().totals(Selection.workloadNames(plan, of), false), of, lag);
+    if (statistic instanceof Statistic.Mean && !micros.isEmpty()) {
+      sample.delayMicros = lag.delay(of, micros);
+      sample.excused = Math.min(sample.total, (double) sample.delayMicros * micros.count());
+    } else if (sample.count > 0) {
+      sample.delayMicros = lag.delay(of, micros);
+      sample.excused = sample.count - micros.countFrom(limit + sample.delayMicros);
+    }
+    if (breaches.isPresent() && sample.count + sample.overflow > 0) {
+      for (Distribution.Bucket slow : micros.buckets()) {
+        if (slow.upTo() >= limit) {
+          // Calls that wait out a stall end together, so each counts where it crossed the bound.
+          int crossed = second.number() - (int) ((slow.upTo() - limit) / 1_000_000);
+          breaches.get().add(crossed, Sample.of(slow.count(), (double) slow.count() * slow.upTo()));
+        }
+      }
+      Sample overflow = new Sample();
+      overflow.overflow = sample.overflow;
+      breaches.get().add(second.number(), overflow);
+    }
+    return sample;
+  }
+
+  @Override
+  public Optional<MetricReading> read(Sample sample, long missing) {
+    if (sample.values.count() <= sample.tolerated) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        switch (statistic) {
+          case Statistic.Percentile(double percent) ->
+              percentile(sample, percent / 100, sample.unknown(missing), missing);
+          case Statistic.Max max -> percentile(sample, 1, 0, missing);
+          case Statistic.Mean mean -> mean(sample, missing);
+        });
+  }
+
+  private MetricReading mean(Sample sample, long missing) {
+    double count = (sample.values.count() - sample.tolerated) * unit;
+    double value = sample.total / count;
+    return missing > 0
+        ? new MetricReading(value, 0, Double.POSITIVE_INFINITY, sample.count)
+        : new MetricReading(value, (sample.total - sample.excused) / count, value, sample.count);
+  }
+
+  /**
+   * Reads a percentile. Its bounds move the rank: iterations with an unknown outcome may be at
+   * either end, and what the drones may have caused may belong at the lower end.
+   */
+  private MetricReading percentile(Sample sample, double rank, double unknown, long missing) {
+    Distribution values = sample.values.build();
+    double overflow = sample.share(sample.overflow, missing);
+    double excusedOverflow = Math.min(overflow, sample.share(sample.excusedOverflow, missing));
+    double measured = Math.max(1e-9, 1 - unknown - overflow);
+    double excused = sample.excused / (values.count() - sample.tolerated);
+    return new MetricReading(
+        valueAt(values, sample, rank * (1 - unknown) / measured),
+        valueAt(values, sample, (rank - unknown - excusedOverflow) / measured - excused),
+        missing > 0 && rank == 1
+            ? Double.POSITIVE_INFINITY
+            : valueAt(values, sample, rank / measured),
+        sample.count + sample.overflow);
+  }
+
+  /** Returns the value at a rank, 0 to 1, among the values that are not tolerated. */
+  private double valueAt(Distribution values, Sample sample, double rank) {
+    if (rank > 1 + 1e-11) {
+      return Double.POSITIVE_INFINITY;
+    }
+    double below = threshold.comparison().isMinimum() ? sample.tolerated : 0;
+    double place = Math.ceil(below + rank * (values.count() - sample.tolerated) - 1e-6);
+    return place < 1 ? 0 : values.percentile(100 * (place - 0.5) / values.count()) / unit;
+  }
+
+  @Override
+  public String explain(Sample whole, Measurements run, boolean passed) {
+    long count = whole.values.count();
+    boolean isFew =
+        statistic instanceof Statistic.Percentile(double percent)
+            && percent < 100
+            && count > 1
+            && count * (1 - percent / 100) < 1 - 1e-6;
+    return isFew
+        ? String.format(Locale.ROOT, "%s of %,d values is the slowest of them", statistic, count)
+        : "";
+  }
+}

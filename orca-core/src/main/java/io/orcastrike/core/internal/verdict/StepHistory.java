@@ -1,0 +1,209 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.core.metrics.Second;
+import io.orcastrike.report.Distribution;
+import io.orcastrike.report.SeriesKey;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/**
+ * The times of a step's successful calls, ordered by their start. The start is inferred from the
+ * second in which a call ended, so it is accurate to half a second.
+ *
+ * <p>Used by one thread at a time.
+ */
+final class StepHistory {
+  /** Shorter times count as this long, so that a slowdown by 2 takes calls of a second. */
+  static final long FLOOR_MICROS = 500_000;
+
+  /** A target that slowed down by this factor has fallen behind. */
+  static final double BEHIND = 2;
+
+  private static final int GROUPS = 10;
+  private static final int MIN_GROUP_SIZE = 10;
+  private static final int MAX_SLOTS = 256;
+
+  /** Times are kept to this many binary digits, which is within 2%. */
+  private static final int BITS = 7;
+
+  private NavigableMap<Integer, Calls> slots = new TreeMap<>();
+  private int secondsPerSlot = 1;
+
+  /**
+   * How much a step slowed down.
+   *
+   * @param factor as measured
+   * @param atLeast the factor without the delays that the drones may have caused
+   * @param micros p10 of the slow calls
+   * @param from the second in which the slow calls began
+   * @param to the second by which all of them had begun
+   * @param started calls per second that began in that time
+   * @param served calls per second that ended in that time
+   */
+  @RecordBuilder
+  record Slowdown(
+      SeriesKey step,
+      double factor,
+      double atLeast,
+      long micros,
+      int from,
+      int to,
+      double started,
+      double served) {}
+
+  /** The calls that began in a period, and the number of those that ended in it. */
+  private static final class Calls {
+    private final NavigableMap<Long, Long> times = new TreeMap<>();
+    private final NavigableMap<Long, Long> withoutLag = new TreeMap<>();
+    private long started;
+    private long ended;
+    private int from = Integer.MAX_VALUE;
+    private int to;
+
+    void add(Calls other) {
+      other.times.forEach((time, count) -> times.merge(time, count, Long::sum));
+      other.withoutLag.forEach((time, count) -> withoutLag.merge(time, count, Long::sum));
+      started += other.started;
+      ended += other.ended;
+      from = Math.min(from, other.from);
+      to = Math.max(to, other.to);
+    }
+
+    long percentile(NavigableMap<Long, Long> values, int percent) {
+      long seen = 0;
+      for (Map.Entry<Long, Long> each : values.entrySet()) {
+        seen += each.getValue();
+        if (100 * seen >= percent * started) {
+          return each.getKey();
+        }
+      }
+      return FLOOR_MICROS;
+    }
+  }
+
+  /** Adds the calls that ended in a second, and by how much the drones may have delayed them. */
+  void add(Second second, Distribution micros, long lagMicros) {
+    while (second.number() / secondsPerSlot >= MAX_SLOTS) {
+      coarsen();
+    }
+    List<Distribution.Bucket> buckets =
+        micros.max() <= FLOOR_MICROS
+            ? List.of(new Distribution.Bucket(0, micros.count()))
+            : micros.buckets();
+    for (Distribution.Bucket bucket : buckets) {
+      Calls slot = slot(second.start(bucket.upTo()));
+      slot.times.merge(rounded(bucket.upTo()), bucket.count(), Long::sum);
+      slot.withoutLag.merge(rounded(bucket.upTo() - lagMicros), bucket.count(), Long::sum);
+      slot.started += bucket.count();
+    }
+    slot(second.number()).ended += micros.count();
+  }
+
+  /**
+   * Returns the slowdown, as {@link Metric#slowdown()} defines it; empty with too few calls.
+   *
+   * @param warmUp shows how fast the step was before, since a queue may have built up by then
+   * @param floorMicros shorter times count as this long
+   */
+  Optional<Slowdown> slowdown(SeriesKey step, StepHistory warmUp, long floorMicros) {
+    List<Calls> groups = groups();
+    if (groups.size() < 2) {
+      return Optional.empty();
+    }
+    long fastest =
+        Stream.concat(groups.stream(), warmUp.groups().stream())
+            .mapToLong(group -> group.percentile(group.times, 90))
+            .min()
+            .orElseThrow();
+    double normal = (double) Math.max(floorMicros, fastest);
+    long slow = slowest(groups, group -> group.percentile(group.times, 10));
+    long withoutLag = slowest(groups, group -> group.percentile(group.withoutLag, 10));
+    double limit = Math.min((double) slow, BEHIND * normal);
+    List<Calls> behind =
+        groups.stream().filter(group -> group.percentile(group.times, 10) >= limit).toList();
+    int first = behind.getFirst().from / secondsPerSlot;
+    int last = (behind.getLast().to - 1) / secondsPerSlot;
+    Calls during = new Calls();
+    // The load may have ended within the last slot.
+    slots.subMap(first, true, last, first == last).values().forEach(during::add);
+    double seconds = during.to - during.from;
+    return Optional.of(
+        SlowdownBuilder.builder()
+            .step(step)
+            .factor(Math.max(1, slow / normal))
+            .atLeast(Math.max(1, withoutLag / normal))
+            .micros(slow)
+            .from(during.from)
+            .to(during.to)
+            .started(during.started / seconds)
+            .served(during.ended / seconds)
+            .build());
+  }
+
+  /** Returns the longest time that the last group reaches, or two groups in a row. */
+  private static long slowest(List<Calls> groups, ToLongFunction<Calls> time) {
+    long slowest = time.applyAsLong(groups.getLast());
+    for (int i = 1; i < groups.size(); i++) {
+      slowest =
+          Math.max(
+              slowest,
+              Math.min(time.applyAsLong(groups.get(i - 1)), time.applyAsLong(groups.get(i))));
+    }
+    return slowest;
+  }
+
+  /** Splits the time into tenths. One with too few calls is joined with the next. */
+  private List<Calls> groups() {
+    List<Calls> groups = new ArrayList<>();
+    List<Calls> used = slots.values().stream().filter(slot -> slot.started > 0).toList();
+    Calls open = new Calls();
+    for (int i = 0; i < used.size(); i++) {
+      open.add(used.get(i));
+      boolean endsTenth =
+          i + 1 == used.size() || tenth(used.get(i), used) < tenth(used.get(i + 1), used);
+      if (endsTenth && open.started >= MIN_GROUP_SIZE) {
+        groups.add(open);
+        open = new Calls();
+      }
+    }
+    if (!groups.isEmpty()) {
+      groups.getLast().add(open);
+    }
+    return groups;
+  }
+
+  private static long tenth(Calls slot, List<Calls> all) {
+    long first = all.getFirst().from;
+    return GROUPS * (slot.from - first) / (all.getLast().to - first);
+  }
+
+  private Calls slot(int second) {
+    Calls slot = slots.computeIfAbsent(second / secondsPerSlot, unused -> new Calls());
+    slot.from = Math.min(slot.from, second);
+    slot.to = Math.max(slot.to, second + 1);
+    return slot;
+  }
+
+  private void coarsen() {
+    NavigableMap<Integer, Calls> merged = new TreeMap<>();
+    slots.forEach(
+        (index, slot) -> merged.computeIfAbsent(index / 2, unused -> new Calls()).add(slot));
+    slots = merged;
+    secondsPerSlot *= 2;
+  }
+
+  private static long rounded(long micros) {
+    if (micros <= FLOOR_MICROS) {
+      return FLOOR_MICROS;
+    }
+    int dropped = Long.SIZE - Long.numberOfLeadingZeros(micros) - BITS;
+    return Math.max(FLOOR_MICROS, micros >> dropped << dropped);
+  }
+}

@@ -1,0 +1,258 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.core.load.RunPlan;
+import io.orcastrike.core.metrics.Second;
+import io.orcastrike.report.ThresholdResult;
+import io.orcastrike.report.ThresholdResult.State;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * Evaluates one threshold, each second during the run and at the end.
+ *
+ * <p>Used by one thread at a time.
+ */
+final class ThresholdTracker {
+  /** A breach needs this many values beyond the bound, so one unlucky request cannot cause it. */
+  static final long MIN_BEYOND = 3;
+
+  private final Threshold threshold;
+  private final MetricReader reader;
+
+  /** The length of the window in seconds; 0 for the run so far. */
+  private final int window;
+
+  private final Sample seconds = new Sample();
+  private final Deque<Recent> recent = new ArrayDeque<>();
+  private final WorstSeconds worstSeconds;
+
+  /** Breaches that the drones cannot have caused. */
+  private final BreachTracker certain;
+
+  /** All breaches, including those that the drones may have caused or hidden. */
+  private final BreachTracker possible;
+
+  private boolean nextStartsExactly = true;
+  private OptionalDouble worstBreach = OptionalDouble.empty();
+  private OptionalDouble worstPass = OptionalDouble.empty();
+
+  /** A second of the window, and the part of it that counts against the threshold. */
+  private record Recent(int end, Sample sample, Sample breaches, boolean startsExactly) {}
+
+  ThresholdTracker(Threshold threshold, MetricReader reader) {
+    this.threshold = threshold;
+    this.reader = reader;
+    this.window = threshold.over().map(over -> (int) over.toSeconds()).orElse(0);
+    this.worstSeconds = new WorstSeconds(threshold);
+    this.certain = breachTracker(reading -> reading.best(threshold));
+    this.possible = breachTracker(reading -> reading.worst(threshold));
+  }
+
+  private BreachTracker breachTracker(ToDoubleFunction<MetricReading> value) {
+    // Without windows, the tolerated seconds are already left out of what is evaluated.
+    long tolerated = window == 0 ? 0 : threshold.holdingFor().toSeconds();
+    return new BreachTracker(tolerated, from -> isBreachedFrom(from, value));
+  }
+
+  private boolean isBreachedFrom(long end, ToDoubleFunction<MetricReading> value) {
+    if (isTotal()) {
+      return recent.getFirst().end >= end; // only a full window can be compared with the bound
+    }
+    Sample earlier =
+        Sample.sum(recent.stream().filter(each -> each.end < end).map(Recent::breaches));
+    return reader
+        .read(windowSum().without(earlier), 0)
+        .filter(reading -> isBreach(reading, value))
+        .isPresent();
+  }
+
+  private Sample windowSum() {
+    return Sample.sum(recent.stream().map(Recent::sample));
+  }
+
+  Threshold threshold() {
+    return threshold;
+  }
+
+  /** Adds a second. Call once for each, in order. */
+  void add(RunPlan plan, GeneratorLag lag) {
+    Second second = lag.second();
+    Sample sample =
+        reader.sample(plan, lag, tolerates() ? Optional.of(worstSeconds) : Optional.empty());
+    Collection<Sample> breaches = worstSeconds.takeLatest();
+    // Calls that crossed the bound in several seconds and end in one show a breach that began
+    // earlier.
+    long began = second.end() - (window > 0 ? Math.max(0, breaches.size() - 1) : 0);
+    seconds.add(sample);
+    Optional<Sample> evaluated =
+        window > 0 ? slide(plan, second, sample, Sample.sum(breaches.stream())) : runSoFar();
+    evaluated
+        .flatMap(sum -> reader.read(sum, 0))
+        .ifPresent(
+            reading -> {
+              remember(reading);
+
+              certain.see(isBreach(reading, it -> it.best(threshold)), second.end(), began);
+              possible.see(isBreach(reading, it -> it.worst(threshold)), second.end(), began);
+            });
+  }
+
+  /** Moves the window, and returns its sum if it can be evaluated. */
+  private Optional<Sample> slide(RunPlan plan, Second second, Sample sample, Sample breaches) {
+    recent.addLast(new Recent(second.end(), sample, breaches, nextStartsExactly));
+    nextStartsExactly = second.endsExactly();
+    if (recent.size() > window) {
+      recent.removeFirst();
+    }
+    int start = second.end() - window;
+    boolean isMeasured =
+        plan.schedules().stream().anyMatch(each -> start >= Selection.warmUpEnd(each));
+    if (!isMeasured
+        || !recent.getFirst().startsExactly
+        || !second.endsExactly()
+        || !reader.accepts(start)) {
+      return Optional.empty();
+    }
+    return Optional.of(windowSum());
+  }
+
+  /** Returns the run so far, if a breach counts that the rest of the run could make up for. */
+  private Optional<Sample> runSoFar() {
+    boolean canStillRise = isTotal() && threshold.comparison().isMinimum();
+    return (threshold.aborts() || tolerates()) && !canStillRise
+        ? Optional.of(rest(seconds))
+        : Optional.empty();
+  }
+
+  private Sample rest(Sample whole) {
+    return tolerates() ? whole.without(worstSeconds.sum()) : whole;
+  }
+
+  private void remember(MetricReading reading) {
+    if (isBreach(reading, MetricReading::value)) {
+      worstBreach = worse(worstBreach, reading.value());
+    } else if (window > 0 && passes(reading.value())) {
+      worstPass = worse(worstPass, reading.value());
+    }
+  }
+
+  private OptionalDouble worse(OptionalDouble one, double other) {
+    return OptionalDouble.of(
+        threshold.comparison().isMinimum()
+            ? Math.min(one.orElse(other), other)
+            : Math.max(one.orElse(other), other));
+  }
+
+  /** Tells whether the run must end now. */
+  boolean demandsAbort() {
+    return threshold.aborts() && certain.held();
+  }
+
+  /** Reads the metric for the whole run, without the tolerated seconds. */
+  Optional<MetricReading> reading(Measurements run) {
+    return reader.read(rest(reader.whole(seconds, run)), 0);
+  }
+
+  /**
+   * Returns the threshold's result.
+   *
+   * @param missing iterations that may have ended without being reported
+   */
+  ThresholdResult result(Measurements run, long missing) {
+    Sample whole = reader.whole(seconds, run);
+    // If every second is tolerated, nothing is left to show that the threshold is met.
+    Sample judged = tolerates() && reader.read(rest(whole), 0).isEmpty() ? whole : rest(whole);
+    Optional<MetricReading> read = reader.read(judged, 0);
+    if (read.isEmpty()) {
+      return result(State.NO_DATA, OptionalDouble.empty(), "nothing was measured for this metric");
+    }
+    State state = state(read.get());
+    double observed = observed(state, read.get());
+    if (missing > 0 && state(reader.read(judged, missing).orElseThrow()) != state) {
+      return result(
+          State.INCONCLUSIVE, OptionalDouble.of(observed), "data is missing that could change it");
+    }
+    return result(state, OptionalDouble.of(observed), explain(state, observed, whole, run));
+  }
+
+  private State state(MetricReading whole) {
+    if (certain.held() || (wholeRunCounts() && !passes(whole.best(threshold)))) {
+      return State.FAILED;
+    }
+    boolean inDoubt = !passes(whole.worst(threshold)) || !passes(whole.value());
+    return possible.held() || (wholeRunCounts() && inDoubt) ? State.UNDECIDED : State.PASSED;
+  }
+
+  /** Windows can miss a trickle of failures. But a counter's bound is meant for each window. */
+  private boolean wholeRunCounts() {
+    boolean hasWindows = window > 0 && (worstPass.isPresent() || worstBreach.isPresent());
+    return !(threshold.metric() instanceof Metric.Counter && hasWindows);
+  }
+
+  /** Returns the value that explains the state. */
+  private double observed(State state, MetricReading whole) {
+    if (state != State.PASSED && possible.held() && worstBreach.isPresent()) {
+      return worstBreach.getAsDouble();
+    }
+    if (!wholeRunCounts()) {
+      return worstPass.orElseGet(worstBreach::getAsDouble);
+    }
+    return state == State.PASSED ? worse(worstPass, whole.value()).getAsDouble() : whole.value();
+  }
+
+  private String explain(State state, double observed, Sample whole, Measurements run) {
+    if (state == State.UNDECIDED) {
+      return whole.delayMicros < 1_000
+          ? "the generator was late"
+          : String.format(
+              Locale.ROOT, "generator lag may have added up to %,d ms", whole.delayMicros / 1_000);
+    }
+    if (Double.isInfinite(observed)) {
+      return "iterations were dropped because too many were running, and count as slower than any"
+          + " bound";
+    }
+    boolean wasTolerated =
+        worstBreach.isPresent()
+            || reader
+                .read(whole, 0)
+                .filter(all -> wholeRunCounts() && !passes(all.value()))
+                .isPresent();
+    return state == State.PASSED && wasTolerated
+        ? "a short breach was tolerated"
+        : reader.explain(whole, run, state == State.PASSED);
+  }
+
+  private ThresholdResult result(State state, OptionalDouble observed, String explanation) {
+    return new ThresholdResult(
+        threshold.toString(),
+        state,
+        observed.stream().filter(Double::isFinite).findAny(),
+        threshold.bound(),
+        state == State.PASSED ? OptionalLong.empty() : possible.first(),
+        explanation);
+  }
+
+  private boolean isBreach(MetricReading reading, ToDoubleFunction<MetricReading> value) {
+    return reading.beyond() >= MIN_BEYOND && !passes(value.applyAsDouble(reading));
+  }
+
+  private boolean passes(double value) {
+    return threshold.comparison().passes(value, threshold.bound());
+  }
+
+  private boolean tolerates() {
+    return !threshold.holdingFor().isZero();
+  }
+
+  private boolean isTotal() {
+    return reader instanceof TotalReader;
+  }
+}

@@ -1,0 +1,133 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Selector;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.Users;
+import io.orcastrike.core.load.RunPlan;
+import io.orcastrike.core.load.Schedule;
+import io.orcastrike.core.metrics.MetricsAggregator;
+import io.orcastrike.core.metrics.Second;
+import io.orcastrike.report.Outcome;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads a throughput or a counter. If nothing happened, the value is 0 rather than missing.
+ *
+ * <p>A minimum applies only to windows with full load: from when the first iterations have
+ * finished, for as long as new ones are due.
+ */
+final class TotalReader implements MetricReader {
+  private final Threshold threshold;
+  private final Slowdowns slowdowns;
+  private final Selector of;
+  private final boolean isMinimum;
+  private int fullLoadFrom = Integer.MAX_VALUE;
+  private boolean isLoaded;
+
+  TotalReader(Threshold threshold, Slowdowns slowdowns) {
+    this.threshold = threshold;
+    this.slowdowns = slowdowns;
+    this.of = threshold.metric() instanceof Metric.Throughput rate ? rate.of() : Selector.ALL;
+    this.isMinimum = threshold.comparison().isMinimum();
+  }
+
+  @Override
+  public Sample sample(RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
+    Second second = lag.second();
+    MetricsAggregator counts = second.counts();
+    long count =
+        threshold.metric() instanceof Metric.Counter counter
+            ? counts.counters().getOrDefault(counter.name(), 0L)
+            : counts.count(Selection.series(of, Outcome.SUCCEEDED));
+    List<Schedule> workloads = Selection.workloads(plan, of);
+    boolean isMeasured =
+        workloads.stream().anyMatch(each -> second.end() > Selection.warmUpEnd(each));
+    Sample sample = Sample.of(count, isMeasured ? 1 : 0);
+    sample.load(counts.totals(Selection.workloadNames(plan, of), false), of, lag);
+    sample.stalledMicros = lag.stalled();
+    sample.delayMicros = lag.stalledDuring(of);
+    watchLoad(workloads, second, sample);
+    boolean isBreach =
+        isCounter()
+            ? !isMinimum && count > 0
+            : accepts(second.number()) && !threshold.comparison().passes(count, threshold.bound());
+    if (breaches.isPresent() && isBreach) {
+
+      breaches.get().add(second.number(), Sample.of(count, 1));
+    }
+    return sample;
+  }
+
+  private void watchLoad(List<Schedule> workloads, Second second, Sample sample) {
+    double start = workloads.stream().mapToDouble(Selection::warmUpEnd).max().orElse(0);
+    double end =
+        workloads.stream().mapToLong(each -> each.profile().duration().toNanos()).max().orElse(0)
+            / 1e9;
+    long oldest = second.counts().oldestMicros();
+    boolean firstHaveFinished = second.end() - oldest / 1e6 >= start + 1;
+    if (second.endsExactly() && (firstHaveFinished || second.end() >= (start + end) / 2)) {
+      fullLoadFrom = Math.min(fullLoadFrom, second.end());
+    }
+    // Users that wait for the target start nothing, but their load has not ended.
+    boolean usersWait =
+        oldest > 0
+            && workloads.stream()
+                .anyMatch(
+                    each ->
+                        each.profile() instanceof Users
+                            && each.time().changes() == 0
+                            && second.end() <= each.end() / 1e9);
+    isLoaded = sample.planned > 0 || usersWait;
+  }
+
+  @Override
+  public boolean accepts(int windowStart) {
+    return !isMinimum || (isLoaded && windowStart >= fullLoadFrom);
+  }
+
+  @Override
+  public Sample whole(Sample seconds, Measurements run) {
+    Sample whole = new Sample().add(seconds);
+    if (!isCounter()) {
+      whole.total = run.seconds(slowdowns.workloads(run, of));
+      whole.count = slowdowns.throughput(run, of) * whole.total;
+    }
+    return whole;
+  }
+
+  @Override
+  public Optional<MetricReading> read(Sample sample, long missing) {
+    if (sample.total <= 0) {
+      return Optional.empty();
+    }
+    double value = isCounter() ? sample.count : sample.count / sample.total;
+    double high = isCounter() && missing > 0 ? Double.POSITIVE_INFINITY : value;
+    double stalled =
+        Math.min(1, Math.max(sample.stalledMicros, sample.delayMicros) / 1e6 / sample.total);
+    if (isMinimum) {
+      // While the drones stalled, the target might have done well more than the bound asks for.
+      high =
+          high / Math.max(1e-9, 1 - sample.unknown(missing))
+              + 2 * stalled * Math.abs(threshold.bound());
+      return Optional.of(new MetricReading(value, value, high, Double.POSITIVE_INFINITY));
+    }
+    // A drone that catches up crowds iterations into a window.
+    double low = isCounter() ? value : value / (1 + stalled);
+    high = isCounter() ? high : high / Math.max(1e-9, 1 - sample.unknown(missing));
+    return Optional.of(new MetricReading(value, low, high, Double.POSITIVE_INFINITY));
+  }
+
+  @Override
+  public String explain(Sample whole, Measurements run, boolean passed) {
+    return threshold.metric() instanceof Metric.Counter counter
+            && !run.whole().counters().containsKey(counter.name())
+        ? "never counted"
+        : "";
+  }
+
+  private boolean isCounter() {
+    return threshold.metric() instanceof Metric.Counter;
+  }
+}

@@ -1,0 +1,113 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Scenario;
+import io.orcastrike.api.Workload;
+import io.orcastrike.report.Distribution;
+import io.orcastrike.report.SeriesKey;
+import io.orcastrike.report.Totals;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Finds what a reader of the result should know, whatever the verdict. */
+final class Warnings {
+  /** A drone stands out if its error rate is this many times that of the others. */
+  private static final int OUTLIER = 10;
+
+  private static final int MIN_ITERATIONS = 10;
+
+  private Warnings() {}
+
+  /** Returns a warning if most of the steps' time was spent in the client's own pool. */
+  static Optional<String> poolWait(Measurements run) {
+    double waited = micros(run, key -> key.step().endsWith(Iteration.PART + Iteration.POOL_WAIT));
+    double all = micros(run, Selection::isStep);
+    return waited * 2 > all && all > 0
+        ? Optional.of(
+            String.format(
+                Locale.ROOT,
+                "%.0f %% of the time was spent waiting for one of Orca's own connections, not for"
+                    + " the target; raise sharedConnections or connectionsPerUser",
+                Math.min(100, 100 * waited / all)))
+        : Optional.empty();
+  }
+
+  private static double micros(Measurements run, Predicate<SeriesKey> selected) {
+    Distribution times = run.whole().judged(selected.and(key -> !key.warmUp()));
+    return times.mean() * times.count();
+  }
+
+  /** Returns a warning for each workload in which most iterations did not finish. */
+  static List<String> interrupted(Measurements run) {
+    List<String> warnings = new ArrayList<>();
+    for (Workload workload : run.plan().plan().workloads()) {
+      Totals totals = run.whole().totals(workload.name()::equals, false);
+      if (totals.interrupted() * 2 > totals.ended()) {
+        warnings.add(
+            String.format(
+                Locale.ROOT,
+                "%,d of %,d iterations of workload \"%s\" were interrupted at the end and not"
+                    + " measured; raise grace(...) to let them finish",
+                totals.interrupted(),
+                totals.ended(),
+                workload.name()));
+      }
+    }
+    return warnings;
+  }
+
+  /** Returns a warning for each scenario that did not run after the warm-up. */
+  static List<String> neverRan(Measurements run) {
+    List<String> warnings = new ArrayList<>();
+    for (Workload workload : run.plan().plan().workloads()) {
+      for (Scenario scenario : workload.scenarios()) {
+        Predicate<SeriesKey> its =
+            key -> key.workload().equals(workload.name()) && key.scenario().equals(scenario.name());
+        if (run.whole().count(its.and(key -> !key.warmUp())) == 0) {
+          warnings.add(
+              "scenario \"%s\" of workload \"%s\" never ran%s; raise its weight or the load"
+                  .formatted(
+                      scenario.name(),
+                      workload.name(),
+                      run.whole().count(its) == 0 ? "" : " after the warm-up"));
+        }
+      }
+    }
+    return warnings;
+  }
+
+  /** Returns a warning if one drone has nearly all the errors. */
+  static Optional<String> oneDroneFails(Measurements run) {
+    Totals all = run.whole().totals(workload -> true, false);
+    for (int i = 0; i < run.drones().size(); i++) {
+      Totals its = run.drones().get(i).sums().totals(workload -> true, false);
+      double othersEnded = (double) all.ended() - its.ended();
+      double othersFailed = (double) all.failed() - its.failed();
+      if (its.failed() >= Math.max(MIN_ITERATIONS, OUTLIER * othersFailed)
+          && othersEnded >= MIN_ITERATIONS
+          // With the same error rate, the others would have had many more.
+          && othersEnded * its.failed() / its.ended()
+              >= Math.max(MIN_ITERATIONS, OUTLIER * othersFailed)) {
+        return Optional.of(
+            String.format(
+                Locale.ROOT,
+                "%,d of %,d failed iterations ran on %s; check its network and configuration",
+                its.failed(),
+                all.failed(),
+                run.names().get(i)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Formats a time of the run as minutes and seconds. */
+  static String clock(long seconds) {
+    return seconds < 3_600
+        ? String.format(Locale.ROOT, "%02d:%02d", seconds / 60, seconds % 60)
+        : String.format(
+            Locale.ROOT, "%d:%02d:%02d", seconds / 3_600, seconds / 60 % 60, seconds % 60);
+  }
+}

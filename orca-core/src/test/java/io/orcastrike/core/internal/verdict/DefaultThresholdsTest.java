@@ -1,0 +1,206 @@
+package io.orcastrike.core.internal.verdict;
+
+import static io.orcastrike.api.Rate.perSecond;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.within;
+
+import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.Users;
+import io.orcastrike.core.metrics.Slices;
+import io.orcastrike.report.Outcome;
+import io.orcastrike.report.RunReport;
+import io.orcastrike.report.ThresholdResult.State;
+import io.orcastrike.report.Verdict;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class DefaultThresholdsTest {
+  private static final Users USERS = LoadProfile.users(10).hold(ofSeconds(10));
+  private static final ArrivalRate ARRIVALS =
+      LoadProfile.arrivalRate(perSecond(10)).hold(ofSeconds(60));
+
+  private static List<String> defaults(Plan plan) {
+    return new DefaultThresholds(plan).all().stream().map(Threshold::toString).toList();
+  }
+
+  @Test
+  void applyUnlessThePlanHasItsOwn() {
+    assertThat(defaults(Slices.plan()))
+        .containsExactly(
+            "errorRate(a) < 5 %",
+            "errorRate(b) < 5 %",
+            "errorRate(c) < 5 %",
+            "dropped(load) < 5 %",
+            "dropped(other) < 5 %",
+            "slowdown < 2");
+    assertThat(
+            defaults(
+                Slices.plan(Metric.errorRate("b").below(0.5), Metric.dropped("load").below(0.9))))
+        .containsExactly(
+            "errorRate(a) < 5 %", "errorRate(c) < 5 %", "dropped(other) < 5 %", "slowdown < 2");
+    assertThat(defaults(ScriptedRun.plan(ARRIVALS, Metric.dropped().below(0.9))))
+        .containsExactly("errorRate(a) < 5 %", "slowdown < 2");
+  }
+
+  @Test
+  void letNoScenarioOrWorkloadHideBehindAnOverallThreshold() {
+    assertThat(defaults(Slices.plan(Metric.errorRate().below(0.01))))
+        .startsWith("errorRate(a) < 50 %", "errorRate(b) < 50 %", "errorRate(c) < 50 %");
+    assertThat(defaults(Slices.plan(Metric.errorRate().below(0.8))))
+        .contains("errorRate(a) < 80 %");
+    assertThat(defaults(Slices.plan(Metric.dropped().below(0.9))))
+        .contains("dropped(other) < 90 %");
+  }
+
+  @Test
+  void limitDropsOfUsersOnlyWithPacing() {
+    assertThat(defaults(ScriptedRun.plan(USERS, Metric.errorRate().below(0.01))))
+        .containsExactly("failedTime(load) < 20 %", "slowdown < 2");
+    assertThat(defaults(ScriptedRun.plan(USERS.pacing(ofSeconds(1)))))
+        .contains("dropped(load) < 20 %");
+  }
+
+  @Test
+  void failAStarvedSmallWorkload() {
+    RunReport report =
+        ScriptedRun.of()
+            .second(
+                s ->
+                    s.iterations(1_000, 0, 5)
+                        .load("other", 10, 5, 5, 0)
+                        .series(Slices.key("c", "", Outcome.SUCCEEDED), 5, 5))
+            .report();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(report.reasons())
+        .containsExactly("threshold dropped(other) < 5 % by default was broken: 50 %");
+  }
+
+  /** Ten users have 100 s, and each timeout takes 5 s of them. */
+  private static ScriptedRun timeouts(int count, Threshold... thresholds) {
+    return ScriptedRun.of(USERS, thresholds)
+        .seconds(9, s -> s.iterations(100, 0, 10))
+        .second(s -> s.iterations(0, count, 5_000));
+  }
+
+  @Test
+  void failAFewTimeoutsThatTakeMuchOfTheUsersTime() {
+    assertThat(timeouts(3).verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(timeouts(5).report().reasons())
+        .containsExactly("threshold failedTime(load) < 20 % by default was broken: 25 %");
+    assertThat(timeouts(5, Metric.failedTime("load").below(0.3)).verdict())
+        .isEqualTo(Verdict.PASSED);
+    assertThat(timeouts(5, Metric.errorRate().below(0.3)).verdict()).isEqualTo(Verdict.PASSED);
+  }
+
+  private static ScriptedRun payments(int succeeded, int failed, Threshold... thresholds) {
+    return ScriptedRun.of(USERS, thresholds)
+        .second(s -> s.iterations(1_000, 0, 5).step("pay", succeeded, failed, 1));
+  }
+
+  @Test
+  void failAStepThatNeverSucceededFromThreeFailuresOn() {
+    assertThat(payments(0, 2).verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(payments(0, 3).verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(payments(1, 99).report().reasons())
+        .containsExactly(
+            "threshold errorRate(a, step pay) < 98 % by default was broken: 99 %; step \"pay\" of"
+                + " \"a\" failed 99 of 100 times");
+  }
+
+  @Test
+  void onlyWarnOfAStepThatFailsMoreOftenThanNot() {
+    assertThat(payments(5, 5).report().warnings()).isEmpty();
+    assertThat(payments(4, 6).verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(payments(4, 6).report().warnings())
+        .containsExactly("step \"pay\" of \"a\" failed 6 of 10 times");
+  }
+
+  private static ScriptedRun checks(int failed, Threshold... thresholds) {
+    return ScriptedRun.of(USERS, thresholds)
+        .second(s -> s.iterations(1_000, 0, 5).check("a", "ok", 0, failed));
+  }
+
+  @Test
+  void failACheckThatNeverPassedFromThreeFailuresOn() {
+    assertThat(checks(2).verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(checks(3).report().reasons())
+        .containsExactly(
+            "threshold checkRate(ok) > 2 % by default was broken: 0 %; check \"ok\" of \"a\" failed"
+                + " 3 of 3 times");
+  }
+
+  @Test
+  void giveWayToThresholdsThatAllowEveryFailure() {
+    assertThat(
+            List.of(
+                payments(0, 50, Metric.errorRate("a").step("pay").atMost(1)),
+                payments(0, 50, Metric.errorRate().atMost(1)),
+                checks(50, Metric.checkRate("ok").atLeast(0)),
+                timeouts(10, Metric.failedTime("load").atMost(1))))
+        .extracting(ScriptedRun::report)
+        .extracting(RunReport::verdict, RunReport::warnings)
+        .containsOnly(tuple(Verdict.PASSED, List.of()));
+  }
+
+  /** Calls take 100 ms for half a minute, and 3 s from then on. */
+  private static ScriptedRun slowingDown(Plan plan) {
+    return new ScriptedRun(plan, 1)
+        .seconds(30, s -> s.iterations(10, 0, 100).step("pay", 10, 0, 100))
+        .idle(3)
+        .seconds(30, s -> s.iterations(10, 0, 3_000).step("pay", 10, 0, 3_000));
+  }
+
+  @Test
+  void failATargetThatFellBehindAndGiveTheRateItServed() {
+    ScriptedRun run = slowingDown(ScriptedRun.plan(ARRIVALS));
+
+    assertThat(run.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(run.result("slowdown").observed().orElseThrow()).isCloseTo(3 / 0.5, within(0.12));
+    assertThat(run.result("slowdown").explanation())
+        .isEqualTo(
+            "step \"pay\" of \"a\" slowed to 3.0 s; from 00:30 to 01:00 the target served 9.0/s of"
+                + " 10.0/s");
+    assertThat(run.report().rates().throughput()).isEqualTo(570.0 / 60);
+  }
+
+  @Test
+  void passCallsThatAreAlwaysSlow() {
+    ScriptedRun run = ScriptedRun.of(ARRIVALS).idle(3).seconds(60, s -> s.iterations(10, 0, 3_000));
+
+    assertThat(run.verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(run.result("slowdown").observed()).hasValue(1);
+    assertThat(run.report().rates().throughput()).isEqualTo(10);
+  }
+
+  @Test
+  void allowASlowdownIfThePlanLimitsTheTimeItself() {
+    for (Threshold own :
+        List.of(
+            Metric.p95("a").below(ofSeconds(5)),
+            Metric.p95().step("pay").below(ofSeconds(5)),
+            Metric.p95().below(ofSeconds(5)),
+            Metric.slowdown().below(7))) {
+      assertThat(slowingDown(Slices.plan(own)).verdict()).as("%s", own).isEqualTo(Verdict.PASSED);
+    }
+  }
+
+  @Test
+  void failASlowdownThatThePlansThresholdsCouldMiss() {
+    for (Threshold own :
+        List.of(
+            Metric.p95("b").below(ofSeconds(5)),
+            Metric.p95("a").step("login").below(ofSeconds(5)),
+            Metric.p50().below(ofSeconds(2)))) {
+      assertThat(slowingDown(Slices.plan(own)).result("slowdown").state())
+          .as("%s", own)
+          .isEqualTo(State.FAILED);
+    }
+  }
+}

@@ -1,0 +1,232 @@
+package io.orcastrike.core.internal.verdict;
+
+import static io.orcastrike.api.Rate.perSecond;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.core.metrics.Slices;
+import io.orcastrike.report.Outcome;
+import io.orcastrike.report.Rates;
+import io.orcastrike.report.SeriesKey;
+import io.orcastrike.report.ThresholdResult;
+import io.orcastrike.report.ThresholdResult.State;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What each metric measures, and how uncertain that is. */
+class MetricValuesTest {
+  private static final Duration BOUND = ofMillis(100);
+
+  private UnaryOperator<Slices> content = second -> second;
+
+  private ScriptedRun run(Threshold threshold) {
+    return ScriptedRun.of(threshold).second(content);
+  }
+
+  private double value(Threshold threshold) {
+    return run(threshold).result().observed().orElseThrow();
+  }
+
+  private void assertMillis(Metric.Latency metric, double millis) {
+    assertThat(value(metric.below(BOUND)))
+        .as("%s", metric)
+        .isCloseTo(millis, within(millis / 1_000));
+  }
+
+  @Test
+  void readsTheLatencyOfSuccessesInMilliseconds() {
+    content = s -> s.succeeded(90, 10).failed(10, 500);
+
+    assertMillis(Metric.p99(), 10);
+    assertMillis(Metric.mean(), 10);
+    assertMillis(Metric.max(), 10);
+    assertMillis(Metric.p99().includingFailures(), 500);
+    assertMillis(Metric.p90().includingFailures(), 10);
+  }
+
+  @Test
+  void readsIterationsAndStepsSeparately() {
+    content = s -> s.succeeded(5, 30).step("card", 7, 0, 3);
+
+    assertMillis(Metric.p50(), 30);
+    assertMillis(Metric.p50("a").step("card"), 3);
+    assertMillis(Metric.max().step("card"), 3);
+  }
+
+  @Test
+  void selectsAScenarioAndNeverTheWarmUp() {
+    SeriesKey warm = new SeriesKey("load", "a", "", Outcome.SUCCEEDED, true);
+    content =
+        s ->
+            s.succeeded(5, 10)
+                .series(Slices.key("b", "", Outcome.SUCCEEDED), 5, 90)
+                .series(warm, 50, 900);
+
+    assertMillis(Metric.max("a"), 10);
+    assertMillis(Metric.max("b"), 90);
+    assertMillis(Metric.mean(), 50);
+    assertThat(value(Metric.throughput().above(perSecond(1)))).isEqualTo(10);
+  }
+
+  @Test
+  void readsErrorRatesWithoutInterruptedIterations() {
+    content =
+        s ->
+            s.iterations(90, 10, 10)
+                .series(Slices.key("a", "", Outcome.INTERRUPTED), 100, 10)
+                .step("card", 1, 3, 10);
+
+    assertThat(value(Metric.errorRate().below(0.01))).isEqualTo(0.1);
+    assertThat(value(Metric.errorRate("a").step("card").below(0.01))).isEqualTo(0.75);
+  }
+
+  @Test
+  void readsChecksOfAllScenarios() {
+    content = s -> s.check("a", "ok", 8, 1).check("b", "ok", 0, 1).check("a", "x", 0, 9);
+
+    assertThat(value(Metric.checkRate("ok").above(0.9))).isEqualTo(0.8);
+    assertThat(run(Metric.checkRate("none").above(0.9)).state()).isEqualTo(State.NO_DATA);
+  }
+
+  @Test
+  void readsCountersAndDistributions() {
+    content = s -> s.counter("bytes", 70).value("size", 1, 2, 3, 10);
+
+    assertThat(value(Metric.counter("bytes").below(9))).isEqualTo(70);
+    assertThat(value(Metric.percentileOf("size", 50).below(3))).isEqualTo(2);
+    assertThat(value(Metric.maxOf("size").above(3))).isEqualTo(10);
+    assertThat(value(Metric.meanOf("size").below(9))).isEqualTo(4);
+    assertThat(run(Metric.maxOf("none").below(9)).state()).isEqualTo(State.NO_DATA);
+  }
+
+  @Test
+  void readsACounterThatWasNeverCountedAsZero() {
+    assertThat(run(Metric.counter("retries").below(9)).result())
+        .returns(State.PASSED, ThresholdResult::state)
+        .returns(OptionalDouble.of(0), ThresholdResult::observed)
+        .returns("never counted", ThresholdResult::explanation);
+    assertThat(run(Metric.counter("orders").above(9)).state()).isEqualTo(State.FAILED);
+  }
+
+  @Test
+  void readsThroughputEvenIfNothingEnded() {
+    Threshold threshold = Metric.throughput().above(perSecond(5));
+    content = s -> s.iterations(50, 50, 1);
+
+    assertThat(run(threshold).idle(3).result().observed()).hasValue(12.5);
+    assertThat(ScriptedRun.of(threshold).idle(4).result().observed()).hasValue(0);
+    assertThat(ScriptedRun.of(threshold).state()).isEqualTo(State.NO_DATA);
+  }
+
+  @Test
+  void leavesWarmUpAndGracePeriodOutOfEveryRate() {
+    SeriesKey warm = new SeriesKey("load", "a", "", Outcome.SUCCEEDED, true);
+    LoadProfile profile =
+        LoadProfile.arrivalRate(perSecond(10)).hold(ofSeconds(18)).warmUp(ofSeconds(8));
+    ScriptedRun run =
+        ScriptedRun.of(profile, Metric.throughput().above(perSecond(9)))
+            .seconds(8, s -> s.series(warm, 10, 5))
+            .seconds(9, s -> s.iterations(10, 0, 5))
+            .second(s -> s.iterations(7, 2, 5))
+            .idle(6)
+            .second(s -> s.iterations(1, 0, 7_000));
+
+    assertThat(run.result().observed().orElseThrow()).isCloseTo(9.8, within(1e-9));
+    assertThat(run.report().rates()).isEqualTo(new Rates(10, Map.of("load", 10.0), 10, 10, 9.8));
+  }
+
+  @Test
+  void doesNotBlameTheTargetForDropsOfTheGenerator() {
+    content = s -> s.load("load", 100, 85, 10, 5);
+
+    assertThat(value(Metric.dropped().below(0.05))).isEqualTo(0.15);
+    assertThat(run(Metric.dropped().below(0.1)).state()).isEqualTo(State.FAILED);
+    assertThat(run(Metric.dropped().below(0.101)).state()).isEqualTo(State.UNDECIDED);
+    assertThat(run(Metric.dropped().below(0.151)).state()).isEqualTo(State.PASSED);
+    assertThat(run(Metric.dropped("other").below(0.05)).state()).isEqualTo(State.NO_DATA);
+  }
+
+  @Test
+  void countsArrivalsDroppedAtTheLimitAsSlowerThanAnyBound() {
+    content =
+        s ->
+            s.load("load", 100, 90, 10, 0)
+                .load("other", 900, 900, 0, 0)
+                .succeeded(90, 1)
+                .series(Slices.key("c", "", Outcome.SUCCEEDED), 900, 1);
+
+    assertMillis(Metric.p50("a"), 1);
+    assertMillis(Metric.p90("a"), 1);
+    assertMillis(Metric.p99("c"), 1);
+    assertMillis(Metric.p95(), 1);
+    for (Metric.Latency metric : List.of(Metric.p95("a"), Metric.max("a"))) {
+      ThresholdResult result = run(metric.below(BOUND)).result();
+      assertThat(result.state()).isEqualTo(State.FAILED);
+      assertThat(result.observed()).isEmpty();
+      assertThat(result.explanation()).contains("too many were running", "slower than any bound");
+    }
+  }
+
+  @Test
+  void allowsAnyOutcomeForIterationsThatTheGeneratorDropped() {
+    content = s -> s.load("load", 100, 90, 0, 10).succeeded(90, 1);
+
+    assertMillis(Metric.p95(), 1);
+    assertThat(run(Metric.p95().below(BOUND)).state()).isEqualTo(State.UNDECIDED);
+    assertThat(value(Metric.errorRate().below(0.05))).isZero();
+    assertThat(run(Metric.errorRate().below(0.099)).state()).isEqualTo(State.UNDECIDED);
+    assertThat(run(Metric.errorRate().below(0.101)).state()).isEqualTo(State.PASSED);
+  }
+
+  /** Two wake-ups that are 60 ms late can turn 92 ms into 212 ms. */
+  @Test
+  void isUndecidedOnlyIfGeneratorLagCouldChangeTheAnswer() {
+    content = s -> s.succeeded(100, 212).late(60);
+    Threshold between = Metric.p95().below(BOUND);
+
+    assertThat(run(Metric.p95().below(ofMillis(90))).state()).isEqualTo(State.FAILED);
+    assertThat(run(Metric.p95().below(ofMillis(213))).state()).isEqualTo(State.PASSED);
+    assertMillis(Metric.p95(), 212);
+    assertThat(run(between).result())
+        .returns(State.UNDECIDED, ThresholdResult::state)
+        .returns("generator lag may have added up to 120 ms", ThresholdResult::explanation);
+    assertThat(new ScriptedRun(Slices.plan(between), 1, ofMillis(70)).second(content).state())
+        .isEqualTo(State.FAILED);
+  }
+
+  /** With 20 missing, 8 to 28 of 100 iterations failed. */
+  @ParameterizedTest
+  @CsvSource({"0.079, FAILED", "0.081, INCONCLUSIVE", "0.279, INCONCLUSIVE", "0.281, PASSED"})
+  void isInconclusiveOnlyIfMissingIterationsCouldChangeTheAnswer(double bound, State expected) {
+    content = s -> s.iterations(72, 8, 1);
+
+    assertThat(run(Metric.errorRate().below(bound)).stateWithMissing(20)).isEqualTo(expected);
+    assertThat(run(Metric.max().below(BOUND)).stateWithMissing(20)).isEqualTo(State.INCONCLUSIVE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"50, 2", "90, 10", "95, 20", "99, 100", "99.9, 1000"})
+  void notesWhenAPercentileIsJustTheSlowestValue(double percent, long enough) {
+    Threshold threshold = Metric.percentile(percent).below(BOUND);
+    content = s -> s.succeeded(enough, 1);
+    assertThat(run(threshold).result().explanation()).isEmpty();
+
+    if (enough > 2) {
+      content = s -> s.succeeded(enough - 1, 1);
+      assertThat(run(threshold).state()).isEqualTo(State.PASSED);
+      assertThat(run(threshold).result().explanation())
+          .endsWith(" of %s values is the slowest of them".formatted(enough - 1));
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package io.orcastrike.core.internal.verdict;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Plan;
+import io.orcastrike.core.RandomCases;
+import io.orcastrike.core.metrics.Slices;
+import io.orcastrike.report.Distribution;
+import io.orcastrike.report.DroneHealth;
+import io.orcastrike.report.Interval;
+import io.orcastrike.report.Outcome;
+import io.orcastrike.report.Progress;
+import io.orcastrike.report.RunReport;
+import io.orcastrike.report.SeriesKey;
+import io.orcastrike.report.ThresholdResult;
+import io.orcastrike.report.ThresholdResult.State;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+class RunResultsTest {
+  @Test
+  void showsTheProgressOfARun() {
+    ScriptedRun run = new ScriptedRun(Slices.plan(Metric.p95().below(ofMillis(100))), 2);
+    for (int second = 0; second < 70; second++) {
+      for (int drone = 0; drone < 2; drone++) {
+        run.add(
+            drone,
+            Slices.second(second)
+                .iterations(10, 0, 5)
+                .series(new SeriesKey("load", "a", "", Outcome.SUCCEEDED, true), 1, 9)
+                .generator(Slices.times(10, 200), Distribution.EMPTY, DroneHealth.UNKNOWN, false));
+      }
+    }
+
+    Progress progress =
+        run.results()
+            .progress(
+                ofSeconds(71),
+                Duration.ofHours(1),
+                Progress.State.RUNNING,
+                Progress.Steering.PLANNED,
+                drone -> drone == 0,
+                List.of());
+
+    assertThat(progress.recent()).hasSize(60).last().extracting(Interval::fromSecond).isEqualTo(69);
+    assertThat(progress.totals().started()).isEqualTo(1_400);
+    assertThat(progress.rates().throughput()).isEqualTo(20);
+    assertThat(progress.series()).noneMatch(series -> series.key().warmUp());
+    assertThat(progress.thresholds())
+        .extracting(ThresholdResult::expression)
+        .containsExactly(
+            "p95 < 100 ms",
+            "errorRate(a) < 5 % by default",
+            "dropped(load) < 5 % by default",
+            "slowdown < 2 by default");
+    assertThat(progress.thresholds()).allMatch(result -> result.state() == State.PASSED);
+    assertThat(progress.oldestRunning()).isEqualTo(ofMillis(5));
+    assertThat(progress.drones()).hasSize(2);
+    assertThat(progress.invalid()).isEmpty();
+  }
+
+  @Test
+  void givesTheSameReportWhateverTheOrderOfTheDrones() {
+    for (int seed = 0; seed < RandomCases.times(5); seed++) {
+      int team = 1 + seed % 5;
+      List<Integer> turns = new ArrayList<>();
+      for (int i = 0; i < 10 * team; i++) {
+        turns.add(i % team);
+      }
+      RunReport inTurn = report(team, turns, seed);
+      Collections.shuffle(turns, new Random(seed));
+
+      assertThat(report(team, turns, seed)).isEqualTo(inTurn);
+    }
+  }
+
+  private static RunReport report(int team, List<Integer> turns, long seed) {
+    Plan plan =
+        Slices.plan(
+            Metric.p95().below(ofMillis(100)).over(ofSeconds(3)),
+            Metric.errorRate().below(0.5).over(ofSeconds(2)));
+    ScriptedRun run = new ScriptedRun(plan, team);
+    int[] next = new int[team];
+    for (int drone : turns) {
+      int second = next[drone]++;
+      SplittableRandom random = new SplittableRandom(seed * 1_000 + drone * 10L + second);
+      run.add(
+          drone,
+          Slices.second(second)
+              .load(random.nextInt(300), random.nextInt(300), random.nextInt(30))
+              .succeeded(random.nextInt(300), 1 + random.nextInt(150))
+              .failed(random.nextInt(50), 1 + random.nextInt(1_500))
+              .step("step", 5, 0, 1 + random.nextInt(9_000))
+              .check("a", "ok", random.nextInt(9), random.nextInt(9))
+              .counter("n", random.nextInt(100))
+              .value("v", random.nextInt(1_000_000), random.nextInt(10)));
+    }
+    return run.report();
+  }
+}

@@ -1,0 +1,135 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.Workload;
+import io.orcastrike.core.leader.RunResults;
+import io.orcastrike.core.load.Plans;
+import io.orcastrike.core.load.RunPlan;
+import io.orcastrike.core.metrics.Slices;
+import io.orcastrike.report.RunInfo;
+import io.orcastrike.report.RunReport;
+import io.orcastrike.report.ThresholdResult;
+import io.orcastrike.report.ThresholdResult.State;
+import io.orcastrike.report.Totals;
+import io.orcastrike.report.TotalsBuilder;
+import io.orcastrike.report.Verdict;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/** Feeds hand-written snapshots through the real aggregation and evaluation. */
+final class ScriptedRun {
+  private final Plan plan;
+  private final RunResults results;
+  private int nextSecond;
+
+  /** Creates a run with the drones "d1", "d2" and so on. */
+  ScriptedRun(Plan plan, int drones, Duration maxLag) {
+    RunPlan runPlan = Plans.runPlan(plan);
+    List<String> names = IntStream.rangeClosed(1, drones).mapToObj(i -> "d" + i).toList();
+    this.plan = plan;
+    this.results = new RunResults(() -> runPlan, names, maxLag, (cut, drone) -> {}, second -> {});
+  }
+
+  ScriptedRun(Plan plan, int drones) {
+    this(plan, drones, Duration.ZERO);
+  }
+
+  /** Returns a run of {@link Slices#plan} on one drone. */
+  static ScriptedRun of(Threshold... thresholds) {
+    return new ScriptedRun(Slices.plan(thresholds), 1);
+  }
+
+  /** Returns a run of {@link #plan} on one drone. */
+  static ScriptedRun of(LoadProfile profile, Threshold... thresholds) {
+    return new ScriptedRun(plan(profile, thresholds), 1);
+  }
+
+  /** Returns a plan with the workload "load" and its scenario "a". */
+  static Plan plan(LoadProfile profile, Threshold... thresholds) {
+    Plan.Builder plan = Plan.named("plan").load("load", profile).scenario("a", iteration -> {});
+    List.of(thresholds).forEach(plan::threshold);
+    return plan.build();
+  }
+
+  ScriptedRun add(int drone, Slices snapshot) {
+    results.aggregation().add(drone, snapshot.build(), true);
+    return this;
+  }
+
+  /** Adds the next seconds of the first drone. */
+  ScriptedRun seconds(int count, UnaryOperator<Slices> each) {
+    for (int i = 0; i < count; i++) {
+      add(0, each.apply(Slices.second(nextSecond++)));
+    }
+    return this;
+  }
+
+  ScriptedRun second(UnaryOperator<Slices> content) {
+    return seconds(1, content);
+  }
+
+  /** Adds seconds in which nothing started or ended. */
+  ScriptedRun idle(int seconds) {
+    return seconds(seconds, second -> second);
+  }
+
+  RunResults results() {
+    return results;
+  }
+
+  boolean aborts() {
+    return results.abortDemanded().isPresent();
+  }
+
+  /** Returns the result of the plan's first threshold. */
+  ThresholdResult result() {
+    return report().thresholds().getFirst();
+  }
+
+  /** Returns the result of the threshold that begins with this text. */
+  ThresholdResult result(String start) {
+    return report().thresholds().stream()
+        .filter(each -> each.expression().startsWith(start))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  State state() {
+    return result().state();
+  }
+
+  /** Returns the state of the first threshold if a lost drone did not deliver some iterations. */
+  State stateWithMissing(long iterations) {
+    Totals lost = TotalsBuilder.builder(Totals.ZERO).undelivered(iterations).build();
+    return report(end -> end.complete(false).lost(List.of("d2")).workloads(Map.of("load", lost)))
+        .thresholds()
+        .getFirst()
+        .state();
+  }
+
+  Verdict verdict() {
+    return report().verdict();
+  }
+
+  /** Returns the report for a regular end after the seconds so far. */
+  RunReport report() {
+    return report(end -> end);
+  }
+
+  RunReport report(UnaryOperator<RunEndBuilder> change) {
+    results.aggregation().close();
+    Map<String, Totals> totals = new HashMap<>();
+    for (Workload workload : plan.workloads()) {
+      totals.put(
+          workload.name(), results.aggregation().whole().totals(workload.name()::equals, true));
+    }
+    RunEnd end = change.apply(RunEndBuilder.builder().complete(true).workloads(totals)).build();
+    return results.report(RunInfo.builder("run", "plan").build(), end, Map.of(), List.of());
+  }
+}

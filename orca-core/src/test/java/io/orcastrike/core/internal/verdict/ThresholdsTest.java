@@ -1,0 +1,289 @@
+package io.orcastrike.core.internal.verdict;
+
+import static io.orcastrike.api.Rate.perSecond;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.within;
+
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.core.metrics.Slices;
+import io.orcastrike.report.ThresholdResult;
+import io.orcastrike.report.ThresholdResult.State;
+import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** When a threshold fails: for the whole run, in windows, with holdingFor and with abort. */
+class ThresholdsTest {
+  private static final Threshold P95 = Metric.p95().below(ofMillis(100));
+  private static final Threshold WINDOWED = P95.over(ofSeconds(3));
+  private static final Threshold ERRORS = Metric.errorRate().below(0.01);
+  private static final UnaryOperator<Slices> GOOD = s -> s.iterations(100, 0, 10);
+  private static final UnaryOperator<Slices> SLOW = s -> s.iterations(100, 0, 500);
+  private static final UnaryOperator<Slices> DOWN = s -> s.iterations(0, 100, 10);
+
+  @Test
+  void failsAValueEqualToTheBound() {
+    Threshold rate = Metric.throughput().above(perSecond(100));
+
+    assertThat(ScriptedRun.of(P95).second(s -> s.succeeded(1_000, 99)).state())
+        .isEqualTo(State.PASSED);
+    assertThat(ScriptedRun.of(P95).second(s -> s.succeeded(1_000, 100)).state())
+        .isEqualTo(State.FAILED);
+    assertThat(ScriptedRun.of(P95).second(s -> s.succeeded(1, 100)).state())
+        .isEqualTo(State.FAILED);
+    assertThat(ScriptedRun.of(rate).second(s -> s.succeeded(101, 1)).state())
+        .isEqualTo(State.PASSED);
+    assertThat(ScriptedRun.of(rate).second(GOOD).report().reasons())
+        .containsExactly("threshold throughput > 100/s was broken: 100/s, equal to the bound");
+  }
+
+  @Test
+  void neverPassesWithoutData() {
+    assertThat(ScriptedRun.of(P95).second(DOWN).state()).isEqualTo(State.NO_DATA);
+  }
+
+  @Test
+  void failsForOneBadWindowAndShowsTheWorst() {
+    ScriptedRun run =
+        ScriptedRun.of(WINDOWED)
+            .seconds(10, GOOD)
+            .second(s -> s.succeeded(100, 150))
+            .second(s -> s.succeeded(100, 170))
+            .seconds(100, GOOD);
+
+    assertThat(run.state()).isEqualTo(State.FAILED);
+    assertThat(run.result().observed().orElseThrow()).isCloseTo(170, within(0.2));
+    assertThat(run.result().firstBreach()).hasValue(11);
+    assertThat(run.aborts()).isFalse();
+  }
+
+  @Test
+  void showsTheLowestWindowOfAMinimum() {
+    ScriptedRun run =
+        ScriptedRun.of(Metric.throughput().above(perSecond(5)).over(ofSeconds(2)))
+            .seconds(5, s -> s.iterations(9, 0, 1))
+            .seconds(2, s -> s.iterations(7, 0, 1));
+
+    assertThat(run.state()).isEqualTo(State.PASSED);
+    assertThat(run.result().observed()).hasValue(7);
+  }
+
+  @Test
+  void evaluatesWindowsOfEveryMetric() {
+    Threshold[] thresholds =
+        Stream.of(
+                Metric.p95("a").step("card").below(ofMillis(100)),
+                Metric.errorRate("a").step("card").below(0.2),
+                Metric.errorRate().below(0.2),
+                Metric.checkRate("ok").above(0.8),
+                Metric.counter("n").below(10),
+                Metric.maxOf("v").below(10),
+                Metric.dropped().below(0.1))
+            .map(each -> each.over(ofSeconds(3)))
+            .toArray(Threshold[]::new);
+    ScriptedRun run =
+        ScriptedRun.of(thresholds)
+            .seconds(
+                3,
+                s ->
+                    s.load(100, 60, 0)
+                        .succeeded(50, 5)
+                        .step("card", 100, 0, 5)
+                        .check("a", "ok", 50, 0)
+                        .counter("n", 1)
+                        .value("v", 1, 1, 1))
+            .seconds(
+                3,
+                s ->
+                    s.load(100, 60, 40)
+                        .step("", 50, 50, 5)
+                        .step("card", 100, 100, 500)
+                        .check("a", "ok", 50, 50)
+                        .counter("n", 9)
+                        .value("v", 99, 99, 99));
+
+    assertThat(run.report().thresholds().subList(0, thresholds.length))
+        .extracting(ThresholdResult::state, ThresholdResult::firstBreach)
+        .containsOnly(tuple(State.FAILED, OptionalLong.of(4)));
+  }
+
+  @Test
+  void evaluatesAWindowOnceEveryDroneHasReportedIt() {
+    ScriptedRun run = new ScriptedRun(Slices.plan(WINDOWED.abort()), 2).seconds(3, SLOW);
+    for (int second = 0; second < 3; second++) {
+      assertThat(run.aborts()).isFalse();
+      run.add(1, Slices.second(second));
+    }
+
+    assertThat(run.results().abortDemanded()).contains(WINDOWED.abort());
+  }
+
+  @Test
+  void skipsWindowsThatReachIntoTheWarmUp() {
+    ScriptedRun run = new ScriptedRun(Slices.plan(ofSeconds(5), WINDOWED), 1);
+
+    assertThat(run.seconds(7, SLOW).result().firstBreach()).isEmpty();
+    assertThat(run.second(SLOW).result().firstBreach()).hasValue(8);
+  }
+
+  @Test
+  void skipsWindowsThatContainOnlyPartOfALongSnapshot() {
+    ScriptedRun partly =
+        ScriptedRun.of(WINDOWED)
+            .add(0, Slices.of(0, 2).succeeded(1_000, 10))
+            .add(0, Slices.of(2, 4).succeeded(1_000, 900))
+            .add(0, Slices.second(4).succeeded(1_000, 10));
+    ScriptedRun wholly = ScriptedRun.of(WINDOWED).add(0, Slices.of(0, 3).succeeded(1_000, 900));
+
+    assertThat(partly.result().firstBreach()).hasValue(5);
+    assertThat(wholly.result().firstBreach()).hasValue(3);
+  }
+
+  @Test
+  void evaluatesTheWholeRunIfNoWindowWasFull() {
+    assertThat(ScriptedRun.of(WINDOWED).second(SLOW).state()).isEqualTo(State.FAILED);
+    assertThat(ScriptedRun.of(WINDOWED).second(GOOD).state()).isEqualTo(State.PASSED);
+  }
+
+  @Test
+  void failsATrickleOfErrorsTooThinForAnyWindow() {
+    ScriptedRun run = ScriptedRun.of(ERRORS.over(ofSeconds(5)));
+    for (int i = 0; i < 20; i++) {
+      run.seconds(3, s -> s.iterations(1, 0, 1)).seconds(2, s -> s.iterations(0, 1, 1));
+    }
+
+    assertThat(run.state()).isEqualTo(State.FAILED);
+    assertThat(run.result().observed()).hasValue(0.4);
+  }
+
+  @Test
+  void treatsAStandstillAsLowThroughputButNotTheEndOfTheLoad() {
+    Threshold minimum = Metric.throughput().above(perSecond(50)).over(ofSeconds(2));
+    ScriptedRun standing =
+        ScriptedRun.of(minimum).seconds(6, GOOD).seconds(4, s -> s.load(100, 100, 0));
+
+    assertThat(ScriptedRun.of(minimum).seconds(10, GOOD).idle(5).state()).isEqualTo(State.PASSED);
+    assertThat(standing.state()).isEqualTo(State.FAILED);
+    assertThat(standing.result().observed()).hasValue(0);
+    assertThat(standing.result().firstBreach()).hasValue(7);
+  }
+
+  @Test
+  void abortsForSeveralFailuresButNeverForOne() {
+    Threshold threshold = ERRORS.over(ofSeconds(5)).abort();
+    ScriptedRun unlucky =
+        ScriptedRun.of(threshold)
+            .second(s -> s.iterations(1, 1, 1))
+            .seconds(99, s -> s.iterations(2, 0, 1));
+
+    assertThat(ScriptedRun.of(threshold).seconds(5, s -> s.iterations(0, 1, 1)).aborts()).isTrue();
+    assertThat(unlucky.aborts()).isFalse();
+    assertThat(unlucky.state()).isEqualTo(State.PASSED);
+  }
+
+  @Test
+  void neverAbortsForWhatTheGeneratorMayHaveCaused() {
+    ScriptedRun run =
+        ScriptedRun.of(WINDOWED.abort())
+            .seconds(3, s -> s.succeeded(100, 150).late(60))
+            .seconds(100, GOOD);
+
+    assertThat(run.aborts()).isFalse();
+    assertThat(run.state()).isEqualTo(State.UNDECIDED);
+  }
+
+  @Test
+  void failsAnEarlyBreachOfTheWholeRunOnlyIfItAborts() {
+    Threshold threshold = Metric.errorRate().below(0.1);
+    ScriptedRun aborting = ScriptedRun.of(threshold.abort()).second(DOWN);
+
+    assertThat(aborting.aborts()).isTrue();
+    assertThat(aborting.seconds(19, GOOD).state()).isEqualTo(State.FAILED);
+    assertThat(ScriptedRun.of(threshold).second(DOWN).seconds(19, GOOD).state())
+        .isEqualTo(State.PASSED);
+  }
+
+  @Test
+  void doesNotAbortForATotalThatCanStillRise() {
+    ScriptedRun orders =
+        ScriptedRun.of(Metric.counter("n").above(100).abort()).second(s -> s.counter("n", 99));
+    ScriptedRun rate = ScriptedRun.of(Metric.throughput().above(perSecond(200)).abort());
+    ScriptedRun errors = ScriptedRun.of(Metric.counter("n").below(100).abort());
+
+    assertThat(orders.aborts()).isFalse();
+    assertThat(orders.state()).isEqualTo(State.FAILED);
+    assertThat(orders.second(s -> s.counter("n", 2)).state()).isEqualTo(State.PASSED);
+    assertThat(rate.seconds(5, GOOD).aborts()).isFalse();
+    assertThat(errors.second(s -> s.counter("n", 101)).aborts()).isTrue();
+  }
+
+  @Test
+  void abortsOnceABreachOutlastsHoldingForWithoutAPause() {
+    ScriptedRun run = ScriptedRun.of(P95.over(ofSeconds(1)).holdingFor(ofSeconds(3)).abort());
+
+    assertThat(run.seconds(9, GOOD).seconds(3, SLOW).second(GOOD).seconds(3, SLOW).aborts())
+        .isFalse();
+    assertThat(run.second(SLOW).aborts()).isTrue();
+    assertThat(run.seconds(200, GOOD).state()).isEqualTo(State.FAILED);
+    assertThat(run.result().firstBreach()).hasValue(14);
+  }
+
+  @Test
+  void leavesOutAsManyBadSecondsAsHoldingForAllows() {
+    Threshold threshold = P95.holdingFor(ofSeconds(3));
+    ScriptedRun run = ScriptedRun.of(threshold).seconds(16, GOOD).seconds(3, SLOW);
+
+    assertThat(run.state()).isEqualTo(State.PASSED);
+    assertThat(run.result().explanation()).isEqualTo("a short breach was tolerated");
+    assertThat(run.second(SLOW).state()).as("100 of 1,700 are slow").isEqualTo(State.FAILED);
+    assertThat(ScriptedRun.of(threshold).seconds(2, SLOW).state())
+        .as("nothing is left")
+        .isEqualTo(State.FAILED);
+  }
+
+  @Test
+  void failsFlappingAlthoughEachBreachIsShort() {
+    ScriptedRun run = ScriptedRun.of(ERRORS.over(ofSeconds(1)).holdingFor(ofSeconds(3)));
+    for (int i = 0; i < 5; i++) {
+      run.seconds(2, DOWN).seconds(2, GOOD);
+    }
+
+    assertThat(run.state()).isEqualTo(State.FAILED);
+    assertThat(run.result().observed()).hasValue(700.0 / 1_700);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 1, PASSED", "10, 2, PASSED", "10, 3, PASSED", "10, 4, FAILED"})
+  void toleratesABlipThatStaysInTheWindowLongerThanHoldingFor(
+      int window, int blip, State expected) {
+    ScriptedRun run =
+        ScriptedRun.of(P95.over(ofSeconds(window)).holdingFor(ofSeconds(3)))
+            .seconds(20, GOOD)
+            .seconds(blip, SLOW)
+            .seconds(80, GOOD);
+
+    assertThat(run.state()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, PASSED", "10, FAILED"})
+  void countsEverySecondOfAStallWhoseCallsEndTogether(int stall, State expected) {
+    ScriptedRun run =
+        ScriptedRun.of(P95.holdingFor(ofSeconds(3))).seconds(20, GOOD).idle(stall - 1);
+    run.second(
+        s -> {
+          IntStream.range(0, stall).forEach(waited -> s.iterations(100, 0, waited * 1_000L + 500));
+          return s;
+        });
+
+    assertThat(run.seconds(20, GOOD).state()).isEqualTo(expected);
+  }
+}

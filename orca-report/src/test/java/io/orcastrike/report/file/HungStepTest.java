@@ -1,0 +1,131 @@
+package io.orcastrike.report.file;
+
+import static io.orcastrike.api.LoadProfile.iterations;
+import static java.util.stream.Collectors.toMap;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.LoadTest;
+import io.orcastrike.api.Plan;
+import io.orcastrike.core.Orca;
+import io.orcastrike.core.leader.NotedRecordSink;
+import io.orcastrike.report.DroneInterval;
+import io.orcastrike.report.Interval;
+import io.orcastrike.report.RecordedInterval;
+import io.orcastrike.report.RunReport;
+import io.orcastrike.report.SeriesKey;
+import io.orcastrike.report.SeriesStats;
+import io.orcastrike.report.SwarmInterval;
+import io.orcastrike.report.Totals;
+import io.orcastrike.report.Verdict;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks the recorded intervals of a run on two drones in which 8 of 20 iterations hang. */
+class HungStepTest {
+  private static final NotedRecordSink SINK = new NotedRecordSink();
+
+  @TempDir static Path folder;
+  private static RunReport report;
+
+  @BeforeAll
+  static void run() throws Exception {
+    LoadTest test =
+        parameters ->
+            Plan.named("hung")
+                .load(
+                    "buyers",
+                    iterations(20)
+                        .users(20)
+                        .maxDuration(Duration.ofSeconds(5))
+                        .grace(Duration.ofSeconds(2)))
+                .scenario("buy", HungStepTest::buy)
+                .build();
+    report =
+        Orca.test(() -> test)
+            .drones(2)
+            .maxLag(Duration.ofMinutes(1))
+            .folder(folder)
+            .sink(SINK)
+            .start()
+            .await();
+  }
+
+  private static void buy(Iteration it) throws Exception {
+    it.step("pay", () -> new CountDownLatch(it.number() % 5 < 2 ? 1 : 0).await());
+  }
+
+  @Test
+  void countsHungIterationsAsFailed() {
+    assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.FAILED);
+    assertThat(report.complete()).isTrue();
+    assertThat(report.totals())
+        .extracting(Totals::started, Totals::succeeded, Totals::failed, Totals::interrupted)
+        .containsExactly(20L, 12L, 8L, 0L);
+  }
+
+  @Test
+  void droneIntervalsAddUpToTheReport() {
+    List<DroneInterval> all = intervals(DroneInterval.class);
+
+    assertThat(all.stream().map(DroneInterval::totals).reduce(Totals.ZERO, Totals::plus))
+        .isEqualTo(report.totals());
+    assertThat(counts(all.stream().flatMap(interval -> interval.series().stream())))
+        .isEqualTo(counts(report.series().stream()));
+    assertThat(report.drones())
+        .hasSize(2)
+        .allSatisfy(
+            drone ->
+                assertThat(
+                        all.stream()
+                            .filter(interval -> interval.drone() == drone.number())
+                            .map(DroneInterval::totals)
+                            .reduce(Totals.ZERO, Totals::plus))
+                    .isEqualTo(drone.totals()));
+  }
+
+  @Test
+  void swarmIntervalsAddUpToTheReport() {
+    Interval sum =
+        intervals(SwarmInterval.class).stream()
+            .map(SwarmInterval::interval)
+            .reduce(Interval::join)
+            .orElseThrow();
+
+    assertThat(sum)
+        .extracting(Interval::started, Interval::succeeded, Interval::failed)
+        .containsExactly(20L, 12L, 8L);
+  }
+
+  @Test
+  void givesEachIntervalItsOwnIdentity() {
+    assertThat(intervals(DroneInterval.class))
+        .extracting(interval -> List.of(interval.process(), interval.number()))
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void replaysTheSameIntervals() throws Exception {
+    new ResultJson(folder).ended(report);
+    NotedRecordSink later = new NotedRecordSink();
+
+    Replay.of(folder).into(later);
+
+    assertThat(later.intervals).containsExactlyElementsOf(SINK.intervals);
+  }
+
+  private static <T extends RecordedInterval> List<T> intervals(Class<T> type) {
+    return SINK.intervals.stream().filter(type::isInstance).map(type::cast).toList();
+  }
+
+  private static Map<SeriesKey, Long> counts(Stream<SeriesStats> series) {
+    return series.collect(toMap(SeriesStats::key, SeriesStats::count, Long::sum));
+  }
+}
