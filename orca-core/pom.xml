@@ -68,7 +68,9 @@
             <configuration>
               <includes>
                 <include>io/orcastrike/core/protocol/sim/**</include>
+                <include>io/orcastrike/core/internal/verdict/model/**</include>
                 <include>io/orcastrike/core/load/SimulatedLoad*</include>
+                <include>io/orcastrike/core/RandomCases*</include>
                 <include>io/orcastrike/core/Script*</include>
                 <include>io/orcastrike/core/Threads*</include>
                 <include>io/orcastrike/core/leader/NotedRecordSink*</include>

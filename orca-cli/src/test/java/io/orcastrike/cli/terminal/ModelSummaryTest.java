@@ -1,0 +1,50 @@
+package io.orcastrike.cli.terminal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.core.RandomCases;
+import io.orcastrike.core.internal.verdict.model.Judge;
+import io.orcastrike.core.internal.verdict.model.ModelRun;
+import io.orcastrike.report.RunReport;
+import io.orcastrike.report.compare.CompareSettings;
+import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.compare.RunComparer;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What is printed for the runs of the verdict's model, and how they compare. */
+class ModelSummaryTest {
+  static LongStream seeds() {
+    return LongStream.range(1_000, 1_020 + RandomCases.times(10));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void printsNothingImpossible(long seed) {
+    ModelRun run = ModelRun.of(seed);
+    RunReport report = run.report();
+
+    String summary = Summary.text(report, TerminalCapabilities.PLAIN, List.of(), "", List.of(), "");
+
+    assertThat(Judge.checkText(summary)).as("%s%n%s", run, summary).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {2, 3, 7, 8, 12, 13, 17, 18})
+  void isBetterOnlyIfTheOtherRunIsWorse(long seed) {
+    ModelRun run = ModelRun.of(seed);
+    RunReport broken = run.report();
+    RunReport healthy = run.baseline();
+
+    Comparison.Outcome fixed = RunComparer.runs(broken, healthy, CompareSettings.DEFAULT).outcome();
+    Comparison.Outcome regressed =
+        RunComparer.runs(healthy, broken, CompareSettings.DEFAULT).outcome();
+
+    assertThat(regressed).isIn(Comparison.Outcome.WORSE, Comparison.Outcome.NOT_COMPARABLE);
+    assertThat(fixed != Comparison.Outcome.BETTER || regressed == Comparison.Outcome.WORSE)
+        .isTrue();
+  }
+}

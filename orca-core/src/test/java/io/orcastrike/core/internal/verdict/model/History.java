@@ -1,0 +1,97 @@
+package io.orcastrike.core.internal.verdict.model;
+
+import io.orcastrike.core.recorder.WorkloadRecorder;
+import io.orcastrike.report.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Everything that happened in a modelled run. Times are in seconds.
+ *
+ * @param stopped by workload, when no more iterations could start
+ * @param end when the last iteration ended or was cut off
+ */
+record History(List<Trip> trips, List<Drop> drops, Map<String, Double> stopped, double end) {
+  /** A call of a step. One that was never answered ends when it was cut off. */
+  record Call(
+      Design.Step step,
+      double begin,
+      double end,
+      boolean succeeded,
+      boolean isRight,
+      boolean struck,
+      boolean answered) {
+    double seconds() {
+      return end - begin;
+    }
+  }
+
+  /** An iteration that was due and not started. */
+  record Drop(
+      Design.Load load, long number, double due, double time, WorkloadRecorder.Cause cause) {}
+
+  /** An iteration. */
+  static final class Trip {
+    final Design.Load load;
+    final Design.Visit visit;
+    final long number;
+
+    /** Its iteration or user number, which assigns it to a drone. */
+    final long owner;
+
+    final double due;
+    final double start;
+    private final boolean isWarmUp;
+    final List<Call> calls = new ArrayList<>();
+
+    /** By how much the generator started it late. */
+    double lag;
+
+    double paused;
+    double end;
+    Outcome outcome = Outcome.INTERRUPTED;
+
+    Trip(Design.Load load, Design.Visit visit, long number, long owner, double due, double start) {
+      this.load = load;
+      this.visit = visit;
+      this.number = number;
+      this.owner = owner;
+      this.due = due;
+      this.start = start;
+      this.isWarmUp = History.isWarmUp(load, due);
+    }
+
+    boolean isWarmUp() {
+      return isWarmUp;
+    }
+
+    double response() {
+      return end - due - paused;
+    }
+
+    boolean wasStruck() {
+      return calls.stream().anyMatch(Call::struck);
+    }
+  }
+
+  static boolean isWarmUp(Design.Load load, double due) {
+    return due < load.profile().bounds().warmUp().toSeconds();
+  }
+
+  /** Returns the iterations after the warm-up. */
+  Stream<Trip> measured() {
+    return trips.stream().filter(trip -> !trip.isWarmUp());
+  }
+
+  /** Returns the calls after the warm-up. */
+  Stream<Call> calls() {
+    return measured().flatMap(trip -> trip.calls.stream());
+  }
+
+  /** Returns how long a workload's load lasted after the warm-up. */
+  double seconds(Design.Load load) {
+    return stopped.get(load.name()) - load.profile().bounds().warmUp().toSeconds();
+  }
+}

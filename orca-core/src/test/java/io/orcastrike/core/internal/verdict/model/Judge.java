@@ -1,0 +1,182 @@
+package io.orcastrike.core.internal.verdict.model;
+
+import io.orcastrike.api.Iterations;
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.report.Outcome;
+import io.orcastrike.report.RunReport;
+import io.orcastrike.report.ThresholdResult;
+import io.orcastrike.report.Validity;
+import io.orcastrike.report.Verdict;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Compares Orca's verdict on a modelled run with the truth. The expected answer comes from what the
+ * model's target and generator did, never from Orca's rules.
+ */
+public final class Judge {
+  private static final Pattern IMPOSSIBLE =
+      Pattern.compile(
+          "(?<![\\w-])-\\d|NaN|Infinity|null|(?<![\\d.])(10[1-9]|1[1-9]\\d|[2-9]\\d\\d)\\W?%");
+  private static final Pattern BROKEN_BY_ITS_BOUND =
+      Pattern.compile(
+          "[<>] ([\\d.]+(?: ?(?:ms|%|/s))?) (?:.* )?was broken: \\1(;|$)", Pattern.MULTILINE);
+
+  private static final Pattern LATE_WITHOUT_LAG =
+      Pattern.compile("lag p99 [0-4](\\.\\d+)? ms.*partly late");
+
+  private Judge() {}
+
+  /** Returns what is wrong with Orca's result for a seed; empty if nothing is. */
+  public static Optional<String> check(long seed) {
+    ModelRun run = ModelRun.of(seed);
+    RunReport report = run.report();
+    return check(run, report)
+        .or(() -> checkLaws(run, report))
+        .map(
+            problem ->
+                "%s%n  %s: %s%n  %s".formatted(problem, report.verdict(), report.reasons(), run));
+  }
+
+  /** Tells whether the result for a seed is wrong with a mistake planted. */
+  public static boolean finds(Mistake mistake, long seed) {
+    ModelRun run = ModelRun.of(seed);
+    return checkVerdict(run, run.report(run.design().drones(), mistake)).isPresent();
+  }
+
+  /** Returns the first impossible or contradictory statement in a text. */
+  public static Optional<String> checkText(String text) {
+    return Stream.of(IMPOSSIBLE, BROKEN_BY_ITS_BOUND, LATE_WITHOUT_LAG)
+        .flatMap(pattern -> text.lines().filter(line -> pattern.matcher(line).find()))
+        .findFirst()
+        .map(line -> "impossible: " + line);
+  }
+
+  private static Optional<String> check(ModelRun run, RunReport report) {
+    return checkVerdict(run, report)
+        .or(() -> checkFigures(run, report))
+        .or(
+            () ->
+                checkText(
+                    String.join("\n", report.reasons())
+                        + "\n"
+                        + String.join("\n", report.warnings())));
+  }
+
+  private static Optional<String> checkVerdict(ModelRun run, RunReport report) {
+    boolean hasFixed =
+        run.design().loads().stream().anyMatch(load -> load.profile() instanceof Iterations);
+    Set<Verdict> right =
+        switch (run.family()) {
+          case HEALTHY -> Set.of(Verdict.PASSED);
+          case BROKEN ->
+              hasFixed ? Set.of(Verdict.FAILED, Verdict.NOT_COMPLETED) : Set.of(Verdict.FAILED);
+          case DISTURBED -> Set.of(Verdict.PASSED, Verdict.INVALID);
+        };
+    if (!right.contains(report.verdict())) {
+      return Optional.of("the verdict must be one of " + right);
+    }
+    boolean isNamed =
+        report.reasons().stream().anyMatch(reason -> reason.contains(run.fault().culprit()));
+    return problemIf(
+        run.family() == ModelRun.Family.BROKEN && !isNamed,
+        "no reason names " + run.fault().culprit());
+  }
+
+  private static Optional<String> checkFigures(ModelRun run, RunReport report) {
+    if (run.family() != ModelRun.Family.DISTURBED && Validity.of(report) == Validity.LATE) {
+      return Optional.of("an idle generator is called late: " + report.warnings());
+    }
+    for (ThresholdResult threshold : report.thresholds()) {
+      boolean isBreached = threshold.margin().orElse(0) < 0;
+      boolean isMet = threshold.margin().orElse(0) > 0;
+      if ((threshold.state() == ThresholdResult.State.PASSED && isBreached)
+          || (threshold.state() == ThresholdResult.State.FAILED && isMet)) {
+        return Optional.of("the value contradicts the state: " + threshold);
+      }
+    }
+    if (run.family() == ModelRun.Family.HEALTHY && run.design().loads().size() == 1) {
+      long notFailed =
+          run.history().measured().filter(trip -> trip.outcome != Outcome.FAILED).count();
+      double truth = notFailed / run.history().seconds(run.design().loads().getFirst());
+      // One straggler may count as failed.
+      if (Math.abs(report.rates().throughput() / truth - 1) > 1.5 / notFailed) {
+        return Optional.of(
+            "the throughput was %s, not %s".formatted(truth, report.rates().throughput()));
+      }
+    }
+    return problemIf(!report.totals().balanced(), "the counts do not balance");
+  }
+
+  /** Checks one of the laws, since each costs another run. */
+  private static Optional<String> checkLaws(ModelRun run, RunReport report) {
+    RandomGenerator random = new SplittableRandom(run.seed());
+    if (run.family() == ModelRun.Family.DISTURBED) {
+      return Optional.empty();
+    }
+    return switch (random.nextInt(run.family() == ModelRun.Family.BROKEN ? 3 : 4)) {
+      case 0 -> {
+        int drones = run.design().drones() == 1 ? 2 : 1;
+        Verdict other = run.report(drones, Mistake.NONE).verdict();
+        yield problemIf(
+            other != report.verdict(), "with %s drones it is %s".formatted(drones, other));
+      }
+      case 1 ->
+          run.family() == ModelRun.Family.BROKEN ? checkLongerFault(run, random) : Optional.empty();
+      case 2 ->
+          report.verdict() == Verdict.FAILED
+              ? checkAddedThreshold(run, report, random)
+              : Optional.empty();
+      default -> Optional.empty();
+    };
+  }
+
+  private static Optional<String> checkLongerFault(ModelRun run, RandomGenerator random) {
+    Fault fault = run.fault();
+    Fault longer =
+        fault.during(
+            fault.from() * random.nextDouble(),
+            fault.to() + random.nextDouble(run.design().seconds()));
+    return problemIf(
+        run.with(longer).report().verdict() == Verdict.PASSED, "it passes with " + longer);
+  }
+
+  private static Optional<String> checkAddedThreshold(
+      ModelRun run, RunReport report, RandomGenerator random) {
+    return new Thresholds(random, run.design(), run.healthy(), 0)
+        .any()
+        .flatMap(
+            added -> {
+              RunReport other = run.with(added).report();
+              return problemIf(
+                  other.verdict() == Verdict.PASSED && !replacesADefault(added, report),
+                  "it passes with " + added);
+            });
+  }
+
+  /** Tells whether a threshold is of the kind that replaces a default that failed. */
+  private static boolean replacesADefault(Threshold added, RunReport report) {
+    String replaced =
+        switch (added.metric()) {
+          case Metric.Latency latency -> "slowdown";
+          case Metric.ErrorRate errorRate -> "errorRate";
+          case Metric.CheckRate checkRate -> "checkRate";
+          case Metric.Dropped dropped -> "dropped";
+          default -> "nothing";
+        };
+    return report.thresholds().stream()
+        .filter(each -> each.state() == ThresholdResult.State.FAILED)
+        .anyMatch(
+            each ->
+                each.expression().startsWith(replaced) && each.expression().endsWith("by default"));
+  }
+
+  private static Optional<String> problemIf(boolean isWrong, String problem) {
+    return isWrong ? Optional.of(problem) : Optional.empty();
+  }
+}

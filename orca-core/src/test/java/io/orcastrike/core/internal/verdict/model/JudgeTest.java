@@ -1,0 +1,46 @@
+package io.orcastrike.core.internal.verdict.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.core.RandomCases;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class JudgeTest {
+  static LongStream seeds() {
+    return LongStream.range(0, 180 + RandomCases.times(20));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void givesTheRightVerdict(long seed) {
+    assertThat(Judge.check(seed)).isEmpty();
+  }
+
+  @Tag("machine")
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+  void findsAPlantedMistake(Mistake mistake) {
+    LongStream seeds =
+        LongStream.range(0, 1_000).filter(seed -> ModelRun.familyOf(seed) == mistake.showsIn);
+
+    assertThat(seeds.anyMatch(seed -> Judge.finds(mistake, seed))).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "it may be -3 478 ms",
+        "errors 106 %",
+        "threshold throughput > 11.2/s was broken: 11.2/s",
+        "p95 NaN ms",
+        "lag p99 0 ms  cpu max 3 %  -> load made, partly late"
+      })
+  void findsImpossibleOutput(String text) {
+    assertThat(Judge.checkText(text)).isPresent();
+  }
+}

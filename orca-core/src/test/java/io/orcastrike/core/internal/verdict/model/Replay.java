@@ -1,0 +1,294 @@
+package io.orcastrike.core.internal.verdict.model;
+
+import io.orcastrike.core.internal.verdict.RunEnd;
+import io.orcastrike.core.internal.verdict.RunEndBuilder;
+import io.orcastrike.core.internal.verdict.StopReason;
+import io.orcastrike.core.leader.RunResults;
+import io.orcastrike.core.load.RunPlan;
+import io.orcastrike.core.load.Schedule;
+import io.orcastrike.core.metrics.MetricsSnapshot;
+import io.orcastrike.core.recorder.MetricsRecorder;
+import io.orcastrike.core.recorder.ScenarioRecorder;
+import io.orcastrike.core.recorder.WorkloadRecorder;
+import io.orcastrike.report.DroneHealth;
+import io.orcastrike.report.DroneResult;
+import io.orcastrike.report.Outcome;
+import io.orcastrike.report.RunInfo;
+import io.orcastrike.report.RunReport;
+import io.orcastrike.report.RunReportBuilder;
+import io.orcastrike.report.Totals;
+import io.orcastrike.report.TotalsBuilder;
+import io.orcastrike.report.Verdict;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+
+/**
+ * Plays a history through the real recorders, aggregation and evaluation, as drones and leader do.
+ */
+final class Replay {
+  private static final double SNAPSHOT_DELAY = 0.02;
+
+  private final RunPlan plan;
+  private final Design design;
+  private final History history;
+  private final Disturbance generator;
+  private final Mistake mistake;
+
+  private record Event(double time, Runnable record) {}
+
+  private record Sent(double time, int drone, MetricsSnapshot snapshot, boolean isLast) {}
+
+  private Replay(
+      RunPlan plan, Design design, History history, Disturbance generator, Mistake mistake) {
+    this.plan = plan;
+    this.design = design;
+    this.history = history;
+    this.generator = generator;
+    this.mistake = mistake;
+  }
+
+  static RunReport of(
+      RunPlan plan,
+      Design design,
+      History history,
+      Disturbance generator,
+      int drones,
+      Mistake mistake) {
+    return new Replay(plan, design, history, generator, mistake).report(drones);
+  }
+
+  private RunReport report(int drones) {
+    List<String> names = IntStream.rangeClosed(1, drones).mapToObj(i -> "drone-" + i).toList();
+    RunResults results =
+        new RunResults(() -> plan, names, Duration.ZERO, (unfinished, drone) -> {}, second -> {});
+    List<Drone> team = IntStream.range(0, drones).mapToObj(i -> new Drone(i, drones)).toList();
+    PriorityQueue<Sent> inbox = new PriorityQueue<>(Comparator.comparingDouble(Sent::time));
+    team.forEach(drone -> inbox.add(drone.next()));
+    while (!inbox.isEmpty()) {
+      Sent sent = inbox.poll();
+      results.aggregation().add(sent.drone, sent.snapshot, true);
+      if (sent.isLast) {
+        results.aggregation().finish(sent.drone);
+      } else {
+        inbox.add(team.get(sent.drone).next());
+      }
+    }
+    results.aggregation().close();
+
+    Map<String, Totals> workloads = new LinkedHashMap<>();
+    Map<String, Long> stopped = new HashMap<>();
+    for (Schedule schedule : plan.schedules()) {
+      String name = schedule.workload().name();
+      Totals counted = results.aggregation().whole().totals(name::equals, true);
+      long planned = schedule.planned().orElse(counted.planned());
+      workloads.put(
+          name,
+          TotalsBuilder.builder(counted)
+              .planned(planned)
+              .notReached(planned - counted.planned())
+              .build());
+      stopped.put(name, nanos(history.stopped().get(name)) / 1_000);
+    }
+    RunEnd end =
+        RunEndBuilder.builder()
+            .ending(
+                results
+                    .abortDemanded()
+                    .map(
+                        threshold ->
+                            new StopReason(Verdict.FAILED, "aborted by " + threshold, true)))
+            .failure(Optional.empty())
+            .complete(true)
+            .workloads(workloads)
+            .build();
+    List<DroneResult> each =
+        IntStream.range(0, drones)
+            .mapToObj(
+                i ->
+                    results
+                        .drone(i)
+                        .process("process")
+                        .state(DroneResult.State.COMPLETE)
+                        .totals(
+                            results.aggregation().drones().get(i).sums().totals(name -> true, true))
+                        .build())
+            .toList();
+    RunInfo info = RunInfo.builder("run", "model").planned(plan.duration()).drones(names).build();
+    return RunReportBuilder.builder(results.report(info, end, stopped, each))
+        .elapsed(Duration.ofNanos(nanos(history.end())))
+        .build();
+  }
+
+  private static long nanos(double seconds) {
+    return Math.round(seconds * 1e9);
+  }
+
+  /** Records a drone's share of the history, and makes a snapshot after each second. */
+  private final class Drone {
+    private final int index;
+    private final MetricsRecorder recorder =
+        new MetricsRecorder(0, plan.thresholdNames(), text -> text);
+    private final Map<String, ScenarioRecorder> scenarios = new HashMap<>();
+    private final PriorityQueue<Event> events =
+        new PriorityQueue<>(Comparator.comparingDouble(Event::time));
+    private final NavigableSet<History.Trip> running =
+        new TreeSet<>(
+            Comparator.comparingDouble((History.Trip trip) -> trip.due)
+                .thenComparing(trip -> trip.load.name())
+                .thenComparingLong(trip -> trip.number));
+    private final RandomGenerator noise;
+    private final double end;
+    private double probeDue;
+    private int second;
+
+    Drone(int index, int drones) {
+      this.index = index;
+      this.noise = new SplittableRandom(index);
+      this.probeDue =
+          design.loads().stream()
+              .mapToLong(load -> load.profile().bounds().warmUp().toSeconds())
+              .min()
+              .orElseThrow();
+      history.trips().stream().filter(trip -> trip.owner % drones == index).forEach(this::schedule);
+      history.drops().stream()
+          .filter(drop -> drop.number() % drones == index)
+          .forEach(this::schedule);
+      double last = events.stream().mapToDouble(Event::time).max().orElse(0);
+      this.end =
+          generator.thawed(
+              index, Math.max(last, Collections.max(history.stopped().values())) + 0.005);
+    }
+
+    Sent next() {
+      double now = Math.min(end, generator.thawed(index, second + 1 + SNAPSHOT_DELAY));
+      while (!events.isEmpty() && events.peek().time <= now) {
+        events.poll().record.run();
+      }
+      probeUpTo(now);
+      if (now == end) {
+        return new Sent(
+            now,
+            index,
+            recorder.cutAll((int) Math.max(second + 1, Math.ceil(now)), DroneHealth.UNKNOWN),
+            true);
+      }
+      second = (int) (now - SNAPSHOT_DELAY + 1e-9);
+      long oldest = running.isEmpty() ? 0 : nanos(now - running.first().due) / 1_000;
+      return new Sent(
+          now, index, recorder.cut(second, DroneHealth.UNKNOWN, running.size(), oldest), false);
+    }
+
+    private void probeUpTo(double now) {
+      while (probeDue <= now) {
+        double woke = generator.wakeUp(index, probeDue, noise);
+        for (; probeDue <= Math.min(now, woke); probeDue += 0.01) {
+          recorder.probe(
+              nanos(probeDue), mistake == Mistake.BLIND_PROBE ? 0 : nanos(woke - probeDue));
+        }
+      }
+    }
+
+    private void schedule(History.Drop drop) {
+      boolean warm = History.isWarmUp(drop.load(), drop.due());
+      WorkloadRecorder counts = recorder.workload(drop.load().name());
+      events.add(
+          new Event(
+              drop.time(),
+              () -> {
+                counts.planned(warm, nanos(drop.due()));
+                counts.dropped(warm, drop.cause(), nanos(drop.time()), 1);
+              }));
+    }
+
+    private void schedule(History.Trip trip) {
+      ScenarioRecorder scenario =
+          scenarios.computeIfAbsent(
+              trip.visit.name(), name -> recorder.scenario(trip.load.name(), name));
+      events.add(new Event(trip.start, () -> begin(trip)));
+      for (History.Call call : trip.calls) {
+        if (call.answered()) {
+          events.add(new Event(call.end(), () -> record(scenario, trip, call)));
+        }
+      }
+      events.add(new Event(trip.end, () -> end(scenario, trip)));
+    }
+
+    private void begin(History.Trip trip) {
+      running.add(trip);
+      WorkloadRecorder counts = recorder.workload(trip.load.name());
+      counts.planned(trip.isWarmUp(), nanos(trip.due));
+      counts.started(trip.isWarmUp(), nanos(trip.start));
+      if (!trip.isWarmUp() && trip.lag > 0) {
+        recorder.lag(nanos(trip.start), nanos(trip.lag));
+      }
+    }
+
+    private void record(ScenarioRecorder scenario, History.Trip trip, History.Call call) {
+      String step = call.step().name();
+      scenario.step(
+          step,
+          call.succeeded() ? Outcome.SUCCEEDED : Outcome.FAILED,
+          trip.isWarmUp(),
+          nanos(call.end()),
+          nanos(call.seconds()));
+      if (!call.succeeded()) {
+        scenario.error(step, Errors.REFUSED, "");
+        return;
+      }
+      if (call.step().kind() == Design.Kind.CHECKED) {
+        scenario.check(
+            call.step().check(),
+            call.isRight() || mistake == Mistake.CHECKS_ALWAYS_PASS,
+            trip.isWarmUp());
+      }
+      if (!trip.isWarmUp() && call.step() == trip.visit.steps().getFirst()) {
+        recorder.count(Thresholds.COUNTED, 1);
+        recorder.value(Thresholds.SIZE, nanos(call.end()), 100 + trip.number % 100);
+      }
+    }
+
+    private void end(ScenarioRecorder scenario, History.Trip trip) {
+      running.remove(trip);
+      long response = nanos(trip.response());
+      long service = nanos(trip.end - trip.start - trip.paused);
+      Outcome outcome =
+          trip.outcome == Outcome.INTERRUPTED ? mistake.outcomeOfUnfinished() : trip.outcome;
+      if (outcome != null) {
+        scenario.ended(
+            outcome, trip.isWarmUp(), nanos(trip.end), response, service, nanos(trip.paused));
+        return;
+      }
+      History.Call last = trip.calls.getLast();
+      boolean isStuck =
+          !last.answered() && last.begin() <= TargetModel.graceStart(design, generator, index);
+      scenario.unfinished(
+          trip.isWarmUp(),
+          response,
+          service,
+          nanos(trip.paused),
+          isStuck ? last.step().name() : "",
+          nanos(last.seconds()));
+    }
+  }
+
+  private static final class Errors {
+    static final IOException REFUSED = new IOException("connection refused");
+
+    static {
+      REFUSED.setStackTrace(new StackTraceElement[0]);
+    }
+  }
+}

@@ -1,0 +1,233 @@
+package io.orcastrike.core.internal.verdict.model;
+
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Rate;
+import io.orcastrike.api.Selector;
+import io.orcastrike.api.Statistic;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.report.Outcome;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Draws reasonable thresholds of every kind. Their bounds come from the history of the healthy
+ * target, which therefore keeps them with a wide margin.
+ */
+final class Thresholds {
+  static final String COUNTED = "visits";
+  static final String SIZE = "size";
+
+  /** From this many values on, an outlier decides no percentile. */
+  private static final int MIN_VALUES = 40;
+
+  private final RandomGenerator random;
+  private final Design design;
+  private final History healthy;
+  private final int holdingFor;
+
+  /**
+   * Creates a source of thresholds.
+   *
+   * @param holdingFor for all of them; 0 for none
+   */
+  Thresholds(RandomGenerator random, Design design, History healthy, int holdingFor) {
+    this.random = random;
+    this.design = design;
+    this.healthy = healthy;
+    this.holdingFor = holdingFor;
+  }
+
+  /** Returns a threshold of any kind, if the healthy target has enough data for it. */
+  Optional<Threshold> any() {
+    Design.Visit visit = Design.pickOf(random, design.visits().toList());
+    Design.Step step = Design.pickOf(random, visit.steps());
+    Selector of =
+        Design.pick(
+            random,
+            Selector.ALL,
+            new Selector(Optional.of(visit.name()), Optional.empty()),
+            new Selector(Optional.empty(), Optional.of(step.name())));
+    return switch (random.nextInt(10)) {
+      case 0, 1, 2 -> latency(of);
+      case 3, 4 -> errorRate(of);
+      case 5, 6 -> throughput(of);
+      case 7 -> checkRate(step);
+      case 8 ->
+          healthy.drops().isEmpty()
+              ? Optional.of(finish(Metric.dropped().below(0.01), window()))
+              : Optional.empty();
+      default ->
+          Optional.of(
+              switch (random.nextInt(4)) {
+                case 0 -> finish(Metric.counter("never counted").below(1), window());
+                case 1 ->
+                    Metric.counter(COUNTED).above(Math.floor(healthy.measured().count() / 3.0));
+                case 2 -> finish(Metric.percentileOf(SIZE, 95).below(400), window());
+                default -> finish(Metric.meanOf(SIZE).above(50), window());
+              });
+    };
+  }
+
+  Optional<Threshold> latency(Selector of) {
+    double[] sorted =
+        times(healthy, of).stream()
+            .filter(Value::succeeded)
+            .mapToDouble(Value::seconds)
+            .sorted()
+            .toArray();
+    if (sorted.length < MIN_VALUES) {
+      return Optional.empty();
+    }
+    double normal = sorted[sorted.length - 2];
+    boolean hasOutlier = sorted[sorted.length - 1] > 1.5 * normal;
+    Statistic statistic =
+        hasOutlier
+            ? new Statistic.Percentile(Design.pick(random, 50, 90, 95))
+            : Design.pick(
+                random,
+                new Statistic.Percentile(50),
+                new Statistic.Percentile(95),
+                new Statistic.Percentile(99),
+                Statistic.Mean.MEAN,
+                Statistic.Max.MAX);
+    Duration bound = Duration.ofMillis((long) (1_000 * normal * random.nextDouble(2, 4)) + 10);
+    return Optional.of(finish(new Metric.Latency(statistic, of, false).below(bound), window()));
+  }
+
+  Optional<Threshold> errorRate(Selector of) {
+    int window = window();
+    return share(times(healthy, of), window)
+        .map(bound -> finish(new Metric.ErrorRate(of).below(bound), window));
+  }
+
+  private Optional<Threshold> checkRate(Design.Step step) {
+    int window = window();
+    List<Value> checks =
+        healthy
+            .calls()
+            .filter(
+                call ->
+                    call.step() == step
+                        && step.kind() == Design.Kind.CHECKED
+                        && call.succeeded()
+                        && call.answered())
+            .map(call -> new Value(call.end(), 0, call.isRight()))
+            .toList();
+    return share(checks, window)
+        .map(bound -> finish(Metric.checkRate(step.check()).above(1 - bound), window));
+  }
+
+  /** Returns a bound of 1% to 10% that is twice the share of failures, in each window too. */
+  private Optional<Double> share(List<Value> values, int window) {
+    if (values.size() < MIN_VALUES) {
+      return Optional.empty();
+    }
+    long[] all = perSecond(values.stream());
+    long[] failed = perSecond(values.stream().filter(value -> !value.succeeded));
+    double worst = (double) sum(failed, 0, all.length) / values.size();
+    for (int from = 0; from < all.length; from++) {
+      // Without a window, a threshold may look at the run so far.
+      int start = window == 0 ? 0 : from;
+      int end = from + Math.max(1, window);
+      if (sum(failed, start, end) >= 2) {
+        worst = Math.max(worst, (double) sum(failed, start, end) / sum(all, start, end));
+      }
+    }
+    double needed = 2 * worst;
+    return Stream.of(0.01, 0.02, 0.05, 0.1)
+        .skip(random.nextInt(3))
+        .filter(bound -> bound > needed)
+        .findFirst();
+  }
+
+  private Optional<Threshold> throughput(Selector of) {
+    List<Value> values = times(healthy, of);
+    double seconds = design.loads().stream().mapToDouble(healthy::seconds).max().orElseThrow();
+    double shortest = design.loads().stream().mapToDouble(healthy::seconds).min().orElseThrow();
+    long successes = values.stream().filter(Value::succeeded).count();
+    if (successes < MIN_VALUES || shortest < 2) {
+      return Optional.empty();
+    }
+    Metric.Throughput metric = new Metric.Throughput(of);
+    int window = window();
+    if (random.nextInt(5) == 0) {
+      return Optional.of(metric.below(Rate.perSecond(Math.ceil(3 * successes / shortest))));
+    }
+    if (window == 0) {
+      return Optional.of(
+          finish(metric.above(Rate.perSecond(rounded(0.85 * successes / seconds))), 0));
+    }
+    // Windows must have a steady flow: after the first visits have ended, and before the load does.
+    long[] ended = perSecond(values.stream().filter(Value::succeeded));
+    double longest =
+        healthy.measured().mapToDouble(trip -> trip.end - trip.start).max().orElseThrow();
+    OptionalLong lowest =
+        IntStream.rangeClosed(
+                design.warmUp() + (int) Math.min(longest, design.measured()),
+                design.seconds() - window)
+            .mapToLong(from -> sum(ended, from, from + window))
+            .min();
+    return lowest.orElse(0) < 10 || longest > design.measured() / 3.0
+        ? Optional.empty()
+        : Optional.of(
+            finish(
+                metric.above(Rate.perSecond(rounded(0.4 * lowest.getAsLong() / window))), window));
+  }
+
+  private static double rounded(double rate) {
+    return Math.floor(rate * 100) / 100;
+  }
+
+  private int window() {
+    return Math.min(design.measured() / 2, Design.pick(random, 0, 0, 1, 2, 5, 30));
+  }
+
+  private Threshold finish(Threshold threshold, int window) {
+    Threshold finished = threshold.holdingFor(Duration.ofSeconds(holdingFor));
+    finished = window == 0 ? finished : finished.over(Duration.ofSeconds(window));
+    return random.nextInt(4) == 0 ? finished.abort() : finished;
+  }
+
+  private long[] perSecond(Stream<Value> values) {
+    long[] counts = new long[(int) healthy.end() + 2];
+    values.forEach(value -> counts[(int) value.end + 1]++);
+    Arrays.parallelPrefix(counts, Long::sum);
+    return counts;
+  }
+
+  /** Sums seconds of an array of running totals. */
+  private static long sum(long[] totals, int from, int to) {
+    return totals[Math.min(to, totals.length - 1)] - totals[Math.min(from, totals.length - 1)];
+  }
+
+  /** An iteration, call or check that ended. */
+  record Value(double end, double seconds, boolean succeeded) {}
+
+  /** Returns the selected iterations or calls. One that hangs counts as failed. */
+  static List<Value> times(History history, Selector of) {
+    Stream<History.Trip> trips = history.measured().filter(trip -> of.covers(trip.visit.name()));
+    if (of.step().isPresent()) {
+      return trips
+          .flatMap(trip -> trip.calls.stream())
+          .filter(
+              call ->
+                  call.step().name().equals(of.step().get()) && (call.answered() || isHung(call)))
+          .map(call -> new Value(call.end(), call.seconds(), call.succeeded() && call.answered()))
+          .toList();
+    }
+    return trips
+        .filter(trip -> trip.outcome != Outcome.INTERRUPTED || isHung(trip.calls.getLast()))
+        .map(trip -> new Value(trip.end, trip.response(), trip.outcome == Outcome.SUCCEEDED))
+        .toList();
+  }
+
+  static boolean isHung(History.Call call) {
+    return !call.answered() && call.seconds() > 2 * call.step().seconds();
+  }
+}
