@@ -127,7 +127,8 @@ public sealed interface Metric {
   /**
    * Returns the share of the users' time, 0 to 1, that a workload spent in iterations that failed,
    * pauses included. A user who waits for a timeout starts nothing else, so the error rate alone
-   * understates a hang. Not available for an arrival rate, or in windows.
+   * understates a hang. A stall that takes 30% of the load counts too, even if its calls succeed in
+   * the end. Not available for an arrival rate, or in windows.
    */
   static FailedTime failedTime(String workload) {
     return new FailedTime(workload);

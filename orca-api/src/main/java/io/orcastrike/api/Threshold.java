@@ -95,7 +95,10 @@ public record Threshold(
     return new Threshold(metric, comparison, bound, over, time, aborts);
   }
 
-  /** Aborts the run as soon as this threshold is breached. */
+  /**
+   * Aborts the run as soon as this threshold is breached. With a window and {@link #holdingFor},
+   * that takes one continuous breach; shorter ones are added up at the end of the run.
+   */
   public Threshold abort() {
     return new Threshold(metric, comparison, bound, over, holdingFor, true);
   }

@@ -107,7 +107,8 @@ class VerdictTest {
     int exit =
         run(
             "users(2).hold(ofSeconds(2)).grace(ZERO)",
-            "it.pause(it.number() < 2 ? ofSeconds(1) : ofMinutes(1));",
+            "it.step(\"call\", () -> Thread.sleep(100)); if (it.number() >= 4)"
+                + " it.pause(ofMinutes(1));",
             ".threshold(errorRate().below(0.01))");
 
     assertThat(exit).isZero();
@@ -115,11 +116,11 @@ class VerdictTest {
   }
 
   @Test
-  void failsIterationsThatPauseFarLongerThanAnySuccessTook() throws Exception {
+  void failsIterationsThatPollFarLongerThanAnySuccessTook() throws Exception {
     int exit =
         run(
             "users(2).hold(ofSeconds(2)).grace(ZERO)",
-            "if (it.number() >= 4) it.pause(ofMinutes(1));",
+            "while (it.number() >= 4) it.pause(ofMillis(100));",
             ".threshold(errorRate().below(0.01))");
 
     assertThat(exit).isEqualTo(99);

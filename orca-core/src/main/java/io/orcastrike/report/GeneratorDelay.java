@@ -89,7 +89,7 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
             lateStart(series.response(), series.service(), 95)
                 + wakeUps.percentile(95)
                 + Math.round((stepsOf(key, all) - 1) * wakeUps.mean());
-        long own = Math.min(p95, estimate);
+        long own = Math.min(p95 - series.service().min(), estimate);
         if (own > MAX_SILENT_MICROS && own > p95 / 10) {
           warnings.add(
               String.format(

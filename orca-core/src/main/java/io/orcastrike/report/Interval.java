@@ -13,7 +13,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param target iterations that were due
  * @param started iterations begun
  * @param succeeded iterations
- * @param failed iterations, or interrupted
+ * @param failed iterations
  * @param dropped iterations, whatever the cause
  * @param inFlight iterations running at the end of the interval
  * @param response microseconds, of successful iterations

@@ -109,7 +109,7 @@ public final class Summary {
             .formatted(
                 TerminalText.count(totals.planned()),
                 TerminalText.count(totals.started()),
-                TerminalText.count(totals.ended()),
+                TerminalText.count(totals.succeeded() + totals.failed()),
                 TerminalText.count(totals.dropped().total())));
     List<String> rest = new ArrayList<>();
     addCount(rest, "failed", totals.failed());
@@ -131,14 +131,10 @@ public final class Summary {
     lines.add(
         "  planned %s/s  started %s/s  throughput %s/s, over %s s of measured load"
             .formatted(
-                TerminalText.rate(round(rates.planned())),
-                TerminalText.rate(round(rates.started())),
-                TerminalText.rate(round(rates.throughput())),
+                TerminalText.rate(rates.planned()),
+                TerminalText.rate(rates.started()),
+                TerminalText.rate(rates.throughput()),
                 TerminalText.threeDigits(rates.seconds())));
-  }
-
-  private static double round(double rate) {
-    return rate < 1 ? rate : Math.round(rate * 10) / 10.0;
   }
 
   private static void addCount(List<String> to, String name, long count) {

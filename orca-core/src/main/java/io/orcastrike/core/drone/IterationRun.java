@@ -126,6 +126,7 @@ public final class IterationRun implements Iteration {
           times.response,
           times.service,
           times.paused,
+          times.service + pausedNanos.get(),
           stuck.map(StepRecorder.Mark::name).orElse(""),
           stuck.map(step -> times.end - step.begin()).orElse(0L));
       recordIfSlow(stuck.isPresent() ? Outcome.FAILED : Outcome.INTERRUPTED, times);

@@ -249,7 +249,7 @@ public final class RunAggregator {
         .target(totals.planned())
         .started(totals.started())
         .succeeded(totals.succeeded())
-        .failed(totals.failed() + totals.interrupted())
+        .failed(totals.failed())
         .dropped(totals.dropped().total())
         .inFlight(drones.stream().mapToLong(drone -> drone.last().inFlight()).sum())
         .response(counts.judged(RunAggregator::isSuccess))

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * <p>Immutable.
  *
  * @param iterations their times so far, with the outcome {@code INTERRUPTED}
- * @param ages microseconds since they started, pauses included
+ * @param ages microseconds since they started, with all pauses but one that is still running
  * @param step the step that they were in for the whole grace period; empty if there is none
  * @param stepTimes microseconds since that step began
  */

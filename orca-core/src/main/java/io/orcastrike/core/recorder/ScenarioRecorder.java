@@ -90,6 +90,7 @@ public final class ScenarioRecorder {
   /**
    * Records an iteration that was cut off at the end of the grace period.
    *
+   * @param ageNanos how long it has run, with all pauses but one that is still running
    * @param step the step that ran for the whole grace period, or an empty string
    * @param stepNanos how long that step has run
    */
@@ -98,6 +99,7 @@ public final class ScenarioRecorder {
       long responseNanos,
       long serviceNanos,
       long pausedNanos,
+      long ageNanos,
       String step,
       long stepNanos) {
     String name = step.isEmpty() ? "" : recorder.stepNames().admit(step);
@@ -108,6 +110,7 @@ public final class ScenarioRecorder {
             responseNanos / 1_000,
             serviceNanos / 1_000,
             pausedNanos / 1_000,
+            ageNanos / 1_000,
             stepNanos / 1_000);
   }
 

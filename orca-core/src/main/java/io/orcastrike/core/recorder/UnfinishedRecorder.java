@@ -31,11 +31,16 @@ final class UnfinishedRecorder {
    * @param key with the step that ran for the whole grace period, if any
    */
   synchronized void add(
-      SeriesKey key, long responseMicros, long serviceMicros, long pausedMicros, long stepMicros) {
+      SeriesKey key,
+      long responseMicros,
+      long serviceMicros,
+      long pausedMicros,
+      long ageMicros,
+      long stepMicros) {
     Group group = groups.computeIfAbsent(key, unused -> new Group());
     group.response.record(responseMicros);
     group.service.record(serviceMicros);
-    group.ages.record(serviceMicros + pausedMicros);
+    group.ages.record(ageMicros);
     group.pausedMicros += pausedMicros;
     if (!key.isIteration()) {
       group.stepTimes.record(stepMicros);

@@ -226,7 +226,7 @@ class RunAggregatorTest {
     assertThat(second.target()).isEqualTo(40);
     assertThat(second.started()).isEqualTo(36);
     assertThat(second.succeeded()).isEqualTo(20);
-    assertThat(second.failed()).isEqualTo(6);
+    assertThat(second.failed()).isEqualTo(4);
     assertThat(second.dropped()).isEqualTo(2);
     assertThat(second.inFlight()).isEqualTo(14);
     assertThat(second.response().count()).isEqualTo(20);

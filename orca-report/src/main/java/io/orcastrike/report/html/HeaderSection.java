@@ -39,7 +39,7 @@ final class HeaderSection {
 
   private String subtitle() {
     RunInfo info = report.info();
-    return "Run %s · %s UTC · %s of %s · %s"
+    return "Run %s · %s UTC · took %s · %s"
         .formatted(
             info.runId(),
             info.startedAt()
@@ -48,7 +48,6 @@ final class HeaderSection {
                 .replaceAll("[TZ]", " ")
                 .trim(),
             NumberFormatter.clock(report.elapsed()),
-            NumberFormatter.clock(info.planned()),
             NumberFormatter.plural(info.drones().size(), "drone"));
   }
 

@@ -9,6 +9,7 @@ import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
 import io.orcastrike.api.Workload;
+import io.orcastrike.core.load.RunPlan;
 import io.orcastrike.report.SeriesKey;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,12 +28,12 @@ record DefaultThresholds(Plan plan) {
    * The share of a scenario's iterations that may fail, or of a workload's arrivals that may be
    * dropped.
    */
-  static final double MAX_SHARE = 0.05;
+  private static final double MAX_SHARE = 0.05;
 
   /**
    * The limit per scenario if there is an overall error threshold, which can miss a rare scenario.
    */
-  static final double MAX_UNSEEN = 0.5;
+  private static final double MAX_UNSEEN = 0.3;
 
   /** The share of the users' time that may go to failures, or of their paced starts to drops. */
   private static final double MAX_LOST_TIME = 0.2;
@@ -52,6 +53,18 @@ record DefaultThresholds(Plan plan) {
     }
     defaults.add(Metric.slowdown().below(StepHistory.BEHIND));
     return defaults;
+  }
+
+  /** Tells whether a default is breached by too few failures to count. */
+  static boolean isChance(Threshold threshold, MetricReading reading, RunPlan plan) {
+    return reading.beyond() < ThresholdTracker.MIN_BEYOND
+        && switch (threshold.metric()) {
+          // Fixed iterations last until the last one ends, so one straggler can fill the time.
+          case Metric.FailedTime time ->
+              Selection.workload(plan, time.workload()).profile() instanceof Iterations;
+          case Metric.ErrorRate rate -> threshold.bound() >= MAX_UNSEEN && reading.value() < 1;
+          default -> false;
+        };
   }
 
   private Optional<Threshold> errorRate(String scenario) {

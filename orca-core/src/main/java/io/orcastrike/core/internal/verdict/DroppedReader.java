@@ -20,7 +20,7 @@ record DroppedReader(Optional<String> workload) implements MetricReader {
     sample.count = (double) sample.overflow + sample.lost;
     sample.total = sample.planned;
     sample.excused = sample.excusedOverflow + sample.lost;
-    sample.delayMicros = sample.excused > 0 ? lag.stalledDuring(Selector.ALL) : 0;
+
     if (breaches.isPresent() && sample.count > 0) {
       breaches.get().add(lag.second().number(), Sample.of(sample.count, sample.count));
     }

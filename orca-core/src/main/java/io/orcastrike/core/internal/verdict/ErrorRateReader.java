@@ -25,8 +25,9 @@ record ErrorRateReader(Selector of) implements MetricReader {
         Sample.of(failed, (double) failed + counts.count(Selection.series(of, Outcome.SUCCEEDED)));
     sample.load(counts.totals(Selection.workloadNames(plan, of), false), of, lag);
     if (failed > 0) {
-      sample.excused = Math.min(failed, lag.timeouts(of));
-      sample.delayMicros = sample.excused > 0 ? lag.stalledDuring(of) : 0;
+      sample.excused =
+          Math.min(failed, lag.timeouts(of) + lag.doubtful(Selection.series(of, Outcome.FAILED)));
+
       // Iterations that never finished are not a passing breach, although they end together.
       if (breaches.isPresent() && !counts.hasUnfinished()) {
         breaches.get().add(second.number(), Sample.of(failed, failed));

@@ -13,10 +13,15 @@ import java.util.stream.Collectors;
 
 /** Reads the share of a workload's user time that was spent in iterations that failed. */
 final class FailedTimeReader implements MetricReader {
+  /** A stall that takes this share of the load is a hang, even if the target answers in the end. */
+  private static final double HANG = 0.3;
+
   private final String workload;
+  private final StallDetector stalls;
   private long failures;
 
-  FailedTimeReader(String workload) {
+  FailedTimeReader(String workload, StallDetector stalls) {
+    this.stalls = stalls;
     this.workload = workload;
   }
 
@@ -36,9 +41,9 @@ final class FailedTimeReader implements MetricReader {
               : micros / 1e6;
       double seconds = Math.max(0, measured - afterLoad);
       sample.count += seconds * series.count();
-      sample.delayMicros =
-          Math.max(sample.delayMicros, lag.delay(Selection.of(series.key()), series.service()));
-      sample.excused += Math.min(seconds, sample.delayMicros / 1e6) * series.count();
+      long delay = lag.delay(Selection.of(series.key()), series.service().max());
+      double doubtful = seconds * lag.doubtful(series.key()::equals);
+      sample.excused += Math.max(doubtful, Math.min(seconds, delay / 1e6) * series.count());
       failures += series.count();
     }
     return sample;
@@ -51,7 +56,12 @@ final class FailedTimeReader implements MetricReader {
   @Override
   public Sample whole(Sample seconds, Measurements run) {
     Sample whole = new Sample().add(seconds);
-    whole.total = run.userSeconds(Selection.workload(run.plan(), workload));
+    Schedule schedule = Selection.workload(run.plan(), workload);
+    whole.total = run.userSeconds(schedule);
+    double stalled = stalls.seconds(run, schedule) / run.seconds(schedule);
+    if (stalled >= HANG) {
+      whole.count = Math.max(whole.count, whole.excused + stalled * whole.total);
+    }
     return whole;
   }
 

@@ -13,14 +13,16 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Bounds how much of a second's measurements the drones' own delays can explain. The bounds are
  * generous, because they only decide between a failed and an undecided threshold.
  *
  * @param maxLag delays up to this are ignored
+ * @param doubtful the failures at the end of a grace period that the drones may have caused
  */
-record GeneratorLag(Second second, Duration maxLag) {
+record GeneratorLag(Second second, Duration maxLag, Map<SeriesKey, Long> doubtful) {
   /** A delay can still show after this long, because the drone has to catch up. */
   private static final int AFTEREFFECT_SECONDS = 3;
 
@@ -53,13 +55,23 @@ record GeneratorLag(Second second, Duration maxLag) {
     return stalledDuring(longest(second.whole(), of));
   }
 
-  /** Returns by how many microseconds the drones may have lengthened each of these times. */
-  long delay(Selector of, Distribution micros) {
+  /**
+   * Returns by how many microseconds the drones may have lengthened each time up to the given one.
+   */
+  long delay(Selector of, long longestMicros) {
     if (of.step().isPresent()) {
-      return wakeUps(during(micros.max()), 1);
+      return wakeUps(during(longestMicros), 1);
     }
-    DelayHistory.Delay delay = during(Math.max(micros.max(), longest(second.counts(), of)));
+    DelayHistory.Delay delay = during(Math.max(longestMicros, longest(second.counts(), of)));
     return delay.start() + (delay.stalled() == 0 ? 0 : wakeUps(delay, steps(of)));
+  }
+
+  /** Returns how many of the selected iterations or steps that never finished are in doubt. */
+  long doubtful(Predicate<SeriesKey> selected) {
+    return doubtful.entrySet().stream()
+        .filter(each -> selected.test(each.getKey()))
+        .mapToLong(Map.Entry::getValue)
+        .sum();
   }
 
   /** Returns how many of the selected failures may be timeouts that the drones caused. */
@@ -83,7 +95,8 @@ record GeneratorLag(Second second, Duration maxLag) {
     Distribution micros =
         second.counts().judged(key -> key.isIteration() && of.covers(key.scenario()));
     DelayHistory.Delay delay = during(longest(second.whole(), of));
-    double longer = micros.isEmpty() ? 1 : delay(iterations, micros) / Math.max(1, micros.mean());
+    double longer =
+        micros.isEmpty() ? 1 : delay(iterations, micros.max()) / Math.max(1, micros.mean());
     double share =
         Math.max(delay.start(), delay.wakeUp()) / 1e6 + Math.min(longer, delay.stalled() / 1e6);
     return Math.min(dropped, Math.max(dropped, load.planned()) * share);

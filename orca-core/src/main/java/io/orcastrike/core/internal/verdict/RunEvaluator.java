@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Selector;
@@ -32,6 +31,7 @@ public final class RunEvaluator {
 
   private final Duration maxLag;
   private final Slowdowns slowdowns = new Slowdowns();
+  private final UnfinishedRule unfinished = new UnfinishedRule();
   private final StallDetector stalls = new StallDetector();
   private final List<ThresholdTracker> thresholds;
   private final List<ThresholdTracker> defaults;
@@ -67,7 +67,7 @@ public final class RunEvaluator {
           case Metric.ErrorRate errorRate -> new ErrorRateReader(errorRate.of());
           case Metric.CheckRate checkRate -> new CheckRateReader(checkRate.check());
           case Metric.Dropped dropped -> new DroppedReader(dropped.workload());
-          case Metric.FailedTime failedTime -> new FailedTimeReader(failedTime.workload());
+          case Metric.FailedTime failedTime -> new FailedTimeReader(failedTime.workload(), stalls);
           case Metric.Slowdown slowdown -> SlowdownReader.of(slowdowns, slowdown.of());
           case Metric.Throughput throughput -> new TotalReader(threshold, slowdowns);
           case Metric.Counter counter -> new TotalReader(threshold, slowdowns);
@@ -77,7 +77,7 @@ public final class RunEvaluator {
 
   /** Returns how many of the iterations that were cut off in a second failed. */
   public long failed(RunPlan plan, Unfinished iterations, Second second) {
-    return UnfinishedRule.failed(plan, iterations, new GeneratorLag(second, maxLag));
+    return unfinished.failed(plan, iterations, new GeneratorLag(second, maxLag, Map.of()));
   }
 
   /**
@@ -86,7 +86,8 @@ public final class RunEvaluator {
    * @param plan the plan with steering applied
    */
   public void add(RunPlan plan, Second second) {
-    GeneratorLag lag = new GeneratorLag(second, maxLag);
+    GeneratorLag lag = new GeneratorLag(second, maxLag, unfinished.takeDoubtful());
+    unfinished.add(lag);
     slowdowns.add(plan, lag);
     stalls.add(lag);
     mostSucceed.add(plan, lag);
@@ -121,18 +122,17 @@ public final class RunEvaluator {
   private static Optional<ThresholdResult> defaultResult(
       ThresholdTracker tracker, Measurements run, long missing) {
     ThresholdResult result = tracker.result(run, missing);
-    Metric metric = tracker.threshold().metric();
     boolean isLeftOut =
         switch (result.state()) {
           case NO_DATA -> true; // a rare scenario may have none
-          case PASSED ->
-              metric instanceof Metric.ErrorRate && result.bound() >= DefaultThresholds.MAX_UNSEEN;
-          // Fixed iterations last until the last one ends, so one straggler can fill the time.
+          case PASSED -> false;
           case FAILED, UNDECIDED, INCONCLUSIVE ->
-              metric instanceof Metric.FailedTime failedTime
-                  && Selection.workload(run.plan(), failedTime.workload()).profile()
-                      instanceof Iterations
-                  && tracker.reading(run).orElseThrow().beyond() < ThresholdTracker.MIN_BEYOND;
+              tracker
+                  .reading(run)
+                  .filter(
+                      reading ->
+                          DefaultThresholds.isChance(tracker.threshold(), reading, run.plan()))
+                  .isPresent();
         };
     return isLeftOut ? Optional.empty() : Optional.of(result);
   }

@@ -41,7 +41,7 @@ final class Sample {
   /** For how long the drones stalled in these seconds. */
   long stalledMicros;
 
-  /** The longest delay of the drones that can have affected one of these seconds. */
+  /** The longest stall of the drones that can have affected one of these seconds. */
   long delayMicros;
 
   static Sample of(double count, double total) {

@@ -49,7 +49,9 @@ final class Slowdowns {
       if (!key.isPart() && series.pausedMicros() == 0) {
         Distribution micros = second.counts().judged(key::equals);
         long delay =
-            micros.max() > StepHistory.FLOOR_MICROS ? lag.delay(Selection.of(key), micros) : 0;
+            micros.max() > StepHistory.FLOOR_MICROS
+                ? lag.delay(Selection.of(key), micros.max())
+                : 0;
         histories.computeIfAbsent(key, unused -> new StepHistory()).add(second, micros, delay);
       }
     }
@@ -109,13 +111,19 @@ final class Slowdowns {
         workloads(run, of),
         workload -> {
           Predicate<SeriesKey> its = key -> key.workload().equals(workload);
+          long count = run.whole().count(its.and(didNotFail));
+          // What was served may include a queue that was left from the warm-up.
           return fellBehind(its.and(key -> of.covers(key.scenario())))
-              ? served.entrySet().stream()
-                  .filter(each -> its.and(succeeded).test(each.getKey()))
-                  .mapToLong(Map.Entry::getValue)
-                  .sum()
-              : run.whole().count(its.and(didNotFail));
+              ? Math.min(count, served(its.and(succeeded)))
+              : count;
         });
+  }
+
+  private long served(Predicate<SeriesKey> selected) {
+    return served.entrySet().stream()
+        .filter(each -> selected.test(each.getKey()))
+        .mapToLong(Map.Entry::getValue)
+        .sum();
   }
 
   private boolean fellBehind(Predicate<SeriesKey> steps) {

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.core.load.Schedule;
 import io.orcastrike.core.metrics.Second;
 import io.orcastrike.core.metrics.SeriesCount;
 import io.orcastrike.report.Outcome;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Finds the longest time in which a workload's calls were waiting and none finished. A closed
@@ -49,12 +51,29 @@ final class StallDetector {
         longest.merge(key.workload(), stall, (a, b) -> a.seconds() >= b.seconds() ? a : b);
       }
     }
-    finished.forEach(series -> lastFinished.put(series.key().workload(), second.end()));
+    finished.stream()
+        .filter(series -> Selection.isStep(series.key()))
+        .forEach(series -> lastFinished.put(series.key().workload(), second.end()));
+  }
+
+  /** Returns how many seconds of a workload's load its longest stall took. */
+  double seconds(Measurements run, Schedule workload) {
+    return unusual(run)
+        .filter(
+            stall ->
+                stall.step.workload().equals(workload.workload().name())
+                    && stall.step.outcome() == Outcome.SUCCEEDED)
+        .mapToDouble(stall -> Math.min(stall.to, workload.end() / 1e9) - stall.from)
+        .sum();
+  }
+
+  private Stream<Stall> unusual(Measurements run) {
+    return longest.values().stream()
+        .filter(stall -> stall.seconds() * 1e6 > UNUSUAL * (double) fast(run, stall.step));
   }
 
   List<String> warnings(Measurements run) {
-    return longest.values().stream()
-        .filter(stall -> stall.seconds() * 1e6 > UNUSUAL * (double) fast(run, stall.step))
+    return unusual(run)
         .map(
             stall ->
                 "workload \"%s\" stalled: nothing finished from %s to %s, while %s waited for an answer"

@@ -76,11 +76,10 @@ final class StatisticReader implements MetricReader {
     Sample sample = sample(micros);
     sample.load(second.counts().totals(Selection.workloadNames(plan, of), false), of, lag);
     if (statistic instanceof Statistic.Mean && !micros.isEmpty()) {
-      sample.delayMicros = lag.delay(of, micros);
-      sample.excused = Math.min(sample.total, (double) sample.delayMicros * micros.count());
+      sample.excused =
+          Math.min(sample.total, (double) lag.delay(of, micros.max()) * micros.count());
     } else if (sample.count > 0) {
-      sample.delayMicros = lag.delay(of, micros);
-      sample.excused = sample.count - micros.countFrom(limit + sample.delayMicros);
+      sample.excused = sample.count - micros.countFrom(limit + lag.delay(of, micros.max()));
     }
     if (breaches.isPresent() && sample.count + sample.overflow > 0) {
       for (Distribution.Bucket slow : micros.buckets()) {

@@ -9,7 +9,6 @@ import io.orcastrike.report.ThresholdResult.State;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
@@ -90,7 +89,7 @@ final class ThresholdTracker {
     Collection<Sample> breaches = worstSeconds.takeLatest();
     // Calls that crossed the bound in several seconds and end in one show a breach that began
     // earlier.
-    long began = second.end() - (window > 0 ? Math.max(0, breaches.size() - 1) : 0);
+    long began = second.end() - (window > 0 ? Math.max(0, breaches.size() - 1L) : 0);
     seconds.add(sample);
     Optional<Sample> evaluated =
         window > 0 ? slide(plan, second, sample, Sample.sum(breaches.stream())) : runSoFar();
@@ -210,10 +209,9 @@ final class ThresholdTracker {
 
   private String explain(State state, double observed, Sample whole, Measurements run) {
     if (state == State.UNDECIDED) {
-      return whole.delayMicros < 1_000
-          ? "the generator was late"
-          : String.format(
-              Locale.ROOT, "generator lag may have added up to %,d ms", whole.delayMicros / 1_000);
+      return passes(observed)
+          ? "iterations that the generator dropped could change it"
+          : "generator lag could explain it";
     }
     if (Double.isInfinite(observed)) {
       return "iterations were dropped because too many were running, and count as slower than any"

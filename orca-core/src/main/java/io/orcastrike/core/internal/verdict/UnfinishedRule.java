@@ -2,36 +2,89 @@ package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.core.load.RunPlan;
 import io.orcastrike.core.load.Schedule;
+import io.orcastrike.core.metrics.MetricsAggregator;
+import io.orcastrike.core.metrics.SeriesCount;
 import io.orcastrike.core.metrics.Unfinished;
+import io.orcastrike.report.Distribution;
+import io.orcastrike.report.Outcome;
 import io.orcastrike.report.SeriesKey;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Decides whether iterations that were cut off at the end of the grace period failed. Time in which
- * the drones stalled does not count against them.
+ * Decides whether iterations that were cut off at the end of the grace period failed. Where the
+ * drones' delays leave that in doubt, they count as failures that the drones may have caused.
+ *
+ * <p>Used by one thread at a time.
  */
 final class UnfinishedRule {
   /** An iteration is overdue once it is this many times older than the slowest success. */
   private static final int OVERDUE = 3;
 
-  private UnfinishedRule() {}
+  /** By workload and scenario, the slowest success without the drones' delays, in microseconds. */
+  private final Map<List<String>, Long> slowestWithoutLag = new HashMap<>();
+
+  private Map<SeriesKey, Long> doubtful = new HashMap<>();
+
+  /** Notes the successes of a second. */
+  void add(GeneratorLag lag) {
+    MetricsAggregator counts = lag.second().counts();
+    for (SeriesCount series : counts.counts()) {
+      SeriesKey key = series.key();
+      if (key.isIteration() && key.outcome() == Outcome.SUCCEEDED) {
+        long micros = slowest(counts, key).orElse(0);
+        slowestWithoutLag.merge(
+            scenario(key), micros - lag.delay(Selection.of(key), micros), Math::max);
+      }
+    }
+  }
 
   /** Returns how many of the iterations failed. The others were interrupted. */
-  static long failed(RunPlan plan, Unfinished iterations, GeneratorLag lag) {
+  long failed(RunPlan plan, Unfinished iterations, GeneratorLag lag) {
+    add(lag);
     SeriesKey key = iterations.iterations().key();
     Schedule workload = Selection.workload(plan, key.workload());
     long grace = workload.profile().bounds().grace().toNanos() / 1_000;
-    if (!iterations.step().isEmpty() && lag.stalledDuring(grace) < grace / 2) {
-      return iterations.count();
-    }
-    OptionalLong slowest =
-        lag.second()
-            .whole()
-            .longestSuccess(
-                (name, scenario) -> name.equals(key.workload()) && scenario.equals(key.scenario()));
+    Distribution ages = iterations.ages();
+    OptionalLong slowest = slowest(lag.second().whole(), key);
     // Without any success, those are overdue that began in the first half of the load.
     long load = Math.min(workload.end() / 1_000, lag.second().end() * 1_000_000L - grace);
     long limit = slowest.isPresent() ? OVERDUE * slowest.getAsLong() : load / 2 + grace;
-    return iterations.ages().countFrom(limit + lag.stalledDuring(iterations.ages().max()));
+    Long withoutLag = slowestWithoutLag.get(scenario(key));
+    long failed =
+        ages.countFrom(withoutLag == null ? limit : Math.max(grace, OVERDUE * withoutLag));
+    failed = Math.max(failed, ages.countFrom(limit));
+    long certain = ages.countFrom(limit + lag.stalledDuring(ages.max()));
+    if (!iterations.step().isEmpty() && grace > 0) {
+      failed = iterations.count();
+      certain =
+          lag.delay(Selection.of(key.withStep(iterations.step())), grace) < grace / 2
+              ? failed
+              : certain;
+      doubtful.merge(
+          key.withStep(iterations.step()).with(Outcome.FAILED, key.warmUp()),
+          failed - certain,
+          Long::sum);
+    }
+    doubtful.merge(key.with(Outcome.FAILED, key.warmUp()), failed - certain, Long::sum);
+    return failed;
+  }
+
+  /** Returns the failures since the last call that the drones may have caused, by series. */
+  Map<SeriesKey, Long> takeDoubtful() {
+    Map<SeriesKey, Long> taken = doubtful;
+    doubtful = new HashMap<>();
+    return taken;
+  }
+
+  private static OptionalLong slowest(MetricsAggregator counts, SeriesKey key) {
+    return counts.longestSuccess(
+        (workload, scenario) -> List.of(workload, scenario).equals(scenario(key)));
+  }
+
+  private static List<String> scenario(SeriesKey key) {
+    return List.of(key.workload(), key.scenario());
   }
 }

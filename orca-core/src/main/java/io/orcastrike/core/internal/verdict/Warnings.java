@@ -4,6 +4,7 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Workload;
 import io.orcastrike.report.Distribution;
+import io.orcastrike.report.Outcome;
 import io.orcastrike.report.SeriesKey;
 import io.orcastrike.report.Totals;
 import java.util.ArrayList;
@@ -24,13 +25,18 @@ final class Warnings {
   /** Returns a warning if most of the steps' time was spent in the client's own pool. */
   static Optional<String> poolWait(Measurements run) {
     double waited = micros(run, key -> key.step().endsWith(Iteration.PART + Iteration.POOL_WAIT));
-    double all = micros(run, Selection::isStep);
+    // A step that was cut off did not report its wait.
+    boolean failuresCount = !run.whole().hasUnfinished();
+    double all =
+        micros(
+            run,
+            key -> Selection.isStep(key) && (key.outcome() == Outcome.SUCCEEDED || failuresCount));
     return waited * 2 > all && all > 0
         ? Optional.of(
             String.format(
                 Locale.ROOT,
-                "%.0f %% of the time was spent waiting for one of Orca's own connections, not for"
-                    + " the target; raise sharedConnections or connectionsPerUser",
+                "%.0f %% of the time was spent waiting for one of Orca's own connections;"
+                    + " raise sharedConnections or connectionsPerUser",
                 Math.min(100, 100 * waited / all)))
         : Optional.empty();
   }

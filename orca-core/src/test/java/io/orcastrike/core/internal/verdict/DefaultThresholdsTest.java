@@ -51,7 +51,7 @@ class DefaultThresholdsTest {
   @Test
   void letNoScenarioOrWorkloadHideBehindAnOverallThreshold() {
     assertThat(defaults(Slices.plan(Metric.errorRate().below(0.01))))
-        .startsWith("errorRate(a) < 50 %", "errorRate(b) < 50 %", "errorRate(c) < 50 %");
+        .startsWith("errorRate(a) < 30 %", "errorRate(b) < 30 %", "errorRate(c) < 30 %");
     assertThat(defaults(Slices.plan(Metric.errorRate().below(0.8))))
         .contains("errorRate(a) < 80 %");
     assertThat(defaults(Slices.plan(Metric.dropped().below(0.9))))
@@ -165,7 +165,7 @@ class DefaultThresholdsTest {
     assertThat(run.result("slowdown").observed().orElseThrow()).isCloseTo(3 / 0.5, within(0.12));
     assertThat(run.result("slowdown").explanation())
         .isEqualTo(
-            "step \"pay\" of \"a\" slowed to 3.0 s; from 00:30 to 01:00 the target served 9.0/s of"
+            "step \"pay\" of \"a\" slowed to 3.0 s; from 00:30 to 00:59 the target served 9.0/s of"
                 + " 10.0/s");
     assertThat(run.report().rates().throughput()).isEqualTo(570.0 / 60);
   }

@@ -200,7 +200,7 @@ class MetricValuesTest {
     assertMillis(Metric.p95(), 212);
     assertThat(run(between).result())
         .returns(State.UNDECIDED, ThresholdResult::state)
-        .returns("generator lag may have added up to 120 ms", ThresholdResult::explanation);
+        .returns("generator lag could explain it", ThresholdResult::explanation);
     assertThat(new ScriptedRun(Slices.plan(between), 1, ofMillis(70)).second(content).state())
         .isEqualTo(State.FAILED);
   }

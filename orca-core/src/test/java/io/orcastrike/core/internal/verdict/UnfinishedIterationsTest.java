@@ -10,6 +10,7 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.core.metrics.Slices;
 import io.orcastrike.report.ErrorGroup;
 import io.orcastrike.report.RunReport;
+import io.orcastrike.report.ThresholdResult;
 import io.orcastrike.report.Totals;
 import io.orcastrike.report.TotalsBuilder;
 import io.orcastrike.report.Verdict;
@@ -101,7 +102,18 @@ class UnfinishedIterationsTest {
             .seconds(4, s -> s.late(2_000))
             .second(s -> s.unfinished("pay", 9, 5_500));
 
-    assertCounts(run, 0, 9);
+    assertCounts(run, 9, 0);
+    assertThat(run.verdict()).isEqualTo(Verdict.INVALID);
+    assertThat(run.report().thresholds().getFirst().state())
+        .isEqualTo(ThresholdResult.State.UNDECIDED);
+  }
+
+  @Test
+  void doesNotPassAHangBecauseTheDroneWasBrieflyLate() {
+    ScriptedRun run = afterSuccessesOf(1_000).second(s -> s.unfinished("pay", 40, 6_000).late(400));
+
+    assertCounts(run, 40, 0);
+    assertThat(run.result("errorRate").state()).isEqualTo(ThresholdResult.State.FAILED);
   }
 
   @Test

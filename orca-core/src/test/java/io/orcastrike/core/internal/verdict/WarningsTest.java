@@ -33,8 +33,8 @@ class WarningsTest {
     assertThat(poolWait(80).reasons())
         .isEqualTo(poolWait(80).warnings())
         .containsExactly(
-            "80 % of the time was spent waiting for one of Orca's own connections, not for the"
-                + " target; raise sharedConnections or connectionsPerUser");
+            "80 % of the time was spent waiting for one of Orca's own connections;"
+                + " raise sharedConnections or connectionsPerUser");
   }
 
   @Test
@@ -74,19 +74,25 @@ class WarningsTest {
         .seconds(10, s -> s.iterations(10, 0, normalMillis).step("get", 10, 0, normalMillis))
         .seconds(seconds, s -> s.late(lateMillis))
         .second(s -> s.iterations(10, 0, millis).step("get", 10, 0, millis))
+        .seconds(10, s -> s.iterations(10, 0, normalMillis).step("get", 10, 0, normalMillis))
         .report();
   }
 
   @Test
   void warnsBesideTheVerdictOfALongStall() {
-    RunReport report = stall(100, 20, 0);
+    RunReport report = stall(100, 6, 0);
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(report.reasons())
         .isEqualTo(report.warnings())
         .containsExactly(
-            "workload \"load\" stalled: nothing finished from 00:10 to 00:30, while step \"get\" of"
+            "workload \"load\" stalled: nothing finished from 00:10 to 00:16, while step \"get\" of"
                 + " \"a\" waited for an answer");
+  }
+
+  @Test
+  void failsAStallThatTakesAThirdOfTheLoad() {
+    assertThat(stall(100, 11, 0).reasons().getFirst()).contains("failedTime");
   }
 
   @Test

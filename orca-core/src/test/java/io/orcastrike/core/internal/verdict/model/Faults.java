@@ -72,7 +72,15 @@ final class Faults {
                       FOR_EVER,
                       0,
                       0);
-          case 5 -> new Fault(Fault.Type.OUTAGE, one, step.name(), 0, FOR_EVER, 0, 0);
+          case 5 ->
+              new Fault(
+                  Fault.Type.OUTAGE,
+                  one,
+                  step.name(),
+                  step.share() == 1 && random.nextBoolean() ? late : 0,
+                  FOR_EVER,
+                  0,
+                  0);
           case 6 ->
               step.kind() != Design.Kind.CHECKED
                   ? null
@@ -89,11 +97,9 @@ final class Faults {
                       0,
                       random.nextDouble(0.2, 0.7));
           case 9 ->
-              !load.hasArrivals()
-                  ? null
-                  : random.nextBoolean()
-                      ? new Fault(Fault.Type.STALL, all, "", from, from + length, 0, 0)
-                      : new Fault(Fault.Type.STALL, all, "", 0, FOR_EVER, period, 0);
+              random.nextBoolean()
+                  ? new Fault(Fault.Type.STALL, all, "", from, from + length, 0, 0)
+                  : new Fault(Fault.Type.STALL, all, "", 0, FOR_EVER, period, 0);
           default ->
               !load.hasArrivals() || load == design.loads().getFirst()
                   ? null

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 public final class Judge {
   private static final Pattern IMPOSSIBLE =
       Pattern.compile(
-          "(?<![\\w-])-\\d|NaN|Infinity|null|(?<![\\d.])(10[1-9]|1[1-9]\\d|[2-9]\\d\\d)\\W?%");
+          "(?<![\\w-])-\\d|NaN|Infinity|null|(?<!margin"
+              + " )(?<![\\d.])(10[1-9]|1[1-9]\\d|[2-9]\\d\\d)\\W?%");
   private static final Pattern BROKEN_BY_ITS_BOUND =
       Pattern.compile(
           "[<>] ([\\d.]+(?: ?(?:ms|%|/s))?) (?:.* )?was broken: \\1(;|$)", Pattern.MULTILINE);
@@ -119,7 +120,7 @@ public final class Judge {
     if (run.family() == ModelRun.Family.DISTURBED) {
       return Optional.empty();
     }
-    return switch (random.nextInt(run.family() == ModelRun.Family.BROKEN ? 3 : 4)) {
+    return switch (random.nextInt(4)) {
       case 0 -> {
         int drones = run.design().drones() == 1 ? 2 : 1;
         Verdict other = run.report(drones, Mistake.NONE).verdict();
@@ -132,8 +133,16 @@ public final class Judge {
           report.verdict() == Verdict.FAILED
               ? checkAddedThreshold(run, report, random)
               : Optional.empty();
-      default -> Optional.empty();
+      default ->
+          run.family() == ModelRun.Family.BROKEN ? checkDisturbed(run, random) : Optional.empty();
     };
+  }
+
+  /** A late generator must not hide a broken target. */
+  private static Optional<String> checkDisturbed(ModelRun run, RandomGenerator random) {
+    Disturbance generator = Disturbance.draw(random, run.design());
+    return problemIf(
+        run.with(generator).report().verdict() == Verdict.PASSED, "it passes with " + generator);
   }
 
   private static Optional<String> checkLongerFault(ModelRun run, RandomGenerator random) {

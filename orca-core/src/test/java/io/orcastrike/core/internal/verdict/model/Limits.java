@@ -4,6 +4,7 @@ import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.Users;
 import io.orcastrike.report.Outcome;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,7 @@ final class Limits {
     double all = trips.stream().mapToDouble(trip -> measuredSeconds(design, trip)).sum();
     double lost =
         trips.stream()
-            .filter(Limits::wentWrong)
+            .filter(trip -> wentWrong(trip) || straggled(trip))
             .mapToDouble(trip -> measuredSeconds(design, trip))
             .sum();
     long dropped = history.drops().stream().filter(drop -> drop.load() == load).count();
@@ -147,18 +148,37 @@ final class Limits {
       // A step that is caught, or whose retries outlast the fault, must fail throughout.
       case OUTAGE, TIMEOUTS ->
           isThroughout
-              || history
-                          .measured()
-                          .filter(History.Trip::wasStruck)
-                          .filter(trip -> trip.outcome == Outcome.SUCCEEDED)
-                          .count()
-                      * 4
-                  <= history.measured().filter(History.Trip::wasStruck).count();
+              || (failsAThird(run)
+                  && history
+                              .measured()
+                              .filter(History.Trip::wasStruck)
+                              .filter(trip -> trip.outcome == Outcome.SUCCEEDED)
+                              .count()
+                          * 4
+                      <= history.measured().filter(History.Trip::wasStruck).count());
       case HANG, WRONG_ANSWERS -> true;
       case LOST_JOBS -> history.measured().filter(History.Trip::wasStruck).count() >= MIN_STRUCK;
       case SLOW -> history.drops().size() >= MIN_STRUCK;
-      case OVERLOAD, STALL -> isTooSlow(run);
+      case OVERLOAD -> isTooSlow(run);
+      case STALL ->
+          design.loads().stream().anyMatch(Design.Load::hasArrivals)
+              ? isTooSlow(run)
+              : isClearStall(run, longest);
     };
+  }
+
+  /**
+   * With users, a stall leaves only a few slow calls. It shows if it is a single one, far longer
+   * than a visit and than the second to which its ends are known, and begins after the warm-up.
+   */
+  private static boolean isClearStall(ModelRun run, double longest) {
+    double seconds = run.fault().to() - run.fault().from();
+    return run.fault().period() == 0
+        && run.fault().from() > run.design().warmUp() + longest
+        && seconds - longest - 2 >= Math.max(6, run.design().measured() / 3.0)
+        && seconds >= 20 * longest
+        && run.design().loads().stream()
+            .anyMatch(load -> load.profile() instanceof Users users && users.pacing().isZero());
   }
 
   /**
@@ -191,6 +211,18 @@ final class Limits {
             || before >= Math.max(2 * MIN_STRUCK, calls.size() / 8));
   }
 
+  /** A fault of one step must strike a third of its scenario's iterations, not only of the time. */
+  private static boolean failsAThird(ModelRun run) {
+    String step = run.fault().culprit();
+    List<History.Trip> trips =
+        run.history()
+            .measured()
+            .filter(trip -> trip.visit.steps().stream().anyMatch(each -> each.name().equals(step)))
+            .toList();
+    return 3 * trips.stream().filter(trip -> trip.outcome == Outcome.FAILED).count()
+        >= trips.size();
+  }
+
   private static boolean isClearlyBroken(Threshold threshold, ModelRun run) {
     Metric.Latency latency = (Metric.Latency) threshold.metric();
     List<Thresholds.Value> values =
@@ -209,6 +241,12 @@ final class Limits {
         };
     return slow.size() >= Math.max(MIN_STRUCK, needed * values.size())
         && seconds >= 3 * threshold.holdingFor().toSeconds();
+  }
+
+  /** A straggler that holds up the only user looks like a hang. */
+  private static boolean straggled(History.Trip trip) {
+    return trip.calls.stream()
+        .anyMatch(call -> !call.struck() && call.seconds() > 2 * call.step().seconds() + 1);
   }
 
   private static boolean wentWrong(History.Trip trip) {

@@ -69,7 +69,7 @@ public record ModelRun(
     }
     Design design = faulty.get().design();
     Fault fault = faulty.get().fault();
-    TargetModel.Quirks quirks = TargetModel.Quirks.draw(random, design);
+    TargetModel.Quirks quirks = TargetModel.Quirks.draw(random);
     History healthy = TargetModel.run(design, quirks, Fault.NONE, Disturbance.NONE, seed);
     if (!Limits.isHealthy(design, healthy)) {
       return Optional.empty();
@@ -133,6 +133,10 @@ public record ModelRun(
     History changed = TargetModel.run(design, quirks, other, Disturbance.NONE, seed);
     return new ModelRun(
         seed, family, design, quirks, thresholds, other, generator, changed, healthy);
+  }
+
+  ModelRun with(Disturbance other) {
+    return new ModelRun(seed, family, design, quirks, thresholds, fault, other, history, healthy);
   }
 
   ModelRun with(Threshold added) {

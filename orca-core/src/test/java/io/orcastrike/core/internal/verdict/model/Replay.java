@@ -279,6 +279,7 @@ final class Replay {
           response,
           service,
           nanos(trip.paused),
+          nanos(last.end() - trip.start),
           isStuck ? last.step().name() : "",
           nanos(last.seconds()));
     }

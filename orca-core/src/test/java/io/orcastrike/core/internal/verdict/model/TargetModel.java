@@ -43,16 +43,16 @@ final class TargetModel {
    * What a healthy target does that is not perfect.
    *
    * @param errors the share of calls that fail, and of checks
-   * @param stragglerAt when one call takes much longer
+   * @param stragglerAt the iteration in which one call takes much longer; -1 for none
    * @param straggler how much longer, in seconds
    * @param timeout after how many times its normal length the client gives up on a call, if the
    *     generator was held up
    */
-  record Quirks(double errors, double stragglerAt, double straggler, double timeout) {
-    static Quirks draw(RandomGenerator random, Design design) {
+  record Quirks(double errors, long stragglerAt, double straggler, double timeout) {
+    static Quirks draw(RandomGenerator random) {
       return new Quirks(
           Design.pick(random, 0.0, 0.0, 0.0005, 0.003),
-          random.nextInt(4) == 0 ? random.nextDouble(design.seconds()) : NEVER,
+          random.nextInt(4) == 0 ? (long) Design.logUniform(random, 1, 2_000) : -1,
           Design.pick(random, 2.0, 10.0, 60.0, NEVER),
           Design.pick(random, 10.0, NEVER));
     }
@@ -253,7 +253,9 @@ final class TargetModel {
       boolean isRight =
           random.nextDouble() >= quirks.errors
               && !(struck && fault.type() == Fault.Type.WRONG_ANSWERS);
-      if (now >= quirks.stragglerAt && !hasStraggled && trip.load == design.loads().getFirst()) {
+      if (trip.number == quirks.stragglerAt
+          && !hasStraggled
+          && trip.load == design.loads().getFirst()) {
         hasStraggled = true;
         seconds += quirks.straggler;
       }
