@@ -67,18 +67,18 @@
             </goals>
             <configuration>
               <includes>
-                <include>io/orcastrike/core/protocol/sim/**</include>
+                <include>io/orcastrike/core/internal/protocol/sim/**</include>
                 <include>io/orcastrike/core/internal/verdict/model/**</include>
-                <include>io/orcastrike/core/load/SimulatedLoad*</include>
+                <include>io/orcastrike/core/internal/load/SimulatedLoad*</include>
                 <include>io/orcastrike/core/RandomCases*</include>
                 <include>io/orcastrike/core/Script*</include>
                 <include>io/orcastrike/core/Threads*</include>
-                <include>io/orcastrike/core/leader/NotedRecordSink*</include>
-                <include>io/orcastrike/core/protocol/CodecFuzz.class</include>
-                <include>io/orcastrike/core/protocol/HostileBytes.class</include>
-                <include>io/orcastrike/core/protocol/HostileDistributions.class</include>
-                <include>io/orcastrike/core/protocol/Messages.class</include>
-                <include>io/orcastrike/core/protocol/Slices.class</include>
+                <include>io/orcastrike/core/internal/leader/NotedRecordSink*</include>
+                <include>io/orcastrike/core/internal/protocol/CodecFuzz.class</include>
+                <include>io/orcastrike/core/internal/protocol/HostileBytes.class</include>
+                <include>io/orcastrike/core/internal/protocol/HostileDistributions.class</include>
+                <include>io/orcastrike/core/internal/protocol/Messages.class</include>
+                <include>io/orcastrike/core/internal/protocol/Slices.class</include>
               </includes>
             </configuration>
           </execution>

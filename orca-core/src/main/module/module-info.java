@@ -12,22 +12,23 @@ module io.orcastrike.core {
   requires static org.jspecify;
 
   exports io.orcastrike.core;
-  exports io.orcastrike.core.bundle;
+  exports io.orcastrike.core.config;
+  exports io.orcastrike.core.internal.bundle;
   exports io.orcastrike.core.transport;
-  exports io.orcastrike.report;
+  exports io.orcastrike.result;
   exports io.orcastrike.spi;
-  exports io.orcastrike.core.protocol to
+  exports io.orcastrike.core.internal.protocol to
       io.orcastrike.report, io.orcastrike.testkit;
 
   // The codec, and what writes results, read records by reflection.
-  opens io.orcastrike.core to
+  opens io.orcastrike.core.config to
       com.fasterxml.jackson.databind;
-  opens io.orcastrike.core.load to
+  opens io.orcastrike.core.internal.load to
       com.fasterxml.jackson.databind;
-  opens io.orcastrike.core.metrics to
+  opens io.orcastrike.core.internal.metrics to
       com.fasterxml.jackson.databind;
-  opens io.orcastrike.core.protocol to
+  opens io.orcastrike.core.internal.protocol to
       com.fasterxml.jackson.databind;
-  opens io.orcastrike.report to
+  opens io.orcastrike.result to
       com.fasterxml.jackson.databind;
 }

@@ -3,10 +3,10 @@ package io.orcastrike.benchmarks;
 import static io.orcastrike.api.LoadProfile.iterations;
 
 import io.orcastrike.api.Iteration;
-import io.orcastrike.core.drone.DroneLoad;
-import io.orcastrike.core.load.RunPlan;
-import io.orcastrike.core.recorder.MetricsRecorder;
-import io.orcastrike.report.DroneHealth;
+import io.orcastrike.core.internal.drone.DroneLoad;
+import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.recorder.MetricsRecorder;
+import io.orcastrike.result.DroneHealth;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;

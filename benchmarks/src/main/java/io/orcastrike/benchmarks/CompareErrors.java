@@ -1,9 +1,9 @@
 package io.orcastrike.benchmarks;
 
-import io.orcastrike.report.RunReport;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.compare.RunComparer;
+import io.orcastrike.result.RunReport;
 import java.util.List;
 
 /**
@@ -34,9 +34,9 @@ public final class CompareErrors {
     show(pairs, "equal, of 20 steps", many, many);
     show(pairs, "all twice as slow", usual, new KnownTarget(1).slower(2));
     show(pairs, "the slowest tenth twice as slow", usual, new KnownTarget(1).tail(2));
-    show(pairs, "the slowest tenth 15 % slower", usual, new KnownTarget(1).tail(1.15));
-    show(pairs, "one step of 20 30 % slower", many, new KnownTarget(20).slowStep(1.3));
-    show(pairs, "a leak: 1 % slower each second", usual, new KnownTarget(1).leak(0.01));
+    show(pairs, "the slowest tenth 15% slower", usual, new KnownTarget(1).tail(1.15));
+    show(pairs, "one step of 20 30% slower", many, new KnownTarget(20).slowStep(1.3));
+    show(pairs, "a leak: 1% slower each second", usual, new KnownTarget(1).leak(0.01));
     show(
         pairs,
         "slots that saturate: 50 to 400 ms",

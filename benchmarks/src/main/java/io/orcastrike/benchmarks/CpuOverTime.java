@@ -1,7 +1,7 @@
 package io.orcastrike.benchmarks;
 
-import io.orcastrike.report.Progress;
-import io.orcastrike.report.RunReport;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.time.Duration;
 

@@ -1,12 +1,12 @@
 package io.orcastrike.benchmarks;
 
-import io.orcastrike.core.metrics.CountAggregator;
-import io.orcastrike.core.metrics.MetricsSnapshot;
-import io.orcastrike.core.protocol.Codec;
-import io.orcastrike.core.protocol.Message;
-import io.orcastrike.core.recorder.MetricsRecorder;
-import io.orcastrike.report.DroneHealth;
-import io.orcastrike.report.SeriesStats;
+import io.orcastrike.core.internal.metrics.CountAggregator;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.protocol.Codec;
+import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.recorder.MetricsRecorder;
+import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.SeriesStats;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Locale;
@@ -65,7 +65,7 @@ public final class DroneSlices {
     }
     return String.format(
         Locale.ROOT,
-        "%6s %8s %8s %8.0f %8.0f %7.2f %%",
+        "%6s %8s %8s %8.0f %8.0f %7.2f%%",
         series,
         bytes / seconds,
         times / seconds,

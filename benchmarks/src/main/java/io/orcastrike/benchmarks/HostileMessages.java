@@ -1,6 +1,6 @@
 package io.orcastrike.benchmarks;
 
-import io.orcastrike.core.protocol.CodecFuzz;
+import io.orcastrike.core.internal.protocol.CodecFuzz;
 
 /**
  * The codec against bytes of somebody who means harm, for as many inputs as one likes: nothing but

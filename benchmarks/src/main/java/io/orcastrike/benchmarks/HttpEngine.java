@@ -2,13 +2,13 @@ package io.orcastrike.benchmarks;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.orcastrike.http.wire.Connections;
-import io.orcastrike.http.wire.Origin;
-import io.orcastrike.http.wire.PhaseTimings;
-import io.orcastrike.http.wire.WireClient;
-import io.orcastrike.http.wire.WireRequest;
-import io.orcastrike.http.wire.WireResponse;
-import io.orcastrike.http.wire.WireSettings;
+import io.orcastrike.http.internal.wire.Connections;
+import io.orcastrike.http.internal.wire.Origin;
+import io.orcastrike.http.internal.wire.PhaseTimings;
+import io.orcastrike.http.internal.wire.WireClient;
+import io.orcastrike.http.internal.wire.WireRequest;
+import io.orcastrike.http.internal.wire.WireResponse;
+import io.orcastrike.http.internal.wire.WireSettings;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -5,8 +5,8 @@ import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.Rate.perSecond;
 
 import io.orcastrike.api.ArrivalRate.WhenFull;
-import io.orcastrike.core.drone.DroneLoad;
-import io.orcastrike.core.load.RunPlan;
+import io.orcastrike.core.internal.drone.DroneLoad;
+import io.orcastrike.core.internal.load.RunPlan;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 
 /**
  * A target whose latencies are known. An iteration takes 10 ms and a time of a logarithmic normal
- * distribution with 40 ms at p50, spread evenly among its steps. All of it goes up and down by 3 %
+ * distribution with 40 ms at p50, spread evenly among its steps. All of it goes up and down by 3%
  * in slow waves, which each run has of its own.
  *
  * <p>Used by one thread at a time.

@@ -5,9 +5,9 @@ import static io.orcastrike.api.Rate.perSecond;
 
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.DistributionBuilder;
-import io.orcastrike.report.RunReport;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.RunReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;

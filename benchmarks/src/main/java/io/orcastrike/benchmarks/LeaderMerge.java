@@ -1,18 +1,17 @@
 package io.orcastrike.benchmarks;
 
-
-import io.orcastrike.core.metrics.MetricsSnapshot;
-import io.orcastrike.core.metrics.MetricsSnapshotBuilder;
-import io.orcastrike.core.metrics.RunAggregator;
-import io.orcastrike.core.protocol.Codec;
-import io.orcastrike.core.protocol.Envelope;
-import io.orcastrike.core.protocol.Header;
-import io.orcastrike.core.protocol.Message;
-import io.orcastrike.core.recorder.MetricsRecorder;
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.DistributionBuilder;
-import io.orcastrike.report.DroneHealth;
-import io.orcastrike.report.SeriesStats;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
+import io.orcastrike.core.internal.metrics.RunAggregator;
+import io.orcastrike.core.internal.protocol.Codec;
+import io.orcastrike.core.internal.protocol.Envelope;
+import io.orcastrike.core.internal.protocol.Header;
+import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.recorder.MetricsRecorder;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.SeriesStats;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;

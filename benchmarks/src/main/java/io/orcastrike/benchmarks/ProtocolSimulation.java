@@ -1,6 +1,6 @@
 package io.orcastrike.benchmarks;
 
-import io.orcastrike.core.protocol.sim.Simulation;
+import io.orcastrike.core.internal.protocol.sim.Simulation;
 import java.util.Locale;
 
 /**

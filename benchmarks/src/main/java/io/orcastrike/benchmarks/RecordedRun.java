@@ -1,16 +1,16 @@
 package io.orcastrike.benchmarks;
 
-import io.orcastrike.core.metrics.RunAggregator;
-import io.orcastrike.core.recorder.MetricsRecorder;
-import io.orcastrike.core.recorder.ScenarioRecorder;
-import io.orcastrike.report.DroneHealth;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.Rates;
-import io.orcastrike.report.RunInfo;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.Totals;
-import io.orcastrike.report.TotalsBuilder;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.core.internal.metrics.RunAggregator;
+import io.orcastrike.core.internal.recorder.MetricsRecorder;
+import io.orcastrike.core.internal.recorder.ScenarioRecorder;
+import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.Rates;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Totals;
+import io.orcastrike.result.TotalsBuilder;
+import io.orcastrike.result.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.orcastrike.benchmarks;
 
 import io.orcastrike.core.Orca;
-import io.orcastrike.report.RunReport;
+import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package io.orcastrike.benchmarks;
 
-import io.orcastrike.core.recorder.ScenarioRecorder;
-import io.orcastrike.report.Outcome;
+import io.orcastrike.core.internal.recorder.ScenarioRecorder;
+import io.orcastrike.result.Outcome;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;

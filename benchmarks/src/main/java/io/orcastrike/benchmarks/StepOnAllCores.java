@@ -1,8 +1,8 @@
 package io.orcastrike.benchmarks;
 
-import io.orcastrike.core.recorder.MetricsRecorder;
-import io.orcastrike.core.recorder.ScenarioRecorder;
-import io.orcastrike.report.Outcome;
+import io.orcastrike.core.internal.recorder.MetricsRecorder;
+import io.orcastrike.core.internal.recorder.ScenarioRecorder;
+import io.orcastrike.result.Outcome;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;

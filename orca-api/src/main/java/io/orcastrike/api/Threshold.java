@@ -131,6 +131,6 @@ public record Threshold(
   }
 
   private String percent() {
-    return ValueFormat.text(bound * 100) + " %";
+    return ValueFormat.text(bound * 100) + "%";
   }
 }

@@ -88,8 +88,8 @@ class PlanTest {
               - a load must last longer than 0 s, was 0 s; add rampTo(...) or hold(...) (load "back office")
               - a load must have at least one scenario(...), had none (load "back office")
               - a threshold must name a scenario of the plan, one of [browse], was "chekout" (threshold p95(chekout) < 800 ms)
-              - a share to stay below must be <= 1, was 5 (threshold errorRate < 500 % over 120 s)
-              - a window must fit into the run of 60 s, was 120 s (threshold errorRate < 500 % over 120 s)\
+              - a share to stay below must be <= 1, was 5 (threshold errorRate < 500% over 120 s)
+              - a window must fit into the run of 60 s, was 120 s (threshold errorRate < 500% over 120 s)\
             """)
         .satisfies(e -> assertThat(e.mistakes()).hasSize(9));
   }

@@ -159,7 +159,7 @@ class ThresholdRulesTest {
     assertThat(Plans.mistakes(plan))
         .containsExactly(
             "failedTime(shoppers) applies to the whole run; remove over, holdingFor and abort"
-                + " (threshold failedTime(shoppers) < 50 % or abort)",
+                + " (threshold failedTime(shoppers) < 50% or abort)",
             "slowdown needs a scenario with an arrival rate; use a percentile for users"
                 + " (threshold slowdown(browse) < 2)");
   }
@@ -177,8 +177,8 @@ class ThresholdRulesTest {
     assertThat(Threshold.Comparison.values())
         .filteredOn(comparison -> comparison.passes(1, 1))
         .containsExactly(Threshold.Comparison.AT_MOST, Threshold.Comparison.AT_LEAST);
-    assertThat(errorRate().atMost(1)).hasToString("errorRate <= 100 %");
-    assertThat(checkRate("ok").atLeast(0)).hasToString("checkRate(ok) >= 0 %");
+    assertThat(errorRate().atMost(1)).hasToString("errorRate <= 100%");
+    assertThat(checkRate("ok").atLeast(0)).hasToString("checkRate(ok) >= 0%");
   }
 
   @Test

@@ -48,14 +48,14 @@ class ThresholdTest {
         arguments(percentile(50, "pay").below(ofMillis(5)), "p50(pay) < 5 ms"),
         arguments(mean().below(ofMillis(5)), "mean < 5 ms"),
         arguments(max("pay").below(ofMillis(5)), "max(pay) < 5 ms"),
-        arguments(errorRate().below(0.01), "errorRate < 1 %"),
-        arguments(errorRate("pay").step("card").below(0.07), "errorRate(pay, step card) < 7 %"),
-        arguments(errorRate().below(1e-9), "errorRate < 0.0000001 %"),
-        arguments(checkRate("has items").above(0.995), "checkRate(has items) > 99.5 %"),
+        arguments(errorRate().below(0.01), "errorRate < 1%"),
+        arguments(errorRate("pay").step("card").below(0.07), "errorRate(pay, step card) < 7%"),
+        arguments(errorRate().below(1e-9), "errorRate < 0.0000001%"),
+        arguments(checkRate("has items").above(0.995), "checkRate(has items) > 99.5%"),
         arguments(throughput().above(perSecond(200)), "throughput > 200/s"),
         arguments(throughput("pay").below(perMinute(90)), "throughput(pay) < 1.5/s"),
         arguments(throughput().step("card").above(perSecond(1)), "throughput(step card) > 1/s"),
-        arguments(dropped().below(0.001), "dropped < 0.1 %"),
+        arguments(dropped().below(0.001), "dropped < 0.1%"),
         arguments(counter("orders").above(1_000_000), "counter(orders) > 1000000"),
         arguments(counter("orders").below(Double.NaN), "counter(orders) < NaN"),
         arguments(percentileOf("size", 95).below(0.25), "p95(size) < 0.25"),
@@ -64,10 +64,10 @@ class ThresholdTest {
         arguments(p95().below(ofMillis(800)).over(ofSeconds(30)), "p95 < 800 ms over 30 s"),
         arguments(
             p95().below(ofMillis(800)).holdingFor(ofSeconds(10)), "p95 < 800 ms holding for 10 s"),
-        arguments(errorRate().below(0.5).abort(), "errorRate < 50 % or abort"),
+        arguments(errorRate().below(0.5).abort(), "errorRate < 50% or abort"),
         arguments(
             errorRate().below(0.01).over(ofMillis(1500)).holdingFor(ofSeconds(5)).abort(),
-            "errorRate < 1 % over 1500 ms holding for 5 s or abort"));
+            "errorRate < 1% over 1500 ms holding for 5 s or abort"));
   }
 
   @ParameterizedTest

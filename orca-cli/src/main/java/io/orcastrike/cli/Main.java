@@ -3,7 +3,7 @@ package io.orcastrike.cli;
 import io.orcastrike.cli.process.StartupProperties;
 import io.orcastrike.cli.process.TimeSlice;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.core.protocol.CodecWarmUp;
+import io.orcastrike.core.internal.protocol.CodecWarmUp;
 import java.io.PrintStream;
 import java.util.Locale;
 import java.util.Set;

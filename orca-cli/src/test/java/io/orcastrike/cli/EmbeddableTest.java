@@ -53,9 +53,9 @@ class EmbeddableTest {
       List.of(
           "io.orcastrike.http.HttpWarmUp.warmed",
           "io.orcastrike.http.HttpWarmUp.WARMING",
-          "io.orcastrike.core.load.FeederFiles.READ",
-          "io.orcastrike.http.socket.Expirable.DUE",
-          "io.orcastrike.core.leader.SinkRunner$PeriodicTask.NOTHING");
+          "io.orcastrike.core.internal.load.FeederFiles.READ",
+          "io.orcastrike.http.internal.socket.Expirable.DUE",
+          "io.orcastrike.core.internal.leader.SinkRunner$PeriodicTask.NOTHING");
 
   /** Holds what changes, whoever holds it. */
   private static final List<Class<?>> CHANGING =

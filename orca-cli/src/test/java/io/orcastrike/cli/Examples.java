@@ -1,31 +1,31 @@
 package io.orcastrike.cli;
 
-import io.orcastrike.report.CheckResult;
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.DistributionBuilder;
-import io.orcastrike.report.DroneHealth;
-import io.orcastrike.report.DroneResult;
-import io.orcastrike.report.DroneResultBuilder;
-import io.orcastrike.report.ErrorGroup;
-import io.orcastrike.report.ErrorKey;
-import io.orcastrike.report.Interval;
-import io.orcastrike.report.IntervalBuilder;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.Progress;
-import io.orcastrike.report.Progress.DroneStatus;
-import io.orcastrike.report.ProgressBuilder;
-import io.orcastrike.report.Rates;
-import io.orcastrike.report.RunInfo;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesKey;
-import io.orcastrike.report.SeriesStats;
-import io.orcastrike.report.SlowIteration;
-import io.orcastrike.report.SlowIterationBuilder;
-import io.orcastrike.report.ThresholdResult;
-import io.orcastrike.report.ThresholdResult.State;
-import io.orcastrike.report.Totals;
-import io.orcastrike.report.TotalsBuilder;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.DroneResultBuilder;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.Interval;
+import io.orcastrike.result.IntervalBuilder;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.Progress.DroneStatus;
+import io.orcastrike.result.ProgressBuilder;
+import io.orcastrike.result.Rates;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.SlowIteration;
+import io.orcastrike.result.SlowIterationBuilder;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Totals;
+import io.orcastrike.result.TotalsBuilder;
+import io.orcastrike.result.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ public final class Examples {
           new ThresholdResult(
               "p99.9 < 200 ms", State.FAILED, OptionalDouble.of(212), 200, OptionalLong.of(41), ""),
           new ThresholdResult(
-              "errorRate < 1 % over 30 s or abort",
+              "errorRate < 1% over 30 s or abort",
               State.NO_DATA, OptionalDouble.empty(), 0.01, OptionalLong.empty(), ""));
 
   private static final List<ErrorGroup> ERRORS =
@@ -179,7 +179,7 @@ public final class Examples {
         .invalid(
             List.of(
                 "drone-1 started iterations late: p99 of the lag is 122.5 ms, allowed are 17.7 ms"
-                    + " (processor up to 98 %, gc up to 15 %)",
+                    + " (processor up to 98%, gc up to 15%)",
                 "second reason", "third reason"))
         .build();
   }

@@ -48,19 +48,19 @@ class FindTest {
   @Test
   void findsTheCapacityOfATarget() throws Exception {
     write(COUNTS, "");
-    int exitCode = find("--threshold", "errorRate < 1 %", "--precision", "10%", "--out", "found");
+    int exitCode = find("--threshold", "errorRate < 1%", "--precision", "10%", "--out", "found");
     assertThat(exitCode).as(console.err()).isZero();
     assertThat(console.out())
         .startsWith("FOUND  slots  keeps its thresholds up to 238/s, and not at 260/s")
         .containsSubsequence(
             "kept at 238/s, 1 of 1 times; broken at 260/s, 1 of 1 times",
             "thresholds",
-            "errorRate < 1 %",
+            "errorRate < 1%",
             "trials, by rate",
             "files",
             "  found/capacity.json",
             "next",
-            "  orca find Slots.java --threshold 'errorRate < 1 %' --precision 0.1 --hold 1s");
+            "  orca find Slots.java --threshold 'errorRate < 1%' --precision 0.1 --hold 1s");
     JsonNode found = SwarmResult.parse(Files.readString(folder.resolve("found/capacity.json")));
     List<JsonNode> trials = new ArrayList<>();
     found.at("/capacity/trials").forEach(trials::add);
@@ -74,7 +74,7 @@ class FindTest {
       assertThat(run.at("/info/runId")).isEqualTo(trials.get(i).path("runId"));
       assertThat(run.at("/totals/planned").asDouble()).isEqualTo(rate);
       assertThat(run.at("/totals/failed").asDouble()).isEqualTo(Math.max(0, rate - 250));
-      assertThat(run.at("/thresholds/0/expression").asText()).isEqualTo("errorRate < 1 %");
+      assertThat(run.at("/thresholds/0/expression").asText()).isEqualTo("errorRate < 1%");
     }
   }
 
@@ -97,7 +97,7 @@ class FindTest {
     JsonNode found = SwarmResult.parse(console.out());
     assertThat(found.path("outcome").asText()).isEqualTo("NEVER_BROKEN");
     assertThat(found.at("/capacity/low").asDouble()).isEqualTo(120);
-    assertThat(found.at("/capacity/thresholds/0").asText()).isEqualTo("errorRate < 1 %");
+    assertThat(found.at("/capacity/thresholds/0").asText()).isEqualTo("errorRate < 1%");
     assertThat(console.err()).contains("no threshold is on a time").contains("rate=120/s kept");
     try (Stream<Path> made = Files.list(folder.resolve("orca-out"))) {
       assertThat(made.map(path -> path.getFileName().toString()))
@@ -119,7 +119,7 @@ class FindTest {
             "--threshold",
             "p90 including failures < 1ms",
             "--threshold",
-            "errorRate < 1 %",
+            "errorRate < 1%",
             "--quiet");
     assertThat(exitCode).isEqualTo(99);
     assertThat(console.out())
@@ -164,7 +164,7 @@ class FindTest {
     refused(
         "rates must be 0 < min <= from <= max",
         "--threshold",
-        "errorRate < 1 %",
+        "errorRate < 1%",
         "--from",
         "20",
         "--to",
@@ -173,7 +173,7 @@ class FindTest {
     refused(
         "settle and hold must be whole milliseconds",
         "--threshold",
-        "errorRate < 1 %",
+        "errorRate < 1%",
         "--settle",
         "PT0.0001S");
     refused("--scale and --max-duration must not be given", "--scale", "2");

@@ -4,7 +4,7 @@ import io.orcastrike.maven.Artifact;
 import io.orcastrike.maven.Machine;
 import io.orcastrike.maven.RepositoryFolder;
 import io.orcastrike.maven.RepositoryServer;
-import io.orcastrike.report.LockedFile;
+import io.orcastrike.result.LockedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

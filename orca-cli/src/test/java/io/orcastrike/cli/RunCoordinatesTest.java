@@ -90,7 +90,7 @@ class RunCoordinatesTest {
   @Test
   void checksWhatIsPublishedAndRunsNothing() {
     assertThat(console.run(there("check", TEST + ":com.acme.ShopTest"))).as(console.err()).isZero();
-    assertThat(console.out()).contains("shop 1", "browse 100 %");
+    assertThat(console.out()).contains("shop 1", "browse 100%");
     assertThat(folder.resolve("orca-out")).doesNotExist();
   }
 

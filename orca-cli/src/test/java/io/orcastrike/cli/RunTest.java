@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.orcastrike.core.PrivateFolder;
-import io.orcastrike.core.protocol.JournalFile;
+import io.orcastrike.core.internal.bundle.PrivateFolder;
+import io.orcastrike.core.internal.protocol.JournalFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -132,7 +132,7 @@ class RunTest {
             .replaceFirst("\\.threshold\\(.*\\)", ""));
     assertThat(console.run("run", "Failing.java")).isEqualTo(99);
     assertThat(console.out())
-        .contains("threshold errorRate(greet) < 5 % by default was broken: 100 %");
+        .contains("threshold errorRate(greet) < 5% by default was broken: 100%");
   }
 
   @Test
@@ -203,8 +203,8 @@ class RunTest {
     assertThat(console.run("check", "Small.java")).isZero();
     assertThat(console.out())
         .contains("few  in users, expected 6 iterations")
-        .contains("greet 100 %")
-        .contains("errorRate < 50 %")
+        .contains("greet 100%")
+        .contains("errorRate < 50%")
         .isASCII();
     assertThat(console.err()).isEmpty();
   }

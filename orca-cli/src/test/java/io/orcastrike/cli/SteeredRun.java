@@ -1,11 +1,11 @@
 package io.orcastrike.cli;
 
 import io.orcastrike.core.Run;
-import io.orcastrike.core.SteeringCommand;
-import io.orcastrike.core.SteeringResponse;
-import io.orcastrike.report.Progress;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.core.config.SteeringCommand;
+import io.orcastrike.core.config.SteeringResponse;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

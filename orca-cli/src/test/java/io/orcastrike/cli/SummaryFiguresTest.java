@@ -54,7 +54,7 @@ class SummaryFiguresTest {
         """);
 
     // 60 errors in 20 iterations, which made 80 calls.
-    assertThat(console.out()).startsWith("PASSED").containsPattern("(?m)^ +60 +75 % ");
+    assertThat(console.out()).startsWith("PASSED").containsPattern("(?m)^ +60 +75% ");
     assertThat(page().select("#errors-table tbody td").eachText()).startsWith("60", "75");
   }
 

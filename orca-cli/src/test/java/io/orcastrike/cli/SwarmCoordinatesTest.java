@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.maven.Artifact;
 import io.orcastrike.maven.Machine;
-import io.orcastrike.report.LockedFile;
+import io.orcastrike.result.LockedFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package io.orcastrike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.core.protocol.JournalFile;
+import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.redis.FaultProxy;
 import io.orcastrike.redis.FaultProxy.Way;
 import java.io.IOException;

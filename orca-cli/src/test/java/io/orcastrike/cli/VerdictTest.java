@@ -57,7 +57,7 @@ class VerdictTest {
     assertThat(exit).isEqualTo(99);
     assertThat(console.out())
         .startsWith("FAILED")
-        .contains("threshold errorRate < 1 % over 5 s or abort was broken: 100 %");
+        .contains("threshold errorRate < 1% over 5 s or abort was broken: 100%");
   }
 
   @Test
@@ -70,7 +70,7 @@ class VerdictTest {
             "");
 
     assertThat(exit).isEqualTo(99);
-    assertThat(console.out()).contains("threshold dropped(buyers) < 5 % by default was broken: ");
+    assertThat(console.out()).contains("threshold dropped(buyers) < 5% by default was broken: ");
   }
 
   @Test

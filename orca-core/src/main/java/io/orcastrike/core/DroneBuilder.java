@@ -1,11 +1,13 @@
 package io.orcastrike.core;
 
-import io.orcastrike.core.drone.Drone;
-import io.orcastrike.core.drone.DroneSettings;
-import io.orcastrike.core.drone.DroneSettingsBuilder;
-import io.orcastrike.core.drone.DroneWarmUp;
-import io.orcastrike.core.drone.UnsentBatches;
-import io.orcastrike.core.protocol.Identity;
+import io.orcastrike.core.config.DroneLimits;
+import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.drone.Drone;
+import io.orcastrike.core.internal.drone.DroneSettings;
+import io.orcastrike.core.internal.drone.DroneSettingsBuilder;
+import io.orcastrike.core.internal.drone.DroneWarmUp;
+import io.orcastrike.core.internal.drone.UnsentBatches;
+import io.orcastrike.core.internal.protocol.Identity;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.TestLoader;
 import java.io.IOException;

@@ -1,10 +1,13 @@
 package io.orcastrike.core;
 
-import io.orcastrike.core.drone.Drone;
-import io.orcastrike.core.drone.DroneSettings;
-import io.orcastrike.core.drone.DroneSettingsBuilder;
-import io.orcastrike.core.drone.DroneWarmUp;
-import io.orcastrike.core.drone.UnsentBatches;
+import io.orcastrike.core.config.DroneLimits;
+import io.orcastrike.core.config.ProtocolTiming;
+import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.drone.Drone;
+import io.orcastrike.core.internal.drone.DroneSettings;
+import io.orcastrike.core.internal.drone.DroneSettingsBuilder;
+import io.orcastrike.core.internal.drone.DroneWarmUp;
+import io.orcastrike.core.internal.drone.UnsentBatches;
 import io.orcastrike.core.transport.InProcessTransport;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.orcastrike.core;
 
 import io.orcastrike.api.Plan;
-import io.orcastrike.core.load.PlanOverrides;
-import io.orcastrike.core.load.RunPlan;
-import io.orcastrike.core.load.Schedule;
+import io.orcastrike.core.internal.load.PlanOverrides;
+import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.load.Schedule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,10 @@
 package io.orcastrike.core;
 
-import io.orcastrike.report.Progress;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.core.config.SteeringCommand;
+import io.orcastrike.core.config.SteeringResponse;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
 import java.time.Duration;
 import java.util.Optional;
 

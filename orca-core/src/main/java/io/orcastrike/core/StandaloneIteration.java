@@ -2,8 +2,8 @@ package io.orcastrike.core;
 
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iteration;
-import io.orcastrike.core.drone.LoneIteration;
-import io.orcastrike.core.load.FeederFiles;
+import io.orcastrike.core.internal.drone.LoneIteration;
+import io.orcastrike.core.internal.load.FeederFiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package io.orcastrike.core;
 
-import io.orcastrike.core.drone.Drone;
+import io.orcastrike.core.internal.drone.Drone;
 import java.time.Duration;
 
 /** A drone of a swarm, on a thread of its own. */

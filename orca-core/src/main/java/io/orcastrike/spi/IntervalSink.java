@@ -1,7 +1,7 @@
 package io.orcastrike.spi;
 
-import io.orcastrike.report.Delivery;
-import io.orcastrike.report.RecordedInterval;
+import io.orcastrike.result.Delivery;
+import io.orcastrike.result.RecordedInterval;
 
 /**
  * A sink that stores all recorded intervals of a run externally. Intervals are buffered in the

@@ -1,8 +1,8 @@
 package io.orcastrike.spi;
 
-import io.orcastrike.report.Progress;
-import io.orcastrike.report.RunInfo;
-import io.orcastrike.report.RunReport;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
 
 /**
  * Receives the results of one run. The leader calls it on a dedicated thread, in this order: {@link

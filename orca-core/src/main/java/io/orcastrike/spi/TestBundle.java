@@ -1,6 +1,6 @@
 package io.orcastrike.spi;
 
-import io.orcastrike.report.LockedFile;
+import io.orcastrike.result.LockedFile;
 import java.util.List;
 
 /**

@@ -2,10 +2,10 @@ package io.orcastrike.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.core.bundle.Compiled;
-import io.orcastrike.core.bundle.TestFiles;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.core.internal.bundle.Compiled;
+import io.orcastrike.core.internal.bundle.TestFiles;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

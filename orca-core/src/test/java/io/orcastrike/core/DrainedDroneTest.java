@@ -5,10 +5,12 @@ import static io.orcastrike.api.Rate.perSecond;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Plan;
-import io.orcastrike.core.bundle.ClassPathLoader;
+import io.orcastrike.core.config.ProtocolTiming;
+import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.bundle.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;

@@ -5,8 +5,8 @@ import static io.orcastrike.api.Metric.errorRate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Plan;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;

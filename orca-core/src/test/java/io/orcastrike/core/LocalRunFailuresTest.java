@@ -5,9 +5,9 @@ import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.Rate.perSecond;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.Totals;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Totals;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.HashMap;

@@ -3,10 +3,10 @@ package io.orcastrike.core;
 import static io.orcastrike.api.LoadProfile.iterations;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.report.Progress;
-import io.orcastrike.report.RunInfo;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.ResultSink;
 import java.time.Duration;
 import java.util.List;

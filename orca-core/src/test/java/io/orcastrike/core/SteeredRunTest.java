@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.api.LoadProfile;
-import io.orcastrike.report.Progress;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SteeringEvent;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.core.config.SteeringCommand;
+import io.orcastrike.core.config.SteeringResponse;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SteeringEvent;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.ResultSink;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

@@ -3,7 +3,7 @@ package io.orcastrike.elasticsearch;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/** Capped exponential backoff. Each wait is a random 50 to 100 % of the current delay. */
+/** Capped exponential backoff. Each wait is a random 50 to 100% of the current delay. */
 final class Backoff {
   private static final long FIRST_MILLIS = 500;
   private static final long MAX_MILLIS = 15_000;

@@ -1,6 +1,6 @@
 package io.orcastrike.elasticsearch;
 
-import io.orcastrike.report.Delivery;
+import io.orcastrike.result.Delivery;
 import java.util.Locale;
 
 /**

@@ -3,7 +3,7 @@ package io.orcastrike.elasticsearch;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.orcastrike.report.Distribution;
+import io.orcastrike.result.Distribution;
 
 /** Builds a document's JSON field by field. Dots in a name create nested objects. */
 final class DocumentBuilder {

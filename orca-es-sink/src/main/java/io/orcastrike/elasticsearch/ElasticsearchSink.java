@@ -1,11 +1,11 @@
 package io.orcastrike.elasticsearch;
 
 import co.elastic.clients.elasticsearch._types.ElasticsearchException;
-import io.orcastrike.report.Delivery;
-import io.orcastrike.report.Progress;
-import io.orcastrike.report.RecordedInterval;
-import io.orcastrike.report.RunInfo;
-import io.orcastrike.report.RunReport;
+import io.orcastrike.result.Delivery;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RecordedInterval;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.IntervalSink;
 import java.io.IOException;

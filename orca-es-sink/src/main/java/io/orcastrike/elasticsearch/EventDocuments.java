@@ -1,12 +1,12 @@
 package io.orcastrike.elasticsearch;
 
 import io.orcastrike.elasticsearch.DataStreams.Dataset;
-import io.orcastrike.report.DroneLoss;
-import io.orcastrike.report.ErrorGroup;
-import io.orcastrike.report.ErrorKey;
-import io.orcastrike.report.Progress;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.ThresholdResult;
+import io.orcastrike.result.DroneLoss;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,13 +1,13 @@
 package io.orcastrike.elasticsearch;
 
 import io.orcastrike.elasticsearch.DataStreams.Dataset;
-import io.orcastrike.report.DroneInterval;
-import io.orcastrike.report.Interval;
-import io.orcastrike.report.RecordedInterval;
-import io.orcastrike.report.SeriesKey;
-import io.orcastrike.report.SeriesStats;
-import io.orcastrike.report.SwarmInterval;
-import io.orcastrike.report.Totals;
+import io.orcastrike.result.DroneInterval;
+import io.orcastrike.result.Interval;
+import io.orcastrike.result.RecordedInterval;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.SwarmInterval;
+import io.orcastrike.result.Totals;
 import java.util.ArrayList;
 import java.util.List;
 

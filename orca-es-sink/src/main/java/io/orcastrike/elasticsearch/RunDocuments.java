@@ -1,9 +1,9 @@
 package io.orcastrike.elasticsearch;
 
 import io.orcastrike.elasticsearch.DataStreams.Dataset;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.RunInfo;
-import io.orcastrike.report.SeriesKey;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.SeriesKey;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Locale;

@@ -3,7 +3,7 @@ package io.orcastrike.elasticsearch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.orcastrike.report.RunReport;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.testkit.ResultSinkContract;
 import java.io.IOException;

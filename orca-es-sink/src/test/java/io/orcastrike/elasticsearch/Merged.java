@@ -1,8 +1,8 @@
 package io.orcastrike.elasticsearch;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.DistributionBuilder;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.orcastrike.elasticsearch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.orcastrike.report.SeriesStats;
+import io.orcastrike.result.SeriesStats;
 import io.orcastrike.testkit.ManualClock;
 import java.util.List;
 import java.util.Map;

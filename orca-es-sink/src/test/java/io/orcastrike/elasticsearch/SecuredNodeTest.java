@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.orcastrike.report.RecordedInterval;
-import io.orcastrike.report.RunReport;
+import io.orcastrike.result.RecordedInterval;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

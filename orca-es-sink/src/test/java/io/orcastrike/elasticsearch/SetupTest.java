@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.orcastrike.report.RunReport;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
 import java.util.List;

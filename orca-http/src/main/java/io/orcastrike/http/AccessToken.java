@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An access token that renews itself while it is used: in the background, after 70 to 80 % of its
+ * An access token that renews itself while it is used: in the background, after 70 to 80% of its
  * life, so that users do not all ask at once. A wait for a token counts as a pause, not as response
  * time.
  *

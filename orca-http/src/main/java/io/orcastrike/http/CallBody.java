@@ -2,7 +2,7 @@ package io.orcastrike.http;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.orcastrike.http.wire.RequestBody;
+import io.orcastrike.http.internal.wire.RequestBody;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,9 +1,9 @@
 package io.orcastrike.http;
 
-import io.orcastrike.http.encoding.ContentDecoder;
-import io.orcastrike.http.encoding.KeptBody;
-import io.orcastrike.http.wire.ResponseTooLargeException;
-import io.orcastrike.http.wire.WireResponse;
+import io.orcastrike.http.internal.encoding.ContentDecoder;
+import io.orcastrike.http.internal.encoding.KeptBody;
+import io.orcastrike.http.internal.wire.ResponseTooLargeException;
+import io.orcastrike.http.internal.wire.WireResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

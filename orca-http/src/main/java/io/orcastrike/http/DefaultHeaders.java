@@ -1,8 +1,8 @@
 package io.orcastrike.http;
 
-import io.orcastrike.http.encoding.HeaderField;
-import io.orcastrike.http.encoding.RequestHead;
-import io.orcastrike.http.wire.Origin;
+import io.orcastrike.http.internal.encoding.HeaderField;
+import io.orcastrike.http.internal.encoding.RequestHead;
+import io.orcastrike.http.internal.wire.Origin;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.orcastrike.http;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.orcastrike.http.wire.Origin;
+import io.orcastrike.http.internal.wire.Origin;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

@@ -1,9 +1,9 @@
 package io.orcastrike.http;
 
-import io.orcastrike.http.encoding.FormEncoding;
-import io.orcastrike.http.encoding.HeaderField;
-import io.orcastrike.http.encoding.RequestAddress;
-import io.orcastrike.http.wire.Origin;
+import io.orcastrike.http.internal.encoding.FormEncoding;
+import io.orcastrike.http.internal.encoding.HeaderField;
+import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.wire.Origin;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

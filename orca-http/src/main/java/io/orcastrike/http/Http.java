@@ -3,10 +3,10 @@ package io.orcastrike.http;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.http.HttpSettings.Owner;
 import io.orcastrike.http.StepTimings.PartNames;
-import io.orcastrike.http.encoding.BoundedCache;
-import io.orcastrike.http.wire.Connections;
-import io.orcastrike.http.wire.Origin;
-import io.orcastrike.http.wire.WireClient;
+import io.orcastrike.http.internal.encoding.BoundedCache;
+import io.orcastrike.http.internal.wire.Connections;
+import io.orcastrike.http.internal.wire.Origin;
+import io.orcastrike.http.internal.wire.WireClient;
 import java.util.function.Consumer;
 
 /**

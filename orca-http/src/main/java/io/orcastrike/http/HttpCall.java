@@ -2,11 +2,11 @@ package io.orcastrike.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.orcastrike.http.encoding.FormEncoding;
-import io.orcastrike.http.encoding.HeaderField;
-import io.orcastrike.http.encoding.Json;
-import io.orcastrike.http.encoding.PercentEncoding;
-import io.orcastrike.http.encoding.RequestAddress;
+import io.orcastrike.http.internal.encoding.FormEncoding;
+import io.orcastrike.http.internal.encoding.HeaderField;
+import io.orcastrike.http.internal.encoding.Json;
+import io.orcastrike.http.internal.encoding.PercentEncoding;
+import io.orcastrike.http.internal.encoding.RequestAddress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.orcastrike.http;
 
-import io.orcastrike.http.wire.Origin;
-import io.orcastrike.http.wire.WireSettings;
+import io.orcastrike.http.internal.wire.Origin;
+import io.orcastrike.http.internal.wire.WireSettings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**

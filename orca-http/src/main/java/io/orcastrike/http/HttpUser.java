@@ -1,9 +1,9 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
-import io.orcastrike.http.encoding.HeaderField;
-import io.orcastrike.http.encoding.RequestAddress;
-import io.orcastrike.http.wire.Connections;
+import io.orcastrike.http.internal.encoding.HeaderField;
+import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.wire.Connections;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
-import io.orcastrike.http.encoding.FormEncoding;
-import io.orcastrike.http.encoding.HeaderField;
-import io.orcastrike.http.encoding.Json;
-import io.orcastrike.http.encoding.RequestAddress;
-import io.orcastrike.http.encoding.RequestHead;
-import io.orcastrike.http.wire.PhaseTimings;
-import io.orcastrike.http.wire.WireRequest;
-import io.orcastrike.http.wire.WireResponse;
+import io.orcastrike.http.internal.encoding.FormEncoding;
+import io.orcastrike.http.internal.encoding.HeaderField;
+import io.orcastrike.http.internal.encoding.Json;
+import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.encoding.RequestHead;
+import io.orcastrike.http.internal.wire.PhaseTimings;
+import io.orcastrike.http.internal.wire.WireRequest;
+import io.orcastrike.http.internal.wire.WireResponse;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.orcastrike.http;
 
-import io.orcastrike.http.encoding.HeaderField;
+import io.orcastrike.http.internal.encoding.HeaderField;
 import java.util.List;
 import java.util.NoSuchElementException;
 import org.jsoup.Jsoup;

@@ -2,8 +2,8 @@ package io.orcastrike.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.orcastrike.http.encoding.FormEncoding;
-import io.orcastrike.http.encoding.HeaderField;
+import io.orcastrike.http.internal.encoding.FormEncoding;
+import io.orcastrike.http.internal.encoding.HeaderField;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 

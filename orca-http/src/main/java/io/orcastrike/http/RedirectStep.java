@@ -1,7 +1,7 @@
 package io.orcastrike.http;
 
-import io.orcastrike.http.encoding.RequestAddress;
-import io.orcastrike.http.wire.Origin;
+import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.wire.Origin;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

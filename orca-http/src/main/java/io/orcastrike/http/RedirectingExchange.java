@@ -1,16 +1,16 @@
 package io.orcastrike.http;
 
 import io.orcastrike.http.HttpSettings.Tracing;
-import io.orcastrike.http.encoding.ContentDecoder;
-import io.orcastrike.http.encoding.HeaderField;
-import io.orcastrike.http.encoding.KeptBody;
-import io.orcastrike.http.encoding.RequestAddress;
-import io.orcastrike.http.encoding.RequestHead;
-import io.orcastrike.http.encoding.Traceparent;
-import io.orcastrike.http.wire.PhaseTimings;
-import io.orcastrike.http.wire.ResponseHead;
-import io.orcastrike.http.wire.WireRequest;
-import io.orcastrike.http.wire.WireResponse;
+import io.orcastrike.http.internal.encoding.ContentDecoder;
+import io.orcastrike.http.internal.encoding.HeaderField;
+import io.orcastrike.http.internal.encoding.KeptBody;
+import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.encoding.RequestHead;
+import io.orcastrike.http.internal.encoding.Traceparent;
+import io.orcastrike.http.internal.wire.PhaseTimings;
+import io.orcastrike.http.internal.wire.ResponseHead;
+import io.orcastrike.http.internal.wire.WireRequest;
+import io.orcastrike.http.internal.wire.WireResponse;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;

@@ -2,11 +2,11 @@ package io.orcastrike.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.orcastrike.http.encoding.HeaderField;
-import io.orcastrike.http.encoding.Json;
-import io.orcastrike.http.encoding.KeptBody;
-import io.orcastrike.http.encoding.RequestAddress;
-import io.orcastrike.http.wire.ResponseHead;
+import io.orcastrike.http.internal.encoding.HeaderField;
+import io.orcastrike.http.internal.encoding.Json;
+import io.orcastrike.http.internal.encoding.KeptBody;
+import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.wire.ResponseHead;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

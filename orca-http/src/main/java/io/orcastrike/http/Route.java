@@ -1,11 +1,11 @@
 package io.orcastrike.http;
 
-import io.orcastrike.http.encoding.HeaderField;
-import io.orcastrike.http.encoding.PathTemplate;
-import io.orcastrike.http.encoding.RequestAddress;
-import io.orcastrike.http.encoding.RequestHead;
-import io.orcastrike.http.wire.Origin;
-import io.orcastrike.http.wire.WireRequest;
+import io.orcastrike.http.internal.encoding.HeaderField;
+import io.orcastrike.http.internal.encoding.PathTemplate;
+import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.encoding.RequestHead;
+import io.orcastrike.http.internal.wire.Origin;
+import io.orcastrike.http.internal.wire.WireRequest;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;

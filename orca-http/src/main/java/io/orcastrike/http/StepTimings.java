@@ -3,7 +3,7 @@ package io.orcastrike.http;
 import static io.orcastrike.api.Iteration.PART;
 
 import io.orcastrike.api.Iteration;
-import io.orcastrike.http.wire.PhaseTimings;
+import io.orcastrike.http.internal.wire.PhaseTimings;
 import java.time.Duration;
 
 /**

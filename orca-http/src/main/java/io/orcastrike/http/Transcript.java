@@ -3,8 +3,8 @@ package io.orcastrike.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.orcastrike.http.wire.RequestBody;
-import io.orcastrike.http.wire.WireRequest;
+import io.orcastrike.http.internal.wire.RequestBody;
+import io.orcastrike.http.internal.wire.WireRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -1,7 +1,7 @@
 package io.orcastrike.http;
 
-import io.orcastrike.http.cookie.CookieJar;
-import io.orcastrike.http.wire.Connections;
+import io.orcastrike.http.internal.cookie.CookieJar;
+import io.orcastrike.http.internal.wire.Connections;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

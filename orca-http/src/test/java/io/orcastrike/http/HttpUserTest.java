@@ -3,7 +3,7 @@ package io.orcastrike.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.orcastrike.http.encoding.BoundedCache;
+import io.orcastrike.http.internal.encoding.BoundedCache;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -3,7 +3,7 @@ package io.orcastrike.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.orcastrike.http.encoding.RequestAddress;
+import io.orcastrike.http.internal.encoding.RequestAddress;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

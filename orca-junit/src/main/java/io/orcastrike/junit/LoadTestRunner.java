@@ -3,8 +3,8 @@ package io.orcastrike.junit;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
 import java.util.function.Supplier;
 

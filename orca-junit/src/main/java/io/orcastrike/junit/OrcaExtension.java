@@ -1,7 +1,7 @@
 package io.orcastrike.junit;
 
 import io.orcastrike.core.TestEnvironment;
-import io.orcastrike.report.RunReport;
+import io.orcastrike.result.RunReport;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

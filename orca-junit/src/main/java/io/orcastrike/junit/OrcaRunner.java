@@ -2,11 +2,11 @@ package io.orcastrike.junit;
 
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.TestEnvironment;
-import io.orcastrike.report.RunReport;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.HtmlReport;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.OrcaAssertions;
 import java.nio.file.Files;
 import java.nio.file.Path;

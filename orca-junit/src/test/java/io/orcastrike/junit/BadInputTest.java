@@ -16,12 +16,12 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.core.Orca;
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesKey;
-import io.orcastrike.report.SeriesStats;
-import io.orcastrike.report.ThresholdResult.State;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.SampleReports;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +48,7 @@ class BadInputTest {
 
     RunReport report = LoadTestRunner.run(Truth.runAnywhere(plan));
 
-    assertThat(report).hasVerdict(Verdict.FAILED).hasThreshold("errorRate < 1 %", State.FAILED);
+    assertThat(report).hasVerdict(Verdict.FAILED).hasThreshold("errorRate < 1%", State.FAILED);
     assertThat(report).isBalanced().hasError(" is unknown");
     assertThat(report).failed().isEqualTo(500);
     assertThat(report).iterations().errorRate().isEqualTo(1);

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Run;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.StubClient;
 import io.orcastrike.testkit.StubScript;
 import io.orcastrike.testkit.StubServer;

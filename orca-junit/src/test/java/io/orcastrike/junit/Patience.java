@@ -36,7 +36,7 @@ final class Patience {
         taken.add(takenByOthers());
         failures.add(e);
         Figures.state(
-            "failed", String.format(Locale.ROOT, "others took %.0f %%", 100 * taken.getLast()));
+            "failed", String.format(Locale.ROOT, "others took %.0f%%", 100 * taken.getLast()));
       }
     }
     boolean disturbed = taken.stream().allMatch(share -> share > MAX_TAKEN_BY_OTHERS);

@@ -4,10 +4,10 @@ import static io.orcastrike.testkit.OrcaAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesKey;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
 import io.orcastrike.testkit.StubClient;
 import io.orcastrike.testkit.StubScript;
 import io.orcastrike.testkit.StubServer;
@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * A server that answers at once, but stalls 2 s once in a 20 s run at 1,000/s. Who arrives x s into
- * the stall waits 2 s - x; that is every tenth of the run's arrivals, evenly from 0 to 2 s. So 5 %
- * of all responses are longer than 1 s, 1 % than 1.8 s, and the longest is 2 s. At its end 2,000
+ * the stall waits 2 s - x; that is every tenth of the run's arrivals, evenly from 0 to 2 s. So 5%
+ * of all responses are longer than 1 s, 1% than 1.8 s, and the longest is 2 s. At its end 2,000
  * replies come at once, which two processors take some 0.1 s to deal with: those of the 95th
  * percentile are in the midst of them, those that waited longest come first.
  */
@@ -97,7 +97,7 @@ class StallTest {
                     "lag of %s, ms".formatted(drone.name()),
                     String.format(
                         Locale.ROOT,
-                        "p50 %.3f, p99 %.3f, max %.1f; processor up to %.0f %%",
+                        "p50 %.3f, p99 %.3f, max %.1f; processor up to %.0f%%",
                         drone.lag().percentile(50) / 1e3,
                         drone.lag().percentile(99) / 1e3,
                         drone.lag().max() / 1e3,

@@ -9,12 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.Plan;
-import io.orcastrike.core.LossPolicy;
-import io.orcastrike.core.LossPolicy.Kind;
 import io.orcastrike.core.Run;
-import io.orcastrike.report.DroneLoss;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.core.config.LossPolicy;
+import io.orcastrike.core.config.LossPolicy.Kind;
+import io.orcastrike.result.DroneLoss;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.ProgressWatch;
 import io.orcastrike.testkit.TestSwarm;
 import java.time.Duration;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.ArrivalRate.WhenFull;
 import io.orcastrike.api.Plan;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.ThresholdResult;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.testkit.StubClient;
 import io.orcastrike.testkit.StubScript;

@@ -3,10 +3,10 @@ package io.orcastrike.junit;
 import static io.orcastrike.testkit.OrcaAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesKey;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
 import io.orcastrike.testkit.StubClient;
 import io.orcastrike.testkit.StubScript;
 import io.orcastrike.testkit.StubServer;
@@ -79,7 +79,7 @@ class TruthTest {
           String.format(Locale.ROOT, "p%.0f, us", percent),
           String.format(
               Locale.ROOT,
-              "server %.0f, client %.0f more, orca %.0f more: %.3f %%",
+              "server %.0f, client %.0f more, orca %.0f more: %.3f%%",
               truth,
               clients,
               error,

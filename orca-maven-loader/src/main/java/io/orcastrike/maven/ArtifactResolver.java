@@ -1,6 +1,6 @@
 package io.orcastrike.maven;
 
-import io.orcastrike.report.LockedFile;
+import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.TestNotFoundException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -31,8 +31,8 @@ class ArchitectureTest {
           "org.eclipse.aether.",
           "org.apache.maven.",
           "org.apache.http.",
-          "io.orcastrike.core.bundle.TestFiles",
-          "io.orcastrike.report.LockedFile",
+          "io.orcastrike.core.internal.bundle.TestFiles",
+          "io.orcastrike.result.LockedFile",
           "io.orcastrike.spi",
           "io.orcastrike.maven");
 

@@ -1,12 +1,12 @@
 package io.orcastrike.micrometer;
 
 import io.micrometer.core.instrument.Tags;
-import io.orcastrike.report.DroneLoss;
-import io.orcastrike.report.Progress;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesStats;
-import io.orcastrike.report.ThresholdResult;
-import io.orcastrike.report.Totals;
+import io.orcastrike.result.DroneLoss;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Totals;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -1,10 +1,10 @@
 package io.orcastrike.micrometer;
 
 import io.micrometer.core.instrument.Tags;
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.SeriesKey;
-import io.orcastrike.report.SeriesStats;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
 
 /**
  * Updates the meters of a series: its count, percentiles so far, and cumulative histogram buckets.

@@ -7,7 +7,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.micrometer.registry.otlp.OtlpConfig;
 import io.micrometer.registry.otlp.OtlpMeterRegistry;
-import io.orcastrike.report.RunReport;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.SampleReports;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -3,7 +3,7 @@ package io.orcastrike.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.orcastrike.core.protocol.Channels;
+import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.redis.RedisAcl.Role;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.orcastrike.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.orcastrike.core.protocol.Channels;
+import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.spi.Mailbox;
 import io.orcastrike.spi.Transport;
 import io.orcastrike.testkit.FreePort;

@@ -2,7 +2,7 @@ package io.orcastrike.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.report.LockedFile;
+import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestLoader;

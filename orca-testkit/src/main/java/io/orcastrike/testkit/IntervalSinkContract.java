@@ -3,12 +3,12 @@ package io.orcastrike.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.orcastrike.report.DroneInterval;
-import io.orcastrike.report.DroneIntervalBuilder;
-import io.orcastrike.report.DroneResult;
-import io.orcastrike.report.RecordedInterval;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SwarmInterval;
+import io.orcastrike.result.DroneInterval;
+import io.orcastrike.result.DroneIntervalBuilder;
+import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.RecordedInterval;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SwarmInterval;
 import io.orcastrike.spi.IntervalSink;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.orcastrike.testkit;
 
-import io.orcastrike.report.RunReport;
+import io.orcastrike.result.RunReport;
 
 /** The entry point for assertions on run reports. Import {@code assertThat} from here. */
 public final class OrcaAssertions {

@@ -3,7 +3,7 @@ package io.orcastrike.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.orcastrike.report.RunReport;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import org.junit.jupiter.api.Test;
 

@@ -1,9 +1,9 @@
 package io.orcastrike.testkit;
 
-import io.orcastrike.report.CheckResult;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.ThresholdResult;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Verdict;
 import java.util.List;
 import java.util.Optional;
 import org.assertj.core.api.AbstractAssert;
@@ -63,7 +63,7 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
     double failures = there().totals().failed();
     return rule(
         failures <= maxFailures * (failures + there().totals().succeeded()),
-        "at most %s %% of the iterations to fail".formatted(maxFailures * 100));
+        "at most %s%% of the iterations to fail".formatted(maxFailures * 100));
   }
 
   /** Verifies that one of the verdict's reasons contains a text. */

@@ -1,10 +1,10 @@
 package io.orcastrike.testkit;
 
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesKey;
-import io.orcastrike.report.SeriesStats;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,8 +1,8 @@
 package io.orcastrike.testkit;
 
 import io.orcastrike.core.Orca;
-import io.orcastrike.core.Swarm;
 import io.orcastrike.core.SwarmDrone;
+import io.orcastrike.core.config.Swarm;
 import io.orcastrike.spi.TestLoader;
 import java.io.IOException;
 

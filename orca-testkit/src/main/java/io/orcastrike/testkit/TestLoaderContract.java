@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.core.Orca;
-import io.orcastrike.report.LockedFile;
+import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestNotFoundException;

@@ -2,9 +2,9 @@ package io.orcastrike.testkit;
 
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.core.Orca;
-import io.orcastrike.core.ProtocolTiming;
-import io.orcastrike.core.Swarm;
-import io.orcastrike.core.bundle.ClassPathLoader;
+import io.orcastrike.core.config.ProtocolTiming;
+import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.bundle.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.Transport;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.orcastrike.core.protocol.Channels;
+import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.time.Duration;

@@ -4,9 +4,9 @@ import static io.orcastrike.testkit.OrcaAssertions.assertThat;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.ThresholdResult.State;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Verdict;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;

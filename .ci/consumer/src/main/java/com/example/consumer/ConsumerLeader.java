@@ -1,8 +1,8 @@
 package com.example.consumer;
 
 import io.orcastrike.core.Orca;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.Totals;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Totals;
 
 /** An application with a leader in it: says what came of a run, and on which path Orca was. */
 public final class ConsumerLeader {

@@ -2,7 +2,7 @@ package io.orcastrike.cli.command;
 
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.core.Swarm;
+import io.orcastrike.core.config.Swarm;
 import io.orcastrike.redis.RedisAcl;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,15 +1,15 @@
 package io.orcastrike.cli.command;
 
 import io.orcastrike.cli.process.ShellQuoting;
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.DistributionBuilder;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.RunInfo;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesStats;
-import io.orcastrike.report.SteeringEvent;
-import io.orcastrike.report.Verdict;
 import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.SteeringEvent;
+import io.orcastrike.result.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

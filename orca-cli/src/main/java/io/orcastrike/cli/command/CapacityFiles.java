@@ -1,10 +1,10 @@
 package io.orcastrike.cli.command;
 
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.report.RunReport;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.file.CapacityJson;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -11,8 +11,8 @@ import io.orcastrike.core.DebugRun;
 import io.orcastrike.core.DebugRun.ScenarioResult;
 import io.orcastrike.core.IterationEvent;
 import io.orcastrike.core.Orca;
-import io.orcastrike.report.ErrorGroup;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
 import java.time.Duration;
 

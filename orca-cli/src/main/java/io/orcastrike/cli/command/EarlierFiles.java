@@ -1,7 +1,7 @@
 package io.orcastrike.cli.command;
 
-import io.orcastrike.core.PrivateFolder;
-import io.orcastrike.core.protocol.JournalFile;
+import io.orcastrike.core.internal.bundle.PrivateFolder;
+import io.orcastrike.core.internal.protocol.JournalFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

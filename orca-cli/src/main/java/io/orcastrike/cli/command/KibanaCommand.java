@@ -6,7 +6,7 @@ import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.elasticsearch.kibana.DashboardFiles;
 import io.orcastrike.elasticsearch.kibana.KibanaInstaller;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.Verdict;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,11 +1,11 @@
 package io.orcastrike.cli.command;
 
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.report.RunReport;
 import io.orcastrike.report.file.JUnitXml;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.HtmlReport;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,9 +2,9 @@ package io.orcastrike.cli.command;
 
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.report.RunReport;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.ErrorMessage;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.ErrorMessage;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -3,7 +3,7 @@ package io.orcastrike.cli.option;
 import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.cli.process.ShellQuoting;
-import io.orcastrike.core.LossPolicy;
+import io.orcastrike.core.config.LossPolicy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.orcastrike.cli.option;
 
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.core.DroneLimits;
-import io.orcastrike.core.TargetPattern;
+import io.orcastrike.core.config.DroneLimits;
+import io.orcastrike.core.config.TargetPattern;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.orcastrike.cli.option;
 
-import io.orcastrike.core.LossPolicy;
-import io.orcastrike.core.LossPolicy.Kind;
+import io.orcastrike.core.config.LossPolicy;
+import io.orcastrike.core.config.LossPolicy.Kind;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;

@@ -29,7 +29,7 @@ public final class PercentConverter implements ITypeConverter<Double> {
     return Double.parseDouble(percent.group(1)) / 100;
   }
 
-  /** Reads a share: {@code 5%}, {@code 5 %}, {@code 0.05}. */
+  /** Reads a share: {@code 5%}, {@code 5%}, {@code 0.05}. */
   static final class ShareConverter implements ITypeConverter<Double> {
     private static final Pattern FORM = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)\\s*(%?)");
 

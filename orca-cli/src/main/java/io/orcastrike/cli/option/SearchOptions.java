@@ -6,7 +6,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.cli.option.PercentConverter.ShareConverter;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.TerminalText;
-import io.orcastrike.core.SteadyLoad;
+import io.orcastrike.core.config.SteadyLoad;
 import io.orcastrike.report.capacity.CapacitySearch;
 import io.orcastrike.report.capacity.TrialLength;
 import java.time.Duration;
@@ -28,7 +28,7 @@ public final class SearchOptions {
       paramLabel = "RULE",
       converter = ThresholdConverter.class,
       description =
-          "A threshold to meet, e.g. \"p95(checkout) < 800 ms\" or \"errorRate < 1 %%\";"
+          "A threshold to meet, e.g. \"p95(checkout) < 800 ms\" or \"errorRate < 1%%\";"
               + " may be repeated; the plan's thresholds by default.")
   private List<Threshold> thresholds = new ArrayList<>();
 
@@ -82,8 +82,7 @@ public final class SearchOptions {
     List<Threshold> kept = thresholds.isEmpty() ? plan.thresholds() : thresholds;
     if (kept.isEmpty()) {
       throw wrong(
-          "there must be a threshold to keep, the plan has none",
-          "--threshold \"errorRate < 1 %\"");
+          "there must be a threshold to keep, the plan has none", "--threshold \"errorRate < 1%\"");
     }
     for (Threshold threshold : kept) {
       Optional<String> scenario = takenForDistribution(threshold, plan);

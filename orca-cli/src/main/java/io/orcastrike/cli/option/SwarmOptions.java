@@ -1,7 +1,7 @@
 package io.orcastrike.cli.option;
 
-import io.orcastrike.core.ProtocolTiming;
-import io.orcastrike.core.Swarm;
+import io.orcastrike.core.config.ProtocolTiming;
+import io.orcastrike.core.config.Swarm;
 import io.orcastrike.redis.RedisAddress;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

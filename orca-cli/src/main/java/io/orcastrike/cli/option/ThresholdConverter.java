@@ -1,7 +1,7 @@
 package io.orcastrike.cli.option;
 
 import io.orcastrike.api.Threshold;
-import io.orcastrike.core.ThresholdParser;
+import io.orcastrike.core.internal.load.ThresholdParser;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 

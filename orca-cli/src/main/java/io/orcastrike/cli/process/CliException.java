@@ -1,6 +1,6 @@
 package io.orcastrike.cli.process;
 
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.ErrorMessage;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package io.orcastrike.cli.process;
 
 import io.orcastrike.cli.terminal.Screen;
 import io.orcastrike.core.Run;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.Verdict;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;

@@ -2,7 +2,7 @@ package io.orcastrike.cli.process;
 
 import io.orcastrike.api.InvalidPlanException;
 import io.orcastrike.api.ParameterException;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.ErrorMessage;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.UncheckedIOException;

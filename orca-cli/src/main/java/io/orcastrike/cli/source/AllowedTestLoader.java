@@ -1,7 +1,7 @@
 package io.orcastrike.cli.source;
 
-import io.orcastrike.core.bundle.InlineAddress;
-import io.orcastrike.core.bundle.TestAddress;
+import io.orcastrike.core.internal.bundle.InlineAddress;
+import io.orcastrike.core.internal.bundle.TestAddress;
 import io.orcastrike.maven.Coordinates;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestLoader;

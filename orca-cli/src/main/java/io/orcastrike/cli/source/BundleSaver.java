@@ -1,9 +1,9 @@
 package io.orcastrike.cli.source;
 
-import io.orcastrike.core.PrivateFolder;
-import io.orcastrike.core.bundle.InlineBundle;
-import io.orcastrike.report.RunInfo;
-import io.orcastrike.report.RunReport;
+import io.orcastrike.core.internal.bundle.InlineBundle;
+import io.orcastrike.core.internal.bundle.PrivateFolder;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.nio.file.Files;
 import java.nio.file.Path;

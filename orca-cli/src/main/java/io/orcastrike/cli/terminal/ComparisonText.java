@@ -1,12 +1,12 @@
 package io.orcastrike.cli.terminal;
 
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesKey;
-import io.orcastrike.report.SeriesStats;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Difference;
 import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -57,7 +57,7 @@ public record ComparisonText(
       report.series().stream()
           .map(SeriesStats::key)
           .filter(key -> key.isIteration() && !key.warmUp())
-          .forEach(key -> scenarios.add(key.with(io.orcastrike.report.Outcome.SUCCEEDED, false)));
+          .forEach(key -> scenarios.add(key.with(io.orcastrike.result.Outcome.SUCCEEDED, false)));
     }
     TextTable table =
         new TextTable(capabilities, "latency in ms", "p50 before", "after", "p95 before", "after")

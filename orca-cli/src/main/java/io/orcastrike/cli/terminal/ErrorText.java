@@ -1,7 +1,7 @@
 package io.orcastrike.cli.terminal;
 
-import io.orcastrike.report.ErrorGroup;
-import io.orcastrike.report.ErrorKey;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.ErrorKey;
 import java.util.ArrayList;
 import java.util.List;
 

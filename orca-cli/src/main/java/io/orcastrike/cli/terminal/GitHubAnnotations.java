@@ -1,12 +1,12 @@
 package io.orcastrike.cli.terminal;
 
-import io.orcastrike.report.Delivery;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.ThresholdResult;
-import io.orcastrike.report.ThresholdResult.State;
-import io.orcastrike.report.Verdict;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.format.NumberFormatter;
+import io.orcastrike.result.Delivery;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

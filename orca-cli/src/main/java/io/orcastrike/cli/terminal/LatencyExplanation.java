@@ -1,10 +1,10 @@
 package io.orcastrike.cli.terminal;
 
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.DistributionBuilder;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesStats;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesStats;
 import java.util.Locale;
 
 /** Explains why response time and service time differ. */

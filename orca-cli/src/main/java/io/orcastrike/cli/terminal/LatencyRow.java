@@ -1,9 +1,9 @@
 package io.orcastrike.cli.terminal;
 
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.Rates;
-import io.orcastrike.report.RunReport;
 import io.orcastrike.report.format.StepSummary;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Rates;
+import io.orcastrike.result.RunReport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

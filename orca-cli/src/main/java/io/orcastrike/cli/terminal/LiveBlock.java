@@ -1,15 +1,15 @@
 package io.orcastrike.cli.terminal;
 
 import io.orcastrike.cli.terminal.TextChart.Bar;
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.DroneHealth;
-import io.orcastrike.report.ErrorGroup;
-import io.orcastrike.report.Progress;
-import io.orcastrike.report.RunInfo;
-import io.orcastrike.report.SeriesStats;
-import io.orcastrike.report.ThresholdResult;
-import io.orcastrike.report.ThresholdResult.State;
 import io.orcastrike.report.format.NumberFormatter;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -58,7 +58,7 @@ public final class LiveBlock {
         progress.planned().isZero()
             ? 0
             : Math.min(1, (double) progress.elapsed().toNanos() / progress.planned().toNanos());
-    String percent = " %s %%".formatted((int) (share * 100));
+    String percent = " %s%%".formatted((int) (share * 100));
     TerminalLine line =
         new TerminalLine(capabilities, width)
             .add("orca  ", TextStyle.BOLD)
@@ -239,8 +239,8 @@ public final class LiveBlock {
         "  %s late".formatted(now.late()), now.late() > 0 ? TextStyle.DOUBTFUL : TextStyle.PLAIN);
     line.add("  %s lost".formatted(now.lost()), now.lost() > 0 ? TextStyle.BAD : TextStyle.PLAIN);
     line.add("   lag p99 %s ms".formatted(TerminalText.millis(now.lagP99())));
-    line.add(String.format(Locale.ROOT, "   cpu max %.0f %%", worst.cpuShare() * 100));
-    line.add(String.format(Locale.ROOT, "   gc max %.1f %%", worst.gcShare() * 100));
+    line.add(String.format(Locale.ROOT, "   cpu max %.0f%%", worst.cpuShare() * 100));
+    line.add(String.format(Locale.ROOT, "   gc max %.1f%%", worst.gcShare() * 100));
     return line + (made ? TextStyle.GOOD : TextStyle.BAD).on(load, capabilities);
   }
 

@@ -1,9 +1,9 @@
 package io.orcastrike.cli.terminal;
 
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.Progress;
-import io.orcastrike.report.RunInfo;
-import io.orcastrike.report.RunReport;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.util.Locale;
 

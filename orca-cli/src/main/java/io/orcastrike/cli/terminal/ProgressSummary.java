@@ -1,15 +1,15 @@
 package io.orcastrike.cli.terminal;
 
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.DistributionBuilder;
-import io.orcastrike.report.DroneHealth;
-import io.orcastrike.report.Interval;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.Progress;
-import io.orcastrike.report.Progress.DroneStatus;
-import io.orcastrike.report.SeriesStats;
-import io.orcastrike.report.ThresholdResult.State;
-import io.orcastrike.report.Totals;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.Interval;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.Progress.DroneStatus;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Totals;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;

@@ -1,9 +1,9 @@
 package io.orcastrike.cli.terminal;
 
 import io.orcastrike.core.Run;
-import io.orcastrike.core.SteeringCommand;
-import io.orcastrike.core.SteeringResponse;
-import io.orcastrike.report.Progress;
+import io.orcastrike.core.config.SteeringCommand;
+import io.orcastrike.core.config.SteeringResponse;
+import io.orcastrike.result.Progress;
 import java.util.Locale;
 
 /**

@@ -1,12 +1,12 @@
 package io.orcastrike.cli.terminal;
 
-import io.orcastrike.report.Delivery;
-import io.orcastrike.report.Rates;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.ThresholdResult;
-import io.orcastrike.report.Totals;
-import io.orcastrike.report.Verdict;
 import io.orcastrike.report.format.NumberFormatter;
+import io.orcastrike.result.Delivery;
+import io.orcastrike.result.Rates;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Totals;
+import io.orcastrike.result.Verdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -168,7 +168,7 @@ public final class Summary {
     shown.forEach(row -> row.addTo(table, capabilities));
     lines.addAll(table.lines());
     if (shown.stream().anyMatch(LatencyRow::isOnTime)) {
-      lines.add("  no line for service: within 10 % or 1 ms of response");
+      lines.add("  no line for service: within 10% or 1 ms of response");
     }
     if (report.series().stream().anyMatch(series -> series.key().isPart())) {
       lines.add("  parts of steps, such as a connect or a first byte, are in the report");

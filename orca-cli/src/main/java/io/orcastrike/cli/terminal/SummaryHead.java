@@ -1,12 +1,12 @@
 package io.orcastrike.cli.terminal;
 
-import io.orcastrike.report.DroneHealth;
-import io.orcastrike.report.DroneResult;
-import io.orcastrike.report.DroneResult.State;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.TimeShare;
-import io.orcastrike.report.Validity;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.DroneResult.State;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.TimeShare;
+import io.orcastrike.result.Validity;
+import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -62,7 +62,7 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
     String figures =
         String.format(
             Locale.ROOT,
-            "  drones  %s of %s complete  lag p99 %s ms  cpu max %.0f %%  gc max %.1f %%",
+            "  drones  %s of %s complete  lag p99 %s ms  cpu max %.0f%%  gc max %.1f%%",
             complete,
             report.drones().size(),
             TerminalText.millis(lag),

@@ -1,10 +1,10 @@
 package io.orcastrike.cli.terminal;
 
-import io.orcastrike.report.CheckResult;
-import io.orcastrike.report.DroneResult;
-import io.orcastrike.report.ErrorGroup;
-import io.orcastrike.report.RunReport;
 import io.orcastrike.report.format.NumberFormatter;
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.RunReport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

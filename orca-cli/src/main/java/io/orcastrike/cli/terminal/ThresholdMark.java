@@ -1,6 +1,6 @@
 package io.orcastrike.cli.terminal;
 
-import io.orcastrike.report.ThresholdResult;
+import io.orcastrike.result.ThresholdResult;
 
 /** How a terminal shows whether a threshold was kept. */
 record ThresholdMark(ThresholdResult result) {

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.orcastrike.cli.Sources;
 import io.orcastrike.cli.TestConsole;
-import io.orcastrike.report.RunReport;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.testkit.FreePort;
 import io.orcastrike.testkit.SampleReports;

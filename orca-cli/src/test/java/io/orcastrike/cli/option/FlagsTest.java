@@ -2,7 +2,7 @@ package io.orcastrike.cli.option;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.core.LossPolicy;
+import io.orcastrike.core.config.LossPolicy;
 import java.time.Duration;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;

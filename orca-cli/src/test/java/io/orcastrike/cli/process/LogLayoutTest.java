@@ -43,7 +43,7 @@ class LogLayoutTest {
   }
 
   private static String line(@Nullable Throwable thrown, Object drone) {
-    Logger logger = new LoggerContext().getLogger("io.orcastrike.core.leader.Leader");
+    Logger logger = new LoggerContext().getLogger("io.orcastrike.core.internal.leader.Leader");
     Object[] values = {drone};
     return new LogLayout()
         .doLayout(new LoggingEvent("", logger, Level.WARN, "drone {} is late", thrown, values));

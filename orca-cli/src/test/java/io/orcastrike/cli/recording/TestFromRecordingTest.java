@@ -103,7 +103,7 @@ class TestFromRecordingTest {
         200
         POST /orders | Authorization: Token h$S=
         201 | $JSON | {"count": $N, "id": $N}
-        PUT /orders/$N | $JSON | {"order_id":$N,"note":null,"off":"5 %","q":"{ file(id: \\"i$S\\") }"}
+        PUT /orders/$N | $JSON | {"order_id":$N,"note":null,"off":"5%","q":"{ file(id: \\"i$S\\") }"}
         201 | Location: /bills/j$S
         GET /bills/j$S
         200

@@ -27,7 +27,7 @@ class ClassLocationTest {
 
   @Test
   void mayHaveABlankAndAPercentSignInItsName() throws Exception {
-    Path place = Files.createDirectories(folder.resolve("a 100 % place!"));
+    Path place = Files.createDirectories(folder.resolve("a 100% place!"));
     Path jar = Files.copy(ClassLocation.of(Logger.class), place.resolve("some api.jar"));
     try (var loader = new URLClassLoader(new URL[] {jar.toUri().toURL()}, null)) {
       assertThat(ClassLocation.of(loader.loadClass(Logger.class.getName()))).isEqualTo(jar);

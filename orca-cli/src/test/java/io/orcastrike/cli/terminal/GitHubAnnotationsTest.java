@@ -3,9 +3,9 @@ package io.orcastrike.cli.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.Examples;
-import io.orcastrike.report.Delivery;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.Delivery;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.SampleReports;
 import java.util.List;
 import java.util.Map;

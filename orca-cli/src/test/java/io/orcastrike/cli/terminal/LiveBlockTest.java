@@ -3,8 +3,8 @@ package io.orcastrike.cli.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.Examples;
-import io.orcastrike.report.Progress;
-import io.orcastrike.report.ProgressBuilder;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.ProgressBuilder;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.Examples;
 import io.orcastrike.cli.TestConsole;
-import io.orcastrike.report.Progress;
-import io.orcastrike.report.ProgressBuilder;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.ProgressBuilder;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.SteeredRun;
 import io.orcastrike.cli.TestConsole;
-import io.orcastrike.report.Progress;
+import io.orcastrike.result.Progress;
 import org.junit.jupiter.api.Test;
 
 class SteeringKeysTest {

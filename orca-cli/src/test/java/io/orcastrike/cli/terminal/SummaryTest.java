@@ -3,9 +3,9 @@ package io.orcastrike.cli.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.Examples;
-import io.orcastrike.report.Delivery;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.Delivery;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.SampleReports;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,19 +20,19 @@ class SummaryTest {
         .containsSubsequence(
             "FAILED  shop  run 20261122-150000-7f3a  72.1 s, 2 drones",
             "threshold p99.9 < 200 ms failed",
-            "drones  0 of 1 complete  lag p99 0.99 ms  cpu max 61 %  gc max 0.3 %  →"
+            "drones  0 of 1 complete  lag p99 0.99 ms  cpu max 61%  gc max 0.3%  →"
                 + " data is missing",
             "time   ",
             "thresholds",
             "✗  p99.9 < 200 ms",
-            "212 ms  6 % over the bound  first broken at 00:41",
+            "212 ms  6% over the bound  first broken at 00:41",
             "load",
             "planned 144 300  started 144 000  finished 144 000  dropped 300",
             "planned 2 004/s  started 2 000/s  throughput 1 996/s, over 72.0 s of measured load",
             "latency in ms",
             "browse",
             "errors",
-            "201      20 %  00:03-01:10  pay / card",
+            "201      20%  00:03-01:10  pay / card",
             "checks",
             "the test's own",
             "orders  1 234",
@@ -53,10 +53,10 @@ class SummaryTest {
   void showsResponseAndServiceTimeOfScenariosAndSteps() {
     assertThat(text(UNICODE).lines().map(line -> line.replaceAll(" +", " ")))
         .contains(
-            " browse response 1 000 13.9 0 % 320 577 608 634 639 641",
+            " browse response 1 000 13.9 0% 320 577 608 634 639 641",
             " service 160 288 304 317 320 320",
-            " search service 1 000 13.9 0 % 30.5 54.9 58.0 60.4 61.0 61.0")
-        .contains(" pay response 1 000 13.9 100 % - - - - - -");
+            " search service 1 000 13.9 0% 30.5 54.9 58.0 60.4 61.0 61.0")
+        .contains(" pay response 1 000 13.9 100% - - - - - -");
   }
 
   @Test

@@ -1,6 +1,6 @@
 package io.orcastrike.core.transport;
 
-import io.orcastrike.core.protocol.Channels;
+import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.security.GeneralSecurityException;

@@ -147,7 +147,7 @@ class DashboardLintTest {
             file -> file.percentiles(percentiles -> percentiles.removeAll())),
         on("keyed", file -> file.percentiles(percentiles -> percentiles.remove("keyed"))),
         on("not by HDR", file -> file.percentiles(percentiles -> percentiles.remove("hdr"))),
-        on("no value at 100 %", file -> file.percentiles(p -> p.withArray("percents").add(100))),
+        on("no value at 100%", file -> file.percentiles(p -> p.withArray("percents").add(100))),
         on(
             "no percentiles of a DOUBLE",
             file -> file.percentiles(p -> p.put("field", "orca.response.p99_ms"))),

@@ -55,7 +55,7 @@ final class VegaRules {
         "percentiles are not by HDR with the digits of Orca's own");
     percentiles
         .path("percents")
-        .forEach(each -> require(each.asDouble() < 100, "1 / (1 - share) has no value at 100 %"));
+        .forEach(each -> require(each.asDouble() < 100, "1 / (1 - share) has no value at 100%"));
   }
 
   private void require(boolean condition, String otherwise) {

@@ -46,7 +46,7 @@ public record CapacitySearch(
           "rates must be 0 < min <= from <= max, were %s, %s and %s".formatted(min, from, max));
     }
     if (!(precision >= 0.01 && precision <= 1)) {
-      throw new IllegalArgumentException("precision must be 1 to 100 %, was " + precision * 100);
+      throw new IllegalArgumentException("precision must be 1 to 100%, was " + precision * 100);
     }
     if (repeats < 1 || repeats > 20) {
       throw new IllegalArgumentException("repeats must be 1 to 20, were " + repeats);

@@ -1,12 +1,12 @@
 package io.orcastrike.report.capacity;
 
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesKey;
-import io.orcastrike.report.SeriesStats;
-import io.orcastrike.report.Totals;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Totals;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -60,10 +60,10 @@ public record TrialEvaluator(Set<String> arrivals) {
   private Trial trial(double rate, RunReport report, Outcome outcome, String reason) {
     Distribution successes =
         report.series().stream()
-            .filter(judged(key -> key.outcome() == io.orcastrike.report.Outcome.SUCCEEDED))
+            .filter(judged(key -> key.outcome() == io.orcastrike.result.Outcome.SUCCEEDED))
             .map(SeriesStats::judged)
             .reduce(Distribution.EMPTY, Distribution::plus);
-    long failed = count(report, key -> key.outcome() == io.orcastrike.report.Outcome.FAILED);
+    long failed = count(report, key -> key.outcome() == io.orcastrike.result.Outcome.FAILED);
     long ended = failed + successes.count();
     double seconds = report.rates().seconds();
     long arrived = count(report, key -> arrivals.contains(key.workload()));

@@ -8,10 +8,10 @@ package io.orcastrike.report.chart;
  * @param bits log2 of the number of buckets per doubling
  */
 public record BucketScale(int bits) {
-  /** Buckets at most 1.6 % wide, so their midpoint is accurate to 0.8 %. */
+  /** Buckets at most 1.6% wide, so their midpoint is accurate to 0.8%. */
   public static final BucketScale FINE = new BucketScale(6);
 
-  /** Buckets at most 12.5 % wide, for display. */
+  /** Buckets at most 12.5% wide, for display. */
   static final BucketScale COARSE = new BucketScale(3);
 
   /** Returns the bucket that holds a value. */

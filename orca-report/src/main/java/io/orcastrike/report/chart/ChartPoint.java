@@ -1,7 +1,7 @@
 package io.orcastrike.report.chart;
 
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.Interval;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Interval;
 
 /**
  * The precomputed values of an interval for the scripted charts.

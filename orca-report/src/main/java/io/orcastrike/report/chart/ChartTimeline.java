@@ -1,11 +1,11 @@
 package io.orcastrike.report.chart;
 
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.DroneLoss;
-import io.orcastrike.report.Interval;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SteeringEvent;
-import io.orcastrike.report.ThresholdResult;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DroneLoss;
+import io.orcastrike.result.Interval;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SteeringEvent;
+import io.orcastrike.result.ThresholdResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;

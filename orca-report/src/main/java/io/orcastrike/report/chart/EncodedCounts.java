@@ -1,6 +1,6 @@
 package io.orcastrike.report.chart;
 
-import io.orcastrike.report.Distribution;
+import io.orcastrike.result.Distribution;
 import java.nio.ByteBuffer;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;

@@ -1,11 +1,11 @@
 package io.orcastrike.report.chart;
 
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesStats;
-import io.orcastrike.report.TimeSeries;
 import io.orcastrike.report.format.StepSummary;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.TimeSeries;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Base64;

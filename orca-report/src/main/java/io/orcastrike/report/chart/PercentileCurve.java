@@ -1,10 +1,10 @@
 package io.orcastrike.report.chart;
 
-import io.orcastrike.report.Distribution;
 import io.orcastrike.report.format.HtmlWriter;
+import io.orcastrike.result.Distribution;
 import java.util.List;
 
-/** A chart of latency by percentile. Each step to the right adds a nine: 90 %, 99 %, 99.9 %. */
+/** A chart of latency by percentile. Each step to the right adds a nine: 90%, 99%, 99.9%. */
 public final class PercentileCurve {
   /** A line of the chart. */
   public record Line(String name, ChartColor ink, boolean isDashed, Distribution times) {}
@@ -54,9 +54,9 @@ public final class PercentileCurve {
       return "";
     }
     return switch (whole) {
-      case 0 -> "0 %";
-      case 1 -> "90 %";
-      case 2 -> "99 %";
+      case 0 -> "0%";
+      case 1 -> "90%";
+      case 2 -> "99%";
       default -> "99." + "9".repeat(whole - 2) + " %";
     };
   }

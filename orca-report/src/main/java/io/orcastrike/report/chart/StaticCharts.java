@@ -1,7 +1,7 @@
 package io.orcastrike.report.chart;
 
-import io.orcastrike.report.Interval;
 import io.orcastrike.report.format.HtmlWriter;
+import io.orcastrike.result.Interval;
 import java.util.Arrays;
 
 /** A run's charts as static SVG. The scripts replace them with their own. */

@@ -1,9 +1,9 @@
 package io.orcastrike.report.compare;
 
-import io.orcastrike.report.CheckResult;
-import io.orcastrike.report.SeriesKey;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.SeriesKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

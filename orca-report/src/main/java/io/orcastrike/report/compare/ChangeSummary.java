@@ -6,10 +6,10 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
 
-import io.orcastrike.report.SeriesKey;
-import io.orcastrike.report.ThresholdResult;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.ThresholdResult;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -120,7 +120,7 @@ final class ChangeSummary {
   }
 
   private static String percent(double share) {
-    return digits(100 * share) + " %";
+    return digits(100 * share) + "%";
   }
 
   static String digits(double value) {

@@ -11,14 +11,14 @@ import java.time.Duration;
  * @param minDifference the smallest change of a latency that matters
  */
 public record CompareSettings(double minChange, Duration minDifference) {
-  /** 10 % and 1 ms. */
+  /** 10% and 1 ms. */
   public static final CompareSettings DEFAULT = new CompareSettings(0.1, Duration.ofMillis(1));
 
   /** Checks the values. */
   public CompareSettings {
     if (!(minChange >= 0 && minChange <= 1)) {
       throw new IllegalArgumentException(
-          "min-change must be 0 % to 100 %, was " + minChange * 100 + " %");
+          "min-change must be 0% to 100%, was " + minChange * 100 + " %");
     }
     if (minDifference.isNegative()) {
       throw new IllegalArgumentException("min-difference must be >= 0, was " + minDifference);

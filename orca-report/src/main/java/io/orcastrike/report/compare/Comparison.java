@@ -1,6 +1,6 @@
 package io.orcastrike.report.compare;
 
-import io.orcastrike.report.SeriesKey;
+import io.orcastrike.result.SeriesKey;
 import java.util.List;
 
 /**

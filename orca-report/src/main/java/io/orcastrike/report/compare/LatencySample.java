@@ -1,6 +1,6 @@
 package io.orcastrike.report.compare;
 
-import io.orcastrike.report.Distribution;
+import io.orcastrike.result.Distribution;
 import java.util.List;
 
 /**

@@ -1,11 +1,11 @@
 package io.orcastrike.report.compare;
 
-import io.orcastrike.report.Interval;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesKey;
-import io.orcastrike.report.SeriesStats;
-import io.orcastrike.report.TimeSeries;
-import io.orcastrike.report.Totals;
+import io.orcastrike.result.Interval;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.TimeSeries;
+import io.orcastrike.result.Totals;
 import java.util.List;
 
 /**

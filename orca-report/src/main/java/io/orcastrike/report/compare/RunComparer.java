@@ -1,12 +1,12 @@
 package io.orcastrike.report.compare;
 
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesKey;
-import io.orcastrike.report.ThresholdResult;
-import io.orcastrike.report.ThresholdResult.State;
-import io.orcastrike.report.Verdict;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,15 +1,15 @@
 package io.orcastrike.report.compare;
 
-import io.orcastrike.report.CheckResult;
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.DistributionBuilder;
-import io.orcastrike.report.GeneratorDelay;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesKey;
-import io.orcastrike.report.SeriesStats;
-import io.orcastrike.report.TimeSeries;
-import io.orcastrike.report.Totals;
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.GeneratorDelay;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.TimeSeries;
+import io.orcastrike.result.Totals;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

@@ -1,12 +1,12 @@
 package io.orcastrike.report.compare;
 
-import io.orcastrike.report.LockedFile;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.RunInfo;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesStats;
-import io.orcastrike.report.SteeringEvent;
 import io.orcastrike.report.compare.Comparison.Difference;
+import io.orcastrike.result.LockedFile;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.SteeringEvent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

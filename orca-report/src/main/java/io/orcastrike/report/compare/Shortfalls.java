@@ -2,13 +2,13 @@ package io.orcastrike.report.compare;
 
 import static io.orcastrike.report.compare.ChangeSummary.digits;
 
-import io.orcastrike.report.CheckResult;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesKey;
-import io.orcastrike.report.SeriesStats;
-import io.orcastrike.report.TimeSeries;
 import io.orcastrike.report.compare.OfferedLoad.Range;
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.TimeSeries;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package io.orcastrike.report.file;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.orcastrike.report.RunReport;
 import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,9 +1,9 @@
 package io.orcastrike.report.file;
 
-import io.orcastrike.report.RunInfo;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.ThresholdResult;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.nio.file.Path;

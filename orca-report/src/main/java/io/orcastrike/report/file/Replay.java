@@ -1,10 +1,10 @@
 package io.orcastrike.report.file;
 
-import io.orcastrike.core.PrivateFolder;
-import io.orcastrike.core.protocol.JournalReader;
-import io.orcastrike.report.Delivery;
-import io.orcastrike.report.RecordedInterval;
-import io.orcastrike.report.RunReport;
+import io.orcastrike.core.internal.bundle.PrivateFolder;
+import io.orcastrike.core.internal.protocol.JournalReader;
+import io.orcastrike.result.Delivery;
+import io.orcastrike.result.RecordedInterval;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.IntervalSink;
 import java.io.IOException;
 import java.nio.file.Files;

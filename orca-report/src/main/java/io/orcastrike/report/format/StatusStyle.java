@@ -1,6 +1,6 @@
 package io.orcastrike.report.format;
 
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.Verdict;
 
 /** The icon and colour of a status. Colour is never the only cue. */
 public enum StatusStyle {

@@ -1,6 +1,6 @@
 package io.orcastrike.report.format;
 
-import io.orcastrike.report.ThresholdResult;
+import io.orcastrike.result.ThresholdResult;
 
 /** Formats a threshold's values in the unit of its expression. */
 public record ThresholdFormatter(ThresholdResult result) {

@@ -1,8 +1,5 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.DistributionBuilder;
-import io.orcastrike.report.RunReport;
 import io.orcastrike.report.chart.Chart;
 import io.orcastrike.report.chart.ChartColor;
 import io.orcastrike.report.chart.ChartTimeline;
@@ -12,6 +9,9 @@ import io.orcastrike.report.chart.StaticCharts;
 import io.orcastrike.report.format.HtmlWriter;
 import io.orcastrike.report.format.NumberFormatter;
 import io.orcastrike.report.format.StepSummary;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.RunReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -1,11 +1,11 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesKey;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.format.HtmlWriter;
 import io.orcastrike.report.format.NumberFormatter;
 import io.orcastrike.report.format.StatusStyle;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
 import java.util.List;
 import java.util.function.Predicate;
 

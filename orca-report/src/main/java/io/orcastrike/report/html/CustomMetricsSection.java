@@ -1,9 +1,9 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.CheckResult;
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.RunReport;
 import io.orcastrike.report.format.HtmlWriter;
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.RunReport;
 
 /** The section for the test's checks and custom metrics. */
 final class CustomMetricsSection {

@@ -1,11 +1,11 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.Delivery;
-import io.orcastrike.report.DroneLoss;
-import io.orcastrike.report.DroneResult;
-import io.orcastrike.report.RunReport;
 import io.orcastrike.report.format.HtmlWriter;
 import io.orcastrike.report.format.NumberFormatter;
+import io.orcastrike.result.Delivery;
+import io.orcastrike.result.DroneLoss;
+import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.RunReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.ErrorGroup;
-import io.orcastrike.report.SeriesStats;
 import io.orcastrike.report.format.HtmlWriter;
 import io.orcastrike.report.format.NumberFormatter;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.SeriesStats;
 import java.util.List;
 
 /** The table of errors. */

@@ -1,12 +1,12 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.RunInfo;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.Verdict;
 import io.orcastrike.report.format.HtmlWriter;
 import io.orcastrike.report.format.NumberFormatter;
 import io.orcastrike.report.format.StatusStyle;
 import io.orcastrike.report.format.StepSummary;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.Interval;
-import io.orcastrike.report.IntervalBuilder;
 import io.orcastrike.report.chart.ChartPoint;
+import io.orcastrike.result.Interval;
+import io.orcastrike.result.IntervalBuilder;
 import java.util.ArrayList;
 import java.util.List;
 

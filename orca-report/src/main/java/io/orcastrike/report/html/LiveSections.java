@@ -1,12 +1,12 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.Progress;
-import io.orcastrike.report.RunInfo;
-import io.orcastrike.report.ThresholdResult;
 import io.orcastrike.report.format.HtmlWriter;
 import io.orcastrike.report.format.NumberFormatter;
 import io.orcastrike.report.format.StatusStyle;
 import io.orcastrike.report.format.StepSummary;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.ThresholdResult;
 import java.util.List;
 
 /** Renders a run's current state, in the same sections as its report. */

@@ -1,12 +1,12 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.Progress;
-import io.orcastrike.report.RunInfo;
-import io.orcastrike.report.RunReport;
 import io.orcastrike.report.chart.ChartTimeline;
 import io.orcastrike.report.chart.PackedTimeSeries;
 import io.orcastrike.report.format.HtmlWriter;
 import io.orcastrike.report.format.StepSummary;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.Rates;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.Totals;
 import io.orcastrike.report.format.NumberFormatter;
+import io.orcastrike.result.Rates;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Totals;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.RunReport;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.format.HtmlWriter;
 import io.orcastrike.report.format.StepSummary;
+import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AtomicMoveNotSupportedException;

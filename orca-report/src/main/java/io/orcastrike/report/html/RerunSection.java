@@ -1,7 +1,7 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.RunInfo;
 import io.orcastrike.report.format.HtmlWriter;
+import io.orcastrike.result.RunInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

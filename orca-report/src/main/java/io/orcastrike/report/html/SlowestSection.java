@@ -1,11 +1,11 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.DroneResult;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SlowIteration;
 import io.orcastrike.report.format.HtmlWriter;
 import io.orcastrike.report.format.NumberFormatter;
+import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SlowIteration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

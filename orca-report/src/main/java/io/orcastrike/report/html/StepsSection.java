@@ -1,10 +1,10 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.Rates;
 import io.orcastrike.report.format.HtmlWriter;
 import io.orcastrike.report.format.NumberFormatter;
 import io.orcastrike.report.format.StepSummary;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Rates;
 import java.util.List;
 
 /** The table of scenarios and their steps. */

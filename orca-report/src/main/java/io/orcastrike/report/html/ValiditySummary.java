@@ -1,11 +1,11 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.DroneResult;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.Validity;
 import io.orcastrike.report.format.HtmlWriter;
 import io.orcastrike.report.format.NumberFormatter;
 import io.orcastrike.report.format.StatusStyle;
+import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Validity;
 import java.util.List;
 import java.util.Locale;
 

@@ -213,7 +213,7 @@ class CapacitySearchTest {
     assertThatThrownBy(() -> new CapacitySearch(100, 200, 300, 0.05, 2, 9))
         .hasMessage("rates must be 0 < min <= from <= max, were 200.0, 100.0 and 300.0");
     assertThatThrownBy(() -> new CapacitySearch(100, 1, 300, 0.001, 2, 9))
-        .hasMessageStartingWith("precision must be 1 to 100 %, was 0.1");
+        .hasMessageStartingWith("precision must be 1 to 100%, was 0.1");
     assertThatThrownBy(() -> new CapacitySearch(100, 1, 300, 0.05, 0, 9))
         .hasMessage("repeats must be 1 to 20, were 0");
     assertThatThrownBy(() -> new CapacitySearch(100, 1, 300, 0.05, 2, 0))

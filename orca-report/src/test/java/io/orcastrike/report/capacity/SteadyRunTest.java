@@ -14,19 +14,19 @@ import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Script;
-import io.orcastrike.core.SteadyLoad;
-import io.orcastrike.core.load.PlanOverrides;
-import io.orcastrike.core.protocol.AnnouncementBuilder;
-import io.orcastrike.core.protocol.Codec;
-import io.orcastrike.core.protocol.Envelope;
-import io.orcastrike.core.protocol.Header;
-import io.orcastrike.core.protocol.Message;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesKey;
-import io.orcastrike.report.ThresholdResult;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.core.config.SteadyLoad;
+import io.orcastrike.core.internal.load.PlanOverrides;
+import io.orcastrike.core.internal.protocol.AnnouncementBuilder;
+import io.orcastrike.core.internal.protocol.Codec;
+import io.orcastrike.core.internal.protocol.Envelope;
+import io.orcastrike.core.internal.protocol.Header;
+import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Verdict;
 import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
@@ -58,7 +58,7 @@ class SteadyRunTest {
     assertThat(report.thresholds())
         .extracting(ThresholdResult::expression)
         .containsExactly(
-            "errorRate < 50 %", "dropped(load) < 5 % by default", "slowdown < 2 by default");
+            "errorRate < 50%", "dropped(load) < 5% by default", "slowdown < 2 by default");
     assertThat(READING.of(150, report))
         .contains(
             TrialBuilder.builder()
@@ -91,7 +91,7 @@ class SteadyRunTest {
     assertThat(trial.outcome()).isEqualTo(Capacity.Outcome.BROKEN);
     assertThat(trial.reason())
         .isEqualTo(
-            "threshold errorRate < 10 % was broken: 50 %; most often in scenario \"scenario\":"
+            "threshold errorRate < 10% was broken: 50%; most often in scenario \"scenario\":"
                 + " required: every other");
     assertThat(trial.errorRate()).isEqualTo(0.5);
     assertThat(trial.achieved()).isEqualTo(100);

@@ -2,8 +2,8 @@ package io.orcastrike.report.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.DistributionBuilder;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

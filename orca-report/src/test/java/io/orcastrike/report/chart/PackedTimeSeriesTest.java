@@ -2,10 +2,10 @@ package io.orcastrike.report.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.report.RunReport;
 import io.orcastrike.report.chart.PackedTimeSeries.Piece;
 import io.orcastrike.report.format.StepSummary;
 import io.orcastrike.report.html.MadeUpRun;
+import io.orcastrike.result.RunReport;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

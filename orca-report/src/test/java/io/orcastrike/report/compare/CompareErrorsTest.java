@@ -2,8 +2,8 @@ package io.orcastrike.report.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.report.RunReport;
 import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.result.RunReport;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongFunction;

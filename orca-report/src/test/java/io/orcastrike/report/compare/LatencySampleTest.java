@@ -2,8 +2,8 @@ package io.orcastrike.report.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.DistributionBuilder;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;

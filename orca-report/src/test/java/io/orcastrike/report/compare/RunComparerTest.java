@@ -3,12 +3,12 @@ package io.orcastrike.report.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SteeringEvent;
-import io.orcastrike.report.Verdict;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Difference;
 import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SteeringEvent;
+import io.orcastrike.result.Verdict;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -97,7 +97,7 @@ class RunComparerTest {
     assertThat(comparison.reasons())
         .singleElement()
         .asString()
-        .startsWith("browse fails more often: from 0 % to ");
+        .startsWith("browse fails more often: from 0% to ");
   }
 
   @Test
@@ -140,7 +140,7 @@ class RunComparerTest {
             new SimulatedRun(1).report(), new SimulatedRun(2).slower(0.1).failedChecks(1).report());
     assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
     assertThat(comparison.reasons())
-        .containsExactly("check \"has items\" of browse fails more often: from 0 % to 100 %");
+        .containsExactly("check \"has items\" of browse fails more often: from 0% to 100%");
   }
 
   @Test

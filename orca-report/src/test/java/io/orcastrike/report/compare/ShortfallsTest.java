@@ -2,9 +2,9 @@ package io.orcastrike.report.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SteeringEvent;
 import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SteeringEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

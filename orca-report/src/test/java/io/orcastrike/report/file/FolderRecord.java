@@ -1,11 +1,11 @@
 package io.orcastrike.report.file;
 
-import io.orcastrike.report.Delivery;
-import io.orcastrike.report.DroneInterval;
-import io.orcastrike.report.RecordedInterval;
-import io.orcastrike.report.RunInfo;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SwarmInterval;
+import io.orcastrike.result.Delivery;
+import io.orcastrike.result.DroneInterval;
+import io.orcastrike.result.RecordedInterval;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SwarmInterval;
 import io.orcastrike.spi.IntervalSink;
 import java.io.IOException;
 import java.nio.file.Files;

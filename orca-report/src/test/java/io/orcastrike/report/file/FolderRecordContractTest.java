@@ -2,8 +2,8 @@ package io.orcastrike.report.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.report.RecordedInterval;
-import io.orcastrike.report.RunReport;
+import io.orcastrike.result.RecordedInterval;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.IntervalSink;
 import io.orcastrike.testkit.IntervalSinkContract;
 import java.io.IOException;

@@ -1,19 +1,19 @@
 package io.orcastrike.report.file;
 
-import io.orcastrike.report.Delivery;
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.DistributionBuilder;
-import io.orcastrike.report.ErrorGroup;
-import io.orcastrike.report.ErrorKey;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.RunReportBuilder;
-import io.orcastrike.report.SeriesKey;
-import io.orcastrike.report.SeriesStats;
-import io.orcastrike.report.ThresholdResult;
-import io.orcastrike.report.ThresholdResult.State;
-import io.orcastrike.report.Totals;
-import io.orcastrike.report.TotalsBuilder;
+import io.orcastrike.result.Delivery;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.RunReportBuilder;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Totals;
+import io.orcastrike.result.TotalsBuilder;
 import io.orcastrike.testkit.SampleReports;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +57,7 @@ final class Reports {
                 threshold(
                     "p95(pay) < 5 ms", State.FAILED, OptionalDouble.of(9), OptionalLong.of(3)),
                 threshold(
-                    "errorRate < 1 %", State.PASSED, OptionalDouble.of(0), OptionalLong.empty()),
+                    "errorRate < 1%", State.PASSED, OptionalDouble.of(0), OptionalLong.empty()),
                 threshold(HOSTILE, State.NO_DATA, OptionalDouble.empty(), OptionalLong.empty()),
                 threshold(
                     "mean < 9 ms",

@@ -19,11 +19,11 @@ class SummaryMarkdownTest {
             """
             ## ❌ Orca: shop: FAILED
 
-            **1 of 4 thresholds kept** · **load made as planned** (lag p99 0.08 ms) · 8 iterations, 25 % failed, 1 dropped · 20.0 s · 3 drones
+            **1 of 4 thresholds kept** · **load made as planned** (lag p99 0.08 ms) · 8 iterations, 25% failed, 1 dropped · 20.0 s · 3 drones
             """)
         .containsSubsequence(
             "| ❌ **FAILED** | p95(pay) &lt; 5 ms | 9.00 ms | 3 s |",
-            "Where the time went: pay, outside of steps 86 % · pay / card 14 %",
+            "Where the time went: pay, outside of steps 86% · pay / card 14%",
             "| errors |",
             "- nothing to worry about",
             "Results elsewhere",
@@ -38,7 +38,7 @@ class SummaryMarkdownTest {
   void namesTheSlowestAndHowOftenTheyFailed() {
     assertThat(SummaryMarkdown.text(Reports.full()))
         .contains("| slowest scenarios | count |")
-        .contains("| pay | 3 | 0 % | 7.00 | 9.01 | 9.01 | 9.01 |");
+        .contains("| pay | 3 | 0% | 7.00 | 9.01 | 9.01 | 9.01 |");
   }
 
   @Test

@@ -2,11 +2,11 @@ package io.orcastrike.report.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.TimeSeries;
 import io.orcastrike.report.chart.BucketScale;
 import io.orcastrike.report.format.NumberFormatter;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.TimeSeries;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;

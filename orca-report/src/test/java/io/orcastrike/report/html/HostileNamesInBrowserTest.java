@@ -2,8 +2,8 @@ package io.orcastrike.report.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.report.RunReport;
 import io.orcastrike.report.format.HtmlWriter;
+import io.orcastrike.result.RunReport;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,10 +2,10 @@ package io.orcastrike.report.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.report.Progress;
-import io.orcastrike.report.ProgressBuilder;
-import io.orcastrike.report.RunReport;
 import io.orcastrike.report.format.NumberFormatter;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.ProgressBuilder;
+import io.orcastrike.result.RunReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.orcastrike.report.Interval;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.Verdict;
 import io.orcastrike.report.chart.ChartPoint;
+import io.orcastrike.result.Interval;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.SampleReports;
 import java.time.Duration;
 import java.util.List;

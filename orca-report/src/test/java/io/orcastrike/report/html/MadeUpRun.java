@@ -1,25 +1,25 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.DistributionBuilder;
-import io.orcastrike.report.DroneResult;
-import io.orcastrike.report.DroneResultBuilder;
-import io.orcastrike.report.ErrorGroup;
-import io.orcastrike.report.ErrorKey;
-import io.orcastrike.report.Interval;
-import io.orcastrike.report.IntervalBuilder;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.RunInfoBuilder;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.RunReportBuilder;
-import io.orcastrike.report.SeriesKey;
-import io.orcastrike.report.SeriesStats;
-import io.orcastrike.report.SlowIteration;
-import io.orcastrike.report.SlowIterationBuilder;
-import io.orcastrike.report.ThresholdResult;
-import io.orcastrike.report.ThresholdResult.State;
-import io.orcastrike.report.TimeSeries;
-import io.orcastrike.report.Totals;
-import io.orcastrike.report.TotalsBuilder;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.DroneResultBuilder;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.Interval;
+import io.orcastrike.result.IntervalBuilder;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.RunInfoBuilder;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.RunReportBuilder;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.SlowIteration;
+import io.orcastrike.result.SlowIterationBuilder;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.TimeSeries;
+import io.orcastrike.result.Totals;
+import io.orcastrike.result.TotalsBuilder;
 import io.orcastrike.testkit.SampleReports;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -210,7 +210,7 @@ public final class MadeUpRun {
             OptionalLong.of(30),
             any),
         new ThresholdResult(
-            "errorRate < 5 %",
+            "errorRate < 5%",
             State.PASSED, OptionalDouble.of(0.011), 0.05, OptionalLong.empty(), ""),
         new ThresholdResult(
             "p95(export) < 1 000 ms",

@@ -2,9 +2,9 @@ package io.orcastrike.report.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.report.RunReport;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.result.RunReport;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -90,7 +90,7 @@ class OverlayInBrowserTest {
         new Comparison(
             Comparison.Outcome.BETTER,
             List.of("browse is faster: p95 from 20.0 ms to 10.0 ms"),
-            "p95 20 %",
+            "p95 20%",
             List.of(change),
             List.of(new Comparison.Difference("parameter rate", "10", "20")));
     ReportPage.of(REPORT).against(SLOWER, comparison).writeTo(page);
@@ -100,7 +100,7 @@ class OverlayInBrowserTest {
         .contains("better")
         .contains("browse is faster: p95 from 20.0 ms to 10.0 ms")
         .contains("-50")
-        .contains("would have been seen: p95 20 %")
+        .contains("would have been seen: p95 20%")
         .contains("parameter rate");
   }
 

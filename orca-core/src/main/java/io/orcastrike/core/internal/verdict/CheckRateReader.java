@@ -1,7 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.core.load.RunPlan;
-import io.orcastrike.report.CheckResult;
+import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.result.CheckResult;
 import java.util.Optional;
 
 /** Reads the share of checks that passed. */

@@ -1,8 +1,8 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Selector;
-import io.orcastrike.core.load.RunPlan;
-import io.orcastrike.report.Totals;
+import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.result.Totals;
 import java.util.Optional;
 
 /**

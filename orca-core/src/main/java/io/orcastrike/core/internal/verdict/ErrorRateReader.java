@@ -1,13 +1,13 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Selector;
-import io.orcastrike.core.load.RunPlan;
-import io.orcastrike.core.metrics.MetricsAggregator;
-import io.orcastrike.core.metrics.Second;
-import io.orcastrike.core.metrics.TextClipper;
-import io.orcastrike.report.ErrorGroup;
-import io.orcastrike.report.ErrorKey;
-import io.orcastrike.report.Outcome;
+import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.metrics.MetricsAggregator;
+import io.orcastrike.core.internal.metrics.Second;
+import io.orcastrike.core.internal.metrics.TextClipper;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.Outcome;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Predicate;

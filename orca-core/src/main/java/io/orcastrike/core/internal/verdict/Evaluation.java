@@ -1,7 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.report.ThresholdResult;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Verdict;
 import java.util.List;
 
 /**

@@ -1,12 +1,12 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Scenario;
-import io.orcastrike.core.load.RunPlan;
-import io.orcastrike.core.load.Schedule;
-import io.orcastrike.core.metrics.Second;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.SeriesKey;
-import io.orcastrike.report.SeriesStats;
+import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.core.internal.metrics.Second;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;

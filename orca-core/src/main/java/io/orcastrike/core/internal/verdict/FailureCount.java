@@ -2,10 +2,10 @@ package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.core.metrics.SeriesCount;
-import io.orcastrike.report.CheckResult;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.ThresholdResult;
+import io.orcastrike.core.internal.metrics.SeriesCount;
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.ThresholdResult;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

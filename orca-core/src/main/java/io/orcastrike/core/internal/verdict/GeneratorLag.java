@@ -1,14 +1,14 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Selector;
-import io.orcastrike.core.metrics.DelayHistory;
-import io.orcastrike.core.metrics.MetricsAggregator;
-import io.orcastrike.core.metrics.Second;
-import io.orcastrike.core.metrics.SeriesCount;
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.SeriesKey;
-import io.orcastrike.report.Totals;
+import io.orcastrike.core.internal.metrics.DelayHistory;
+import io.orcastrike.core.internal.metrics.MetricsAggregator;
+import io.orcastrike.core.internal.metrics.Second;
+import io.orcastrike.core.internal.metrics.SeriesCount;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.Totals;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.core.load.RunPlan;
-import io.orcastrike.core.load.Schedule;
-import io.orcastrike.core.metrics.DroneAggregator;
-import io.orcastrike.core.metrics.MetricsAggregator;
+import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.core.internal.metrics.DroneAggregator;
+import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 

@@ -1,6 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.core.load.RunPlan;
+import io.orcastrike.core.internal.load.RunPlan;
 import java.util.Optional;
 
 /**

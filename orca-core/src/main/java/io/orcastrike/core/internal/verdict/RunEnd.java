@@ -1,6 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.report.Totals;
+import io.orcastrike.result.Totals;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Selector;
-import io.orcastrike.report.DistributionBuilder;
-import io.orcastrike.report.Totals;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.Totals;
 import java.util.stream.Stream;
 
 /**

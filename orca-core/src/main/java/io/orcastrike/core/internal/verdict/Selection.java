@@ -1,10 +1,10 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Selector;
-import io.orcastrike.core.load.RunPlan;
-import io.orcastrike.core.load.Schedule;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.SeriesKey;
+import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.SeriesKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

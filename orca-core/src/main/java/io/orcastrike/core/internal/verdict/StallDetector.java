@@ -1,10 +1,10 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.core.load.Schedule;
-import io.orcastrike.core.metrics.Second;
-import io.orcastrike.core.metrics.SeriesCount;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.SeriesKey;
+import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.core.internal.metrics.Second;
+import io.orcastrike.core.internal.metrics.SeriesCount;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.SeriesKey;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

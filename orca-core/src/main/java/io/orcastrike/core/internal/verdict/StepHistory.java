@@ -1,8 +1,8 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.core.metrics.Second;
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.SeriesKey;
+import io.orcastrike.core.internal.metrics.Second;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.SeriesKey;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.Verdict;
 
 /**
  * The reason why a run ends early.

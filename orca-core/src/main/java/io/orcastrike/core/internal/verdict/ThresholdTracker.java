@@ -2,10 +2,10 @@ package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.core.load.RunPlan;
-import io.orcastrike.core.metrics.Second;
-import io.orcastrike.report.ThresholdResult;
-import io.orcastrike.report.ThresholdResult.State;
+import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.metrics.Second;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;

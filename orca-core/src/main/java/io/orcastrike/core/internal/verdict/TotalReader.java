@@ -4,11 +4,11 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
-import io.orcastrike.core.load.RunPlan;
-import io.orcastrike.core.load.Schedule;
-import io.orcastrike.core.metrics.MetricsAggregator;
-import io.orcastrike.core.metrics.Second;
-import io.orcastrike.report.Outcome;
+import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.core.internal.metrics.MetricsAggregator;
+import io.orcastrike.core.internal.metrics.Second;
+import io.orcastrike.result.Outcome;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,13 +1,13 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.core.load.RunPlan;
-import io.orcastrike.core.load.Schedule;
-import io.orcastrike.core.metrics.MetricsAggregator;
-import io.orcastrike.core.metrics.SeriesCount;
-import io.orcastrike.core.metrics.Unfinished;
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.SeriesKey;
+import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.core.internal.metrics.MetricsAggregator;
+import io.orcastrike.core.internal.metrics.SeriesCount;
+import io.orcastrike.core.internal.metrics.Unfinished;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.SeriesKey;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

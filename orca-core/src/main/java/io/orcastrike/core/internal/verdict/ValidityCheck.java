@@ -1,16 +1,16 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Users;
-import io.orcastrike.core.load.Schedule;
-import io.orcastrike.core.metrics.DelayHistory;
-import io.orcastrike.core.metrics.DroneAggregator;
-import io.orcastrike.core.metrics.MetricsAggregator;
-import io.orcastrike.core.metrics.Shortage;
-import io.orcastrike.core.recorder.MetricsRecorder;
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.DistributionBuilder;
-import io.orcastrike.report.SeriesKey;
-import io.orcastrike.report.SeriesStats;
+import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.core.internal.metrics.DelayHistory;
+import io.orcastrike.core.internal.metrics.DroneAggregator;
+import io.orcastrike.core.internal.metrics.MetricsAggregator;
+import io.orcastrike.core.internal.metrics.Shortage;
+import io.orcastrike.core.internal.recorder.MetricsRecorder;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -141,7 +141,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
                   names.get(worst))
               + String.format(
                   Locale.ROOT,
-                  " (processor up to %.0f %%, gc up to %.0f %%)",
+                  " (processor up to %.0f%%, gc up to %.0f%%)",
                   drones.get(worst).worst().cpuShare() * 100,
                   drones.get(worst).worst().gcShare() * 100)
               + REMEDY);
@@ -197,7 +197,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
       reasons.add(
           String.format(
                   Locale.ROOT,
-                  "the drones were late for up to %.0f %% of the users' time, so that load \"%s\""
+                  "the drones were late for up to %.0f%% of the users' time, so that load \"%s\""
                       + " was less than planned",
                   share * 100,
                   workload.workload().name())
@@ -237,13 +237,13 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     if (sum.worst().cpuShare() > BUSY_CPU) {
       warnings.add(
           String.format(
-              Locale.ROOT, "used up to %.0f %% of its processors", sum.worst().cpuShare() * 100));
+              Locale.ROOT, "used up to %.0f%% of its processors", sum.worst().cpuShare() * 100));
     }
     if (sum.worst().gcShare() > BUSY_GC) {
       warnings.add(
           String.format(
               Locale.ROOT,
-              "spent up to %.0f %% of a second in garbage collection",
+              "spent up to %.0f%% of a second in garbage collection",
               sum.worst().gcShare() * 100));
     }
     if (sum.namesOverflowed()) {

@@ -1,11 +1,11 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Iterations;
-import io.orcastrike.core.load.Schedule;
-import io.orcastrike.report.ThresholdResult;
-import io.orcastrike.report.ThresholdResult.State;
-import io.orcastrike.report.Totals;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Totals;
+import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -3,10 +3,10 @@ package io.orcastrike.core.internal.verdict;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Workload;
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.SeriesKey;
-import io.orcastrike.report.Totals;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.Totals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -35,8 +35,7 @@ final class Warnings {
         ? Optional.of(
             String.format(
                 Locale.ROOT,
-                "%.0f %% of the time was spent waiting for one of Orca's own connections;"
-                    + " raise sharedConnections or connectionsPerUser",
+"%.0f%% of the time was spent waiting for one of Orca's own connections; raise sharedConnections or connectionsPerUser",
                 Math.min(100, 100 * waited / all)))
         : Optional.empty();
   }

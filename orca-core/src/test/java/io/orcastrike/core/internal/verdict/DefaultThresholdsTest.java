@@ -12,11 +12,11 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
-import io.orcastrike.core.metrics.Slices;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.ThresholdResult.State;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Verdict;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -33,37 +33,37 @@ class DefaultThresholdsTest {
   void applyUnlessThePlanHasItsOwn() {
     assertThat(defaults(Slices.plan()))
         .containsExactly(
-            "errorRate(a) < 5 %",
-            "errorRate(b) < 5 %",
-            "errorRate(c) < 5 %",
-            "dropped(load) < 5 %",
-            "dropped(other) < 5 %",
+            "errorRate(a) < 5%",
+            "errorRate(b) < 5%",
+            "errorRate(c) < 5%",
+            "dropped(load) < 5%",
+            "dropped(other) < 5%",
             "slowdown < 2");
     assertThat(
             defaults(
                 Slices.plan(Metric.errorRate("b").below(0.5), Metric.dropped("load").below(0.9))))
         .containsExactly(
-            "errorRate(a) < 5 %", "errorRate(c) < 5 %", "dropped(other) < 5 %", "slowdown < 2");
+            "errorRate(a) < 5%", "errorRate(c) < 5%", "dropped(other) < 5%", "slowdown < 2");
     assertThat(defaults(ScriptedRun.plan(ARRIVALS, Metric.dropped().below(0.9))))
-        .containsExactly("errorRate(a) < 5 %", "slowdown < 2");
+        .containsExactly("errorRate(a) < 5%", "slowdown < 2");
   }
 
   @Test
   void letNoScenarioOrWorkloadHideBehindAnOverallThreshold() {
     assertThat(defaults(Slices.plan(Metric.errorRate().below(0.01))))
-        .startsWith("errorRate(a) < 30 %", "errorRate(b) < 30 %", "errorRate(c) < 30 %");
+        .startsWith("errorRate(a) < 30%", "errorRate(b) < 30%", "errorRate(c) < 30%");
     assertThat(defaults(Slices.plan(Metric.errorRate().below(0.8))))
-        .contains("errorRate(a) < 80 %");
+        .contains("errorRate(a) < 80%");
     assertThat(defaults(Slices.plan(Metric.dropped().below(0.9))))
-        .contains("dropped(other) < 90 %");
+        .contains("dropped(other) < 90%");
   }
 
   @Test
   void limitDropsOfUsersOnlyWithPacing() {
     assertThat(defaults(ScriptedRun.plan(USERS, Metric.errorRate().below(0.01))))
-        .containsExactly("failedTime(load) < 20 %", "slowdown < 2");
+        .containsExactly("failedTime(load) < 20%", "slowdown < 2");
     assertThat(defaults(ScriptedRun.plan(USERS.pacing(ofSeconds(1)))))
-        .contains("dropped(load) < 20 %");
+        .contains("dropped(load) < 20%");
   }
 
   @Test
@@ -79,7 +79,7 @@ class DefaultThresholdsTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(report.reasons())
-        .containsExactly("threshold dropped(other) < 5 % by default was broken: 50 %");
+        .containsExactly("threshold dropped(other) < 5% by default was broken: 50%");
   }
 
   /** Ten users have 100 s, and each timeout takes 5 s of them. */
@@ -93,7 +93,7 @@ class DefaultThresholdsTest {
   void failAFewTimeoutsThatTakeMuchOfTheUsersTime() {
     assertThat(timeouts(3).verdict()).isEqualTo(Verdict.PASSED);
     assertThat(timeouts(5).report().reasons())
-        .containsExactly("threshold failedTime(load) < 20 % by default was broken: 25 %");
+        .containsExactly("threshold failedTime(load) < 20% by default was broken: 25%");
     assertThat(timeouts(5, Metric.failedTime("load").below(0.3)).verdict())
         .isEqualTo(Verdict.PASSED);
     assertThat(timeouts(5, Metric.errorRate().below(0.3)).verdict()).isEqualTo(Verdict.PASSED);
@@ -110,7 +110,7 @@ class DefaultThresholdsTest {
     assertThat(payments(0, 3).verdict()).isEqualTo(Verdict.FAILED);
     assertThat(payments(1, 99).report().reasons())
         .containsExactly(
-            "threshold errorRate(a, step pay) < 98 % by default was broken: 99 %; step \"pay\" of"
+            "threshold errorRate(a, step pay) < 98% by default was broken: 99%; step \"pay\" of"
                 + " \"a\" failed 99 of 100 times");
   }
 
@@ -132,7 +132,7 @@ class DefaultThresholdsTest {
     assertThat(checks(2).verdict()).isEqualTo(Verdict.PASSED);
     assertThat(checks(3).report().reasons())
         .containsExactly(
-            "threshold checkRate(ok) > 2 % by default was broken: 0 %; check \"ok\" of \"a\" failed"
+            "threshold checkRate(ok) > 2% by default was broken: 0%; check \"ok\" of \"a\" failed"
                 + " 3 of 3 times");
   }
 

@@ -7,16 +7,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.RandomCases;
-import io.orcastrike.core.metrics.Slices;
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.DroneHealth;
-import io.orcastrike.report.Interval;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.Progress;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesKey;
-import io.orcastrike.report.ThresholdResult;
-import io.orcastrike.report.ThresholdResult.State;
+import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.Interval;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -58,8 +58,8 @@ class RunResultsTest {
         .extracting(ThresholdResult::expression)
         .containsExactly(
             "p95 < 100 ms",
-            "errorRate(a) < 5 % by default",
-            "dropped(load) < 5 % by default",
+            "errorRate(a) < 5% by default",
+            "dropped(load) < 5% by default",
             "slowdown < 2 by default");
     assertThat(progress.thresholds()).allMatch(result -> result.state() == State.PASSED);
     assertThat(progress.oldestRunning()).isEqualTo(ofMillis(5));

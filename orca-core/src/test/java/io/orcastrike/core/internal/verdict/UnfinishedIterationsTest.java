@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.LoadProfile;
-import io.orcastrike.core.metrics.Slices;
-import io.orcastrike.report.ErrorGroup;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.ThresholdResult;
-import io.orcastrike.report.Totals;
-import io.orcastrike.report.TotalsBuilder;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Totals;
+import io.orcastrike.result.TotalsBuilder;
+import io.orcastrike.result.Verdict;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,7 @@ class UnfinishedIterationsTest {
     assertThat(run.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(run.report().reasons())
         .contains(
-            "threshold errorRate(a) < 5 % by default was broken: 20 %; most often in step \"pay\""
+            "threshold errorRate(a) < 5% by default was broken: 20%; most often in step \"pay\""
                 + " of \"a\": no answer during the whole grace period");
   }
 

@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
-import io.orcastrike.core.metrics.DroneAggregator;
-import io.orcastrike.core.metrics.Shortage;
-import io.orcastrike.core.metrics.Slices;
-import io.orcastrike.report.Distribution;
-import io.orcastrike.report.DroneHealth;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesKey;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.core.internal.metrics.DroneAggregator;
+import io.orcastrike.core.internal.metrics.Shortage;
+import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -158,8 +158,8 @@ class ValidityCheckTest {
     assertThat(reasons()).isEmpty();
     assertThat(ValidityCheck.warnings(received().getFirst()))
         .containsExactly(
-            "used up to 95 % of its processors",
-            "spent up to 20 % of a second in garbage collection",
+            "used up to 95% of its processors",
+            "spent up to 20% of a second in garbage collection",
             "met more than 400 step names: the rest is under \"%s\", and names first seen late are partial"
                 .formatted(SeriesKey.OTHER));
     assertThat(

@@ -2,11 +2,11 @@ package io.orcastrike.core.internal.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.report.ThresholdResult;
-import io.orcastrike.report.ThresholdResult.State;
-import io.orcastrike.report.Totals;
-import io.orcastrike.report.TotalsBuilder;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Totals;
+import io.orcastrike.result.TotalsBuilder;
+import io.orcastrike.result.Verdict;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

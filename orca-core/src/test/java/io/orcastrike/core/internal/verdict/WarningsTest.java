@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Users;
-import io.orcastrike.core.metrics.Slices;
-import io.orcastrike.report.Outcome;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesKey;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.Verdict;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -33,8 +33,7 @@ class WarningsTest {
     assertThat(poolWait(80).reasons())
         .isEqualTo(poolWait(80).warnings())
         .containsExactly(
-            "80 % of the time was spent waiting for one of Orca's own connections;"
-                + " raise sharedConnections or connectionsPerUser");
+"80% of the time was spent waiting for one of Orca's own connections; raise sharedConnections or connectionsPerUser");
   }
 
   @Test

@@ -1,10 +1,10 @@
 package io.orcastrike.samples.chat;
 
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesStats;
-import io.orcastrike.report.ThresholdResult;
-import io.orcastrike.report.Totals;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Totals;
+import io.orcastrike.result.Verdict;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;

@@ -1,7 +1,7 @@
 package io.orcastrike.samples.chat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.orcastrike.report.RunReport;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.net.URI;

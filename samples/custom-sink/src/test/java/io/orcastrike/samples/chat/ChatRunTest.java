@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
 import io.orcastrike.junit.LoadTestRunner;
-import io.orcastrike.report.RunReport;
+import io.orcastrike.result.RunReport;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -4,13 +4,13 @@ import static io.orcastrike.testkit.OrcaAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.Orca;
-import io.orcastrike.core.ProtocolTiming;
 import io.orcastrike.core.Run;
-import io.orcastrike.core.Swarm;
 import io.orcastrike.core.SwarmDrone;
-import io.orcastrike.core.bundle.ClassPathLoader;
-import io.orcastrike.report.DroneResult;
-import io.orcastrike.report.RunReport;
+import io.orcastrike.core.config.ProtocolTiming;
+import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.bundle.ClassPathLoader;
+import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.samples.echo.EchoTest;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;

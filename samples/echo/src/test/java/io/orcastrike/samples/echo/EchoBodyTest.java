@@ -33,7 +33,7 @@ class EchoBodyTest {
     assertThat(plan.duration()).isEqualTo(Duration.ofSeconds(10));
     assertThat(plan.thresholds())
         .map(Object::toString)
-        .containsExactly("p95 < 100 ms", "errorRate < 1 %");
+        .containsExactly("p95 < 100 ms", "errorRate < 1%");
   }
 
   @Test

@@ -4,7 +4,7 @@ import static io.orcastrike.testkit.OrcaAssertions.assertThat;
 
 import io.orcastrike.core.Orca;
 import io.orcastrike.junit.LoadTestRunner;
-import io.orcastrike.report.RunReport;
+import io.orcastrike.result.RunReport;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

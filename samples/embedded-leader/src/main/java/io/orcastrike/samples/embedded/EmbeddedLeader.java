@@ -1,6 +1,6 @@
 package io.orcastrike.samples.embedded;
 
-import io.orcastrike.core.Swarm;
+import io.orcastrike.core.config.Swarm;
 import io.orcastrike.maven.MavenLoader;
 import io.orcastrike.redis.RedisAddress;
 import io.orcastrike.redis.RedisTransport;

@@ -1,8 +1,8 @@
 package io.orcastrike.samples.embedded;
 
 import io.orcastrike.api.LoadTest;
-import io.orcastrike.core.bundle.ClassPathLoader;
-import io.orcastrike.report.LockedFile;
+import io.orcastrike.core.internal.bundle.ClassPathLoader;
+import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestLoader;

@@ -1,8 +1,8 @@
 package io.orcastrike.samples.embedded;
 
-import io.orcastrike.report.RunReport;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.html.HtmlReport;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.nio.file.Path;
 

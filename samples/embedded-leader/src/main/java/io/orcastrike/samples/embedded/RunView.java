@@ -1,11 +1,11 @@
 package io.orcastrike.samples.embedded;
 
 import io.orcastrike.core.Run;
-import io.orcastrike.report.Progress;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.SeriesStats;
-import io.orcastrike.report.ThresholdResult;
-import io.orcastrike.report.Totals;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Totals;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.orcastrike.samples.embedded;
 
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
-import io.orcastrike.core.Swarm;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.core.config.Swarm;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
 import jakarta.annotation.PreDestroy;

@@ -1,9 +1,9 @@
 package io.orcastrike.samples.embedded;
 
 import io.orcastrike.core.Run;
-import io.orcastrike.core.SteeringCommand;
-import io.orcastrike.core.SteeringResponse;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.core.config.SteeringCommand;
+import io.orcastrike.core.config.SteeringResponse;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.orcastrike.core.Orca;
-import io.orcastrike.core.Swarm;
 import io.orcastrike.core.SwarmDrone;
+import io.orcastrike.core.config.Swarm;
 import io.orcastrike.redis.RedisServer;
 import io.orcastrike.redis.RedisTransport;
 import io.orcastrike.spi.TestLoader;

@@ -48,8 +48,8 @@ class ShopPlanTest {
             "p90(checkout) < 400 ms",
             "p90(checkout, step pay) < 150 ms",
             "p90(export) < 500 ms",
-            "checkRate(has items) > 99 %",
-            "errorRate < 5 % over 5 s or abort");
+            "checkRate(has items) > 99%",
+            "errorRate < 5% over 5 s or abort");
   }
 
   @Test

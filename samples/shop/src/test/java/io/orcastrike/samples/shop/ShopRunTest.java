@@ -5,9 +5,9 @@ import static java.time.Duration.ofMillis;
 
 import io.orcastrike.core.Orca;
 import io.orcastrike.junit.LoadTestRunner;
-import io.orcastrike.report.RunReport;
-import io.orcastrike.report.ThresholdResult.State;
-import io.orcastrike.report.Verdict;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Verdict;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

@@ -1,7 +1,7 @@
 package io.orcastrike.core.internal.verdict.model;
 
-import io.orcastrike.core.recorder.WorkloadRecorder;
-import io.orcastrike.report.Outcome;
+import io.orcastrike.core.internal.recorder.WorkloadRecorder;
+import io.orcastrike.result.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -35,10 +35,10 @@ class JudgeTest {
   @ValueSource(
       strings = {
         "it may be -3 478 ms",
-        "errors 106 %",
+        "errors 106%",
         "threshold throughput > 11.2/s was broken: 11.2/s",
         "p95 NaN ms",
-        "lag p99 0 ms  cpu max 3 %  -> load made, partly late"
+        "lag p99 0 ms  cpu max 3%  -> load made, partly late"
       })
   void findsImpossibleOutput(String text) {
     assertThat(Judge.checkText(text)).isPresent();

@@ -5,7 +5,7 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
-import io.orcastrike.report.Outcome;
+import io.orcastrike.result.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

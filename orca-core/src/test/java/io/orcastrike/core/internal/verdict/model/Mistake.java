@@ -2,7 +2,7 @@ package io.orcastrike.core.internal.verdict.model;
 
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.report.Outcome;
+import io.orcastrike.result.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

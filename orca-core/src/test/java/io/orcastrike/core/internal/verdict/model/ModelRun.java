@@ -2,7 +2,7 @@ package io.orcastrike.core.internal.verdict.model;
 
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.report.RunReport;
+import io.orcastrike.result.RunReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import io.orcastrike.api.Rate;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.report.Outcome;
+import io.orcastrike.result.Outcome;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

@@ -1,5 +1,0 @@
-/** Finds a test's files, identifies them by digest, and runs the test in its own class loader. */
-@NullMarked
-package io.orcastrike.core.bundle;
-
-import org.jspecify.annotations.NullMarked;

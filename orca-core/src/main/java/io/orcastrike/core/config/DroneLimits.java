@@ -1,0 +1,99 @@
+package io.orcastrike.core.config;
+
+import io.orcastrike.api.NotPermittedException;
+import io.orcastrike.api.Target;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+
+/**
+ * Limits on the runs that a drone joins, whatever a leader requests. Rates and users apply to the
+ * whole run, not to this drone's share.
+ *
+ * <p>Immutable.
+ *
+ * @param targets where load may go; empty: anywhere
+ * @param maxRate the maximum total arrival rate per second; empty: unlimited
+ * @param maxUsers the maximum users across all workloads; empty: unlimited
+ * @param maxDuration the maximum load duration, excluding pauses; empty: unlimited
+ */
+public record DroneLimits(
+    List<TargetPattern> targets,
+    OptionalDouble maxRate,
+    OptionalInt maxUsers,
+    Optional<Duration> maxDuration) {
+
+  /** No limits. */
+  public static final DroneLimits NONE =
+      new DroneLimits(List.of(), OptionalDouble.empty(), OptionalInt.empty(), Optional.empty());
+
+  /**
+   * Checks the limits, and copies the list.
+   *
+   * @throws IllegalArgumentException if one is not above 0
+   */
+  public DroneLimits {
+    targets = List.copyOf(targets);
+    if (maxRate.isPresent() && !(maxRate.getAsDouble() > 0 && maxRate.getAsDouble() < 1e12)) {
+      throw new IllegalArgumentException(
+          "the highest rate must be above 0/s, was " + maxRate.getAsDouble());
+    }
+    if (maxUsers.isPresent() && maxUsers.getAsInt() < 1) {
+      throw new IllegalArgumentException(
+          "the most users must be >= 1, were " + maxUsers.getAsInt());
+    }
+    if (maxDuration.isPresent() && !maxDuration.get().isPositive()) {
+      throw new IllegalArgumentException(
+          "the longest load must be above 0 s, was " + maxDuration.get());
+    }
+  }
+
+  public boolean permits(Target target) {
+    return targets.isEmpty() || targets.stream().anyMatch(pattern -> pattern.permits(target));
+  }
+
+  /** Throws if the target is not permitted. No lookup or connection happens first. */
+  public void requirePermitted(Target target) {
+    if (!permits(target)) {
+      throw new NotPermittedException(
+          "load must go to %s here (--target of this drone), was to go to %s"
+              .formatted(targetsText(), target));
+    }
+  }
+
+  public String targetsText() {
+    return targets.stream().map(TargetPattern::toString).collect(Collectors.joining(", "));
+  }
+
+  /** Formats a rate per second for display. */
+  public static String text(double perSecond) {
+    return BigDecimal.valueOf(perSecond)
+            .round(new MathContext(6))
+            .stripTrailingZeros()
+            .toPlainString()
+        + "/s";
+  }
+
+  /** Formats a duration in seconds for display. */
+  public static String text(Duration time) {
+    return BigDecimal.valueOf(time.toMillis(), 3).stripTrailingZeros().toPlainString() + " s";
+  }
+
+  /** Describes the limits for the drone's operator. */
+  @Override
+  public String toString() {
+    List<String> parts = new ArrayList<>();
+    parts.add(targets.isEmpty() ? "anywhere" : "to " + targetsText());
+    maxRate.ifPresent(rate -> parts.add("at most " + text(rate)));
+    maxUsers.ifPresent(users -> parts.add(String.format(Locale.ROOT, "at most %,d users", users)));
+    maxDuration.ifPresent(time -> parts.add("for at most " + text(time)));
+    return String.join(", ", parts);
+  }
+}

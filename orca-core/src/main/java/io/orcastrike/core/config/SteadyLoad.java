@@ -1,0 +1,99 @@
+package io.orcastrike.core.config;
+
+import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Iterations;
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Rate;
+import io.orcastrike.api.Stage;
+import io.orcastrike.api.Users;
+import io.orcastrike.api.Workload;
+import java.time.Duration;
+
+/**
+ * A constant load that replaces a plan's load profiles. The total arrival rate ramps up linearly as
+ * warm-up and is then held. It is split among workloads in proportion to their peak rates. User
+ * counts stay at the plan's maximum and fixed iteration counts are unchanged, because both are
+ * background load for the search.
+ *
+ * <p>Immutable.
+ *
+ * @param perSecond the total arrival rate
+ * @param settle the ramp-up time, which is not evaluated
+ * @param hold how long the rate is held
+ */
+public record SteadyLoad(double perSecond, Duration settle, Duration hold) {
+  /** Checks the values. */
+  public SteadyLoad {
+    if (!(perSecond > 0) || Double.isInfinite(perSecond)) {
+      throw new IllegalArgumentException("a steady rate must be above 0/s, was " + perSecond);
+    }
+    if (settle.isNegative() || hold.isNegative() || hold.isZero()) {
+      throw new IllegalArgumentException(
+          "settle must be at least, and hold above 0 s, were %s and %s".formatted(settle, hold));
+    }
+    if (settle.toNanosPart() % 1_000_000 != 0 || hold.toNanosPart() % 1_000_000 != 0) {
+      throw new IllegalArgumentException(
+          "settle and hold must be whole milliseconds, were %s and %s".formatted(settle, hold));
+    }
+  }
+
+  /** Returns the sum of the workloads' peak rates; 0 if none has an arrival rate. */
+  public static double highest(Plan plan) {
+    return plan.workloads().stream().mapToDouble(SteadyLoad::highest).sum();
+  }
+
+  /** Returns a workload's share of the plan's arrivals, 0 to 1. */
+  public static double share(Workload workload, Plan plan) {
+    return highest(workload) / highest(plan);
+  }
+
+  private static double highest(Workload workload) {
+    return workload.profile() instanceof ArrivalRate rate
+        ? rate.stages().stream()
+            .mapToDouble(Stage::target)
+            .reduce(rate.start().perSecond(), Math::max)
+        : 0;
+  }
+
+  /**
+   * Returns a workload's profile under this steady load.
+   *
+   * @throws IllegalArgumentException if no workload has an arrival rate
+   */
+  public LoadProfile of(Workload workload, Plan plan) {
+    if (highest(plan) == 0) {
+      throw new IllegalArgumentException(
+          "a load must have an arrival rate for its rate to be kept, none of plan \"%s\" has one"
+              .formatted(plan.name()));
+    }
+    LoadProfile steady =
+        switch (workload.profile()) {
+          case ArrivalRate rate -> arrivals(rate, perSecond * share(workload, plan));
+          case Users users ->
+              LoadProfile.users(users.maxUsers())
+                  .pacing(users.pacing())
+                  .hold(settle.plus(hold))
+                  .grace(users.bounds().grace());
+          case Iterations iterations -> iterations.maxDuration(settle.plus(hold));
+        };
+    return steady.warmUp(settle);
+  }
+
+  private ArrivalRate arrivals(ArrivalRate planned, double rate) {
+    Rate kept = Rate.perSecond(rate);
+    ArrivalRate steady =
+        settle.isZero()
+            ? LoadProfile.arrivalRate(kept)
+            : LoadProfile.arrivalRate(Rate.perSecond(0)).rampTo(kept, settle);
+    steady =
+        steady
+            .hold(hold)
+            .grace(planned.bounds().grace())
+            .maxInFlight(planned.maxInFlight(), planned.whenFull());
+    return switch (planned.spacing()) {
+      case EVEN -> steady;
+      case POISSON -> steady.poisson();
+    };
+  }
+}

@@ -1,0 +1,108 @@
+package io.orcastrike.core.internal.bundle;
+
+import io.orcastrike.result.LockedFile;
+import io.orcastrike.spi.TestBundle;
+import io.orcastrike.spi.TestNotFoundException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Verifies a test's files against a lock. */
+public final class BundleLock {
+  private static final int NAMED = 5;
+
+  private BundleLock() {}
+
+  /**
+   * Makes sure that a test has exactly the files of a lock, in its order.
+   *
+   * @param whose lock it is, as in "the leader's"
+   * @throws TestNotFoundException naming the first differences
+   */
+  public static void check(TestBundle found, List<LockedFile> lock, String whose)
+      throws TestNotFoundException {
+    if (!lines(found.lock()).equals(lines(lock))) {
+      throw new TestNotFoundException(
+          "the files of %s are not %s: %s".formatted(found.address(), whose, text(found, lock)));
+    }
+  }
+
+  /** Converts to strings, which avoids the JVM's bootstrap cost on the first record comparison. */
+  private static List<String> lines(List<LockedFile> files) {
+    return files.stream().map(file -> file.name() + " " + file.sha256()).toList();
+  }
+
+  private static String text(TestBundle found, List<LockedFile> lock) {
+    Map<String, String> here = byName(found.lock());
+    Map<String, String> there = byName(lock);
+    List<String> differences = new ArrayList<>();
+    there.forEach(
+        (name, sha256) -> {
+          String other = here.get(name);
+          if (other == null) {
+            differences.add(name + " is missing here");
+          } else if (!other.equals(sha256)) {
+            differences.add(
+                "%s has SHA-256 %s, must have %s".formatted(name, brief(other), brief(sha256)));
+          }
+        });
+    here.keySet().stream()
+        .filter(name -> !there.containsKey(name))
+        .forEach(name -> differences.add(name + " is here only"));
+    if (differences.isEmpty()) {
+      return "the same files in another order";
+    }
+    int more = differences.size() - NAMED;
+    return String.join("; ", differences.subList(0, Math.min(NAMED, differences.size())))
+        + (more > 0 ? "; and %s more".formatted(more) : "");
+  }
+
+  private static Map<String, String> byName(List<LockedFile> files) {
+    Map<String, String> byName = new LinkedHashMap<>();
+    files.forEach(file -> byName.merge(file.name(), file.sha256(), (a, b) -> a + " " + b));
+    return byName;
+  }
+
+  private static String brief(String sha256) {
+    return sha256.length() > 12 ? sha256.substring(0, 12) + "…" : sha256;
+  }
+
+  /** Computes SHA-256 digests of files and folders. */
+  static final class Digests {
+    private Digests() {}
+
+    static LockedFile lock(Path path) throws IOException {
+      return new LockedFile(
+          path.getFileName() + (Files.isDirectory(path) ? "/" : ""),
+          HexFormat.of().formatHex(Files.isDirectory(path) ? ofFolder(path) : Sha256.of(path)));
+    }
+
+    /**
+     * The digest of the lines {@code name, digest} of all files below, in the order of the names.
+     */
+    private static byte[] ofFolder(Path folder) throws IOException {
+      MessageDigest digest = Sha256.digest();
+      for (Path file : filesBelow(folder)) {
+        String name = folder.relativize(file).toString().replace('\\', '/');
+        digest.update(name.getBytes(StandardCharsets.UTF_8));
+        digest.update((byte) 0);
+        digest.update(Sha256.of(file));
+      }
+      return digest.digest();
+    }
+
+    private static List<Path> filesBelow(Path folder) throws IOException {
+      try (Stream<Path> files = Files.walk(folder)) {
+        return files.filter(Files::isRegularFile).sorted().toList();
+      }
+    }
+  }
+}

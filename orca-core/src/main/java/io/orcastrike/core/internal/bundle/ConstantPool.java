@@ -1,0 +1,125 @@
+package io.orcastrike.core.internal.bundle;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * The constant pool of a class file.
+ *
+ * <p>Immutable, as long as nobody changes the file.
+ *
+ * @see <a href="https://docs.oracle.com/javase/specs/jvms/se21/html/jvms-4.html#jvms-4.4">The
+ *     format</a>
+ */
+final class ConstantPool {
+  static final int TEXT = 1;
+  static final int CLASS = 7;
+  static final int METHOD = 10;
+  static final int NAME_AND_TYPE = 12;
+
+  /** The offset of the constant count. The first constant follows it. */
+  static final int COUNT_AT = 8;
+
+  private static final int MAGIC = 0xCAFEBABE;
+
+  private final ByteBuffer file;
+
+  /** The offset of each constant's tag byte. */
+  private final int[] places;
+
+  private final int end;
+
+  /**
+   * Reads the constants.
+   *
+   * @throws IOException if it is not a valid class file
+   */
+  ConstantPool(byte[] classFile) throws IOException {
+    file = ByteBuffer.wrap(classFile);
+    if (classFile.length < COUNT_AT + 2 || file.getInt(0) != MAGIC) {
+      throw new IOException("a class file must begin with CAFEBABE");
+    }
+    places = new int[Short.toUnsignedInt(file.getShort(COUNT_AT))];
+    int at = COUNT_AT + 2;
+    for (int i = 1; i < places.length; i++) {
+      if (at + 3 > classFile.length) {
+        throw new IOException("a class file must not end within its constants");
+      }
+      places[i] = at;
+      int kind = classFile[at];
+      at += 1 + length(kind, at + 1);
+      i += kind == 5 || kind == 6 ? 1 : 0; // a long or double takes two slots
+    }
+    if (at > classFile.length) {
+      throw new IOException("a class file must not end within its constants");
+    }
+    end = at;
+  }
+
+  private int length(int kind, int at) throws IOException {
+    return switch (kind) {
+      case TEXT -> 2 + Short.toUnsignedInt(file.getShort(at));
+      case CLASS, 8, 16, 19, 20 -> 2;
+      case 15 -> 3;
+      case 3, 4, 9, METHOD, 11, NAME_AND_TYPE, 17, 18 -> 4;
+      case 5, 6 -> 8;
+      default -> throw new IOException("a constant must be of a known kind, was " + kind);
+    };
+  }
+
+  /** Returns the number of pool slots plus one. */
+  int count() {
+    return places.length;
+  }
+
+  /** Returns the offset at which the pool ends. */
+  int end() {
+    return end;
+  }
+
+  boolean is(int kind, int index) {
+    return index > 0
+        && index < places.length
+        && places[index] > 0
+        && file.get(places[index]) == kind;
+  }
+
+  /** Returns the offset of a constant's first or second reference. */
+  int at(int index, int which) {
+    return places[index] + 1 + 2 * which;
+  }
+
+  /** Returns the first or second index to which a constant refers. */
+  int reference(int index, int which) {
+    return Short.toUnsignedInt(file.getShort(at(index, which)));
+  }
+
+  /** Tells whether a constant equals an ASCII string, without decoding it. */
+  boolean isText(int index, String text) {
+    int from = is(TEXT, index) ? places[index] + 3 : 0;
+    return from > 0
+        && file.getShort(from - 2) == text.length()
+        && Arrays.equals(
+            file.array(), from, from + text.length(), text.getBytes(US_ASCII), 0, text.length());
+  }
+
+  /** Returns a UTF-8 constant. */
+  String text(int index) throws IOException {
+    if (!is(TEXT, index)) {
+      throw new IOException("a name must be in the constant pool");
+    }
+    int from = places[index] + 1;
+    return new DataInputStream(new ByteArrayInputStream(file.array(), from, file.capacity() - from))
+        .readUTF();
+  }
+
+  /** Returns the name of a class, with dots. */
+  String className(int index) throws IOException {
+    return text(is(CLASS, index) ? reference(index, 0) : 0).replace('/', '.');
+  }
+}

@@ -1,0 +1,33 @@
+package io.orcastrike.core.internal.bundle;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/**
+ * The owner-only subfolder of a run's folder. It holds the journal and anything else that may
+ * contain secrets.
+ */
+public final class PrivateFolder {
+  private PrivateFolder() {}
+
+  /** Returns the path of a run's private folder. */
+  public static Path in(Path run) {
+    return run.resolve("private");
+  }
+
+  /** Returns the private folder, creating it if needed. Several processes may call this at once. */
+  public static Path makeIn(Path run) throws IOException {
+    Path folder = in(run);
+    Files.createDirectories(run);
+    if (run.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      var onlyOurs = PosixFilePermissions.fromString("rwx------");
+      Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(onlyOurs));
+      Files.setPosixFilePermissions(folder, onlyOurs);
+    } else {
+      Files.createDirectories(folder);
+    }
+    return folder;
+  }
+}

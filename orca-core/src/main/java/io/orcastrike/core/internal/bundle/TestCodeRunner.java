@@ -1,0 +1,127 @@
+package io.orcastrike.core.internal.bundle;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/** Runs test code on its own thread, with the test's class loader and a timeout. */
+public final class TestCodeRunner {
+  /** Longer messages of exceptions are clipped: they travel to the leader. */
+  private static final int MAX_LENGTH = 1_000;
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+  private TestCodeRunner() {}
+
+  /**
+   * Starts a call.
+   *
+   * @param name of the thread
+   */
+  public static <T> FutureTask<T> start(String name, ClassLoader tests, Callable<T> call) {
+    FutureTask<T> task = new FutureTask<>(call);
+    Thread thread = Thread.ofPlatform().name(name).daemon().unstarted(task);
+    thread.setContextClassLoader(tests);
+    thread.start();
+    return task;
+  }
+
+  /** Runs code on the current thread, with the test's class loader as context class loader. */
+  public static <T> T here(ClassLoader tests, Supplier<T> call) {
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    thread.setContextClassLoader(tests);
+    try {
+      return call.get();
+    } finally {
+      thread.setContextClassLoader(before);
+    }
+  }
+
+  /**
+   * Runs code on a new thread and waits for it.
+   *
+   * @param stopped polled while waiting; true interrupts the call and ends the wait
+   * @return what was thrown, or nothing
+   * @throws InterruptedException if the calling thread is interrupted; the call is, too
+   */
+  public static Optional<Throwable> call(
+      String name, ClassLoader tests, Duration within, BooleanSupplier stopped, Action action)
+      throws InterruptedException {
+    FutureTask<Boolean> task =
+        start(
+            name,
+            tests,
+            () -> {
+              action.run();
+              return true;
+            });
+    try {
+      return await(task, within, stopped);
+    } catch (ExecutionException e) {
+      return Optional.of(Objects.requireNonNullElse(e.getCause(), e));
+    } finally {
+      task.cancel(true);
+    }
+  }
+
+  private static Optional<Throwable> await(
+      FutureTask<Boolean> task, Duration within, BooleanSupplier stopped)
+      throws InterruptedException, ExecutionException {
+    for (long waited = 0; waited < within.toMillis(); waited += POLL_INTERVAL.toMillis()) {
+      try {
+        task.get(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        return Optional.empty();
+      } catch (TimeoutException e) {
+        if (stopped.getAsBoolean()) {
+          return Optional.of(new InterruptedException("the run was stopped meanwhile"));
+        }
+      }
+    }
+    return Optional.of(new TimeoutException("did not return within " + within.toSeconds() + " s"));
+  }
+
+  /**
+   * Briefly describes an exception from test code, with its source location.
+   *
+   * @param mask removes secrets, before truncation could split one
+   */
+  public static String text(Throwable thrown, UnaryOperator<String> mask) {
+    String place = "";
+    for (StackTraceElement frame : thrown.getStackTrace()) {
+      if (!frame.getClassName().startsWith("java.")
+          && !frame.getClassName().startsWith("jdk.")
+          && !frame.getClassName().startsWith("sun.")
+          && !frame.getClassName().startsWith("io.orcastrike.core.")
+          && !frame.getClassName().startsWith("io.orcastrike.api.")) {
+        place = " (%s:%s)".formatted(frame.getFileName(), frame.getLineNumber());
+        break;
+      }
+    }
+    String text = mask.apply(thrown.getClass().getSimpleName() + message(thrown));
+    return (text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "…") + place;
+  }
+
+  /** A test's exception may throw from {@code getMessage}. */
+  private static String message(Throwable thrown) {
+    try {
+      return thrown.getMessage() == null ? "" : ": " + thrown.getMessage();
+    } catch (RuntimeException | Error e) {
+      return " (its message cannot be had: " + e.getClass().getSimpleName() + ")";
+    }
+  }
+
+  /** A piece of test code. */
+  @FunctionalInterface
+  public interface Action {
+    void run() throws Exception;
+  }
+}

@@ -1,0 +1,321 @@
+package io.orcastrike.core.internal.drone;
+
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.protocol.Channels;
+import io.orcastrike.core.internal.protocol.ClockReading;
+import io.orcastrike.core.internal.protocol.Codec;
+import io.orcastrike.core.internal.protocol.CodecException;
+import io.orcastrike.core.internal.protocol.DroneStateMachine;
+import io.orcastrike.core.internal.protocol.Effect;
+import io.orcastrike.core.internal.protocol.Envelope;
+import io.orcastrike.core.internal.protocol.Identity;
+import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.spi.Transport;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A drone that joins runs one after another and generates its share of the load. One thread
+ * executes the state machine's effects; the load runs on separate threads.
+ */
+public final class Drone implements Runnable, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Drone.class);
+  private static final Duration TICK = Duration.ofMillis(5);
+  private static final long MAX_HANDING_OVER = 5_000_000_000L;
+
+  private final DroneSettings settings;
+  private final Identity identity;
+  private final String process;
+  private final Transport.Subscription announcements;
+  private final Transport.Subscription inbox;
+  private final Channels channels;
+  private final Codec codec = new Codec();
+  private final DroneStateMachine machine;
+  private @Nullable Preparation preparing;
+  private @Nullable DroneTestContext prepared;
+  private @Nullable DroneRun run;
+  private final Set<String> heard = new HashSet<>();
+
+  /** A cancelled preparation that may still be running. */
+  private @Nullable Preparation givenUp;
+
+  private int runs;
+  private volatile boolean closed;
+  private volatile boolean unfit;
+  private volatile boolean draining;
+  private volatile boolean busy;
+  private long endsBy;
+
+  /**
+   * Creates a drone and subscribes to announcements.
+   *
+   * @param secret of its identity
+   * @throws IOException if the transport cannot be subscribed to
+   */
+  public Drone(DroneSettings settings, String secret) throws IOException {
+    this.settings = settings;
+    this.identity = new Identity(secret);
+    this.process = identity.process();
+    this.channels = new Channels(settings.namespace());
+    this.machine =
+        new DroneStateMachine(process, settings.name(), settings.timing(), channels, codec);
+    this.announcements = settings.transport().subscribe(channels.announce());
+    this.inbox = settings.transport().subscribe();
+  }
+
+  @Override
+  public void run() {
+    try {
+      while (!mayEnd()) {
+        inbox.next(TICK).ifPresent(bytes -> receive(bytes, false));
+        announcements.next(Duration.ZERO).ifPresent(bytes -> receive(bytes, true));
+        tick();
+        busy = !isIdle();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      release();
+      perform(machine.giveUpData(now()));
+      busy = false;
+      announcements.close();
+      inbox.close();
+      awaitGivenUp();
+    }
+  }
+
+  /** Tells whether the drone should exit and has either delivered its data or timed out. */
+  private boolean mayEnd() {
+    if (!closed && !unfit && !(draining && isIdle())) {
+      return false;
+    }
+    if (endsBy == 0) {
+      endsBy = settings.clock().nanos() + MAX_HANDING_OVER;
+      perform(machine.lapsed("it was stopped", now()));
+    }
+    return !machine.isBusy() || settings.clock().nanos() >= endsBy;
+  }
+
+  private boolean isIdle() {
+    return preparing == null && prepared == null && !machine.isBusy();
+  }
+
+  /** Returns the display name. */
+  public String name() {
+    return settings.name();
+  }
+
+  /** Ends the drone; does not wait. */
+  @Override
+  public void close() {
+    closed = true;
+  }
+
+  /** Takes part in no further run, and ends after the present one; does not wait. */
+  public void drain() {
+    draining = true;
+  }
+
+  /** Tells whether it takes part in a run, from its preparation to its release. */
+  public boolean isBusy() {
+    return busy;
+  }
+
+  /** Tells whether iterations kept running after being interrupted. */
+  public boolean isUnfit() {
+    return unfit;
+  }
+
+  /**
+   * Handles a message. Announcements run code, so they are accepted only from their own channel.
+   */
+  private void receive(byte[] bytes, boolean announced) {
+    try {
+      Envelope envelope = codec.decode(bytes);
+      if (envelope.message() instanceof Message.Announcement == announced
+          && !(announced && draining)) {
+        perform(machine.receive(envelope, now()));
+      }
+    } catch (CodecException e) {
+      LOG.warn("drone {} dropped a message: {}", settings.name(), e.getMessage());
+    }
+  }
+
+  private void tick() throws InterruptedException {
+    Preparation preparation = preparing;
+    if (preparation != null) {
+      machine.needsBundle(preparation.needsBundle(), now());
+      if (preparation.isDone()) {
+        preparing = null;
+        finishPreparing(preparation);
+      }
+    }
+    DroneRun current = run;
+    if (current != null) {
+      current.tick();
+      if (current.hasLapsed()) {
+        perform(machine.tick(now())); // usually finds the cause
+        perform(machine.lapsed("its lease had run out when an iteration was due", now()));
+      }
+      if (current.isOver()) {
+        run = null;
+        MetricsSnapshot snapshot = current.lastSnapshot();
+        Message.FinalReport last = current.last();
+        if (!last.endless().isEmpty()) {
+          unfit = true;
+        }
+        LOG.info(
+            "drone {} made its load{}",
+            settings.name(),
+            last.failure().isEmpty() ? "" : ", in part: " + last.failure());
+        perform(machine.ended(snapshot, last, now()));
+      } else if (machine.hasRoom()) {
+        current.cut().ifPresent(snapshot -> perform(machine.recorded(snapshot, now())));
+      }
+    }
+    perform(machine.tick(now()));
+  }
+
+  private void perform(List<Effect> effects) {
+    for (Effect effect : effects) {
+      switch (effect) {
+        case Effect.Send send -> send(send.channel(), send.envelope());
+        case Effect.Prepare prepare -> prepare(prepare.run(), prepare.announce());
+        case Effect.Begin begin -> begin(begin);
+        case Effect.Stop stop -> onRun(DroneRun::stop);
+        case Effect.Abort abort -> onRun(current -> current.abort(abort.failure()));
+        case Effect.Lease lease -> onRun(current -> current.renewLease(lease.until()));
+        case Effect.TakeOver respread -> onRun(current -> current.lose(respread.loss()));
+        case Effect.Release release -> release();
+        case Effect.OfLeader unused -> {}
+        case Effect.ChangeLoad steer -> onRun(current -> current.steer(steer.change()));
+        case Effect.SaveUnsent keep -> settings.unsent().keep(keep.held());
+      }
+    }
+  }
+
+  private void onRun(Consumer<DroneRun> action) {
+    DroneRun current = run;
+    if (current != null) {
+      action.accept(current);
+    }
+  }
+
+  private void send(String channel, Envelope envelope) {
+    try {
+      settings.transport().publish(channel, codec.encode(envelope.from(identity)));
+    } catch (IOException e) {
+      LOG.debug("drone {} will say it again", settings.name(), e);
+    }
+  }
+
+  private void prepare(String run, Message.Announcement announce) {
+    try {
+      hear(machine.heard());
+    } catch (IOException e) {
+      LOG.info("drone {}: the run's channels are out of reach for now", settings.name(), e);
+      perform(machine.withdraw(now()));
+      return;
+    }
+    LOG.info("drone {} prepares {}", settings.name(), announce.test());
+    preparing = new Preparation(settings, run, announce);
+  }
+
+  /** Subscribes to these runs and unsubscribes from all others. */
+  private void hear(Set<String> runs) throws IOException {
+    for (String run : Set.copyOf(heard)) {
+      if (!runs.contains(run)) {
+        inbox.remove(channels.heartbeat(run));
+        inbox.remove(channels.drone(run, process));
+        heard.remove(run);
+      }
+    }
+    for (String run : runs) {
+      if (!heard.contains(run)) {
+        inbox.add(channels.heartbeat(run));
+        inbox.add(channels.drone(run, process));
+        heard.add(run);
+      }
+    }
+  }
+
+  private void finishPreparing(Preparation preparation) throws InterruptedException {
+    try {
+      DroneTestContext test = preparation.result();
+      prepared = test;
+      double max = LimitRules.maxFactor(settings.limits(), test.plan());
+      perform(machine.prepared(test.plan().canonical(), max, now()));
+    } catch (Preparation.RefusedException e) {
+      LOG.warn("drone {} does not take part: {}", settings.name(), e.getMessage());
+      perform(machine.refused(e.getMessage(), e.prepareFailed(), now()));
+    }
+  }
+
+  private void begin(Effect.Begin begin) {
+    DroneTestContext test = prepared;
+    if (test != null) {
+      LOG.info("drone {} goes as number {} of {}", settings.name(), begin.number() + 1, begin.of());
+      run = new DroneRun(test, begin, settings.clock());
+      runs++;
+    }
+  }
+
+  /** Releases the run's resources, and cleans up if that has not happened yet. */
+  private void release() {
+    draining |= runs > 0 && runs == settings.maxRuns();
+    onRun(current -> current.abort(""));
+    onRun(DroneRun::tick);
+    giveUpPreparing();
+    DroneTestContext test = prepared;
+    run = null;
+    prepared = null;
+    if (test != null) {
+      cleanUp(test);
+      test.loaded().close();
+    }
+  }
+
+  private void giveUpPreparing() {
+    Preparation preparation = preparing;
+    preparing = null;
+    if (preparation != null) {
+      givenUp = preparation;
+      try {
+        preparation.giveUp();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  /** Waits a limited time for a cancelled preparation to end. */
+  private void awaitGivenUp() {
+    Preparation preparation = givenUp;
+    if (preparation != null) {
+      try {
+        preparation.join();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private void cleanUp(DroneTestContext test) {
+    try {
+      test.cleanUp().ifPresent(text -> LOG.warn("drone {}: {}", settings.name(), text));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private ClockReading now() {
+    return ClockReader.read(settings.clock());
+  }
+}

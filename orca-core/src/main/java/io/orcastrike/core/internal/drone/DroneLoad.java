@@ -1,0 +1,230 @@
+package io.orcastrike.core.internal.drone;
+
+import io.orcastrike.core.internal.load.Assignment;
+import io.orcastrike.core.internal.load.AssignmentTable;
+import io.orcastrike.core.internal.load.Partition;
+import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.core.internal.load.SteeredTime;
+import io.orcastrike.core.internal.recorder.MetricsRecorder;
+import io.orcastrike.spi.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * One drone's share of a run's load. Each workload ends by itself after its duration and grace
+ * period.
+ *
+ * <p>Used by one thread at a time; the load itself runs on threads of its own, which inherit the
+ * context class loader of the thread that creates and starts it.
+ */
+public final class DroneLoad {
+  /** How long an interrupted iteration may take to notice. */
+  private static final long MAX_UNWINDING = 2_000_000_000L;
+
+  private final List<Part> parts = new ArrayList<>();
+  private final Partition partition;
+  private final AssignmentTable assignments;
+  private final TimerProbe probe;
+  private SteeredTime time = SteeredTime.UNSTEERED;
+  private boolean aborted;
+
+  /** A workload and its execution state. */
+  private static final class Part {
+    private final Schedule plan;
+    private final WorkloadRun run;
+    private final WorkloadDriver driver;
+    private long stoppedAt;
+    private long cutAt;
+    private boolean done;
+
+    Part(WorkloadRun run) {
+      this.plan = run.schedule();
+      this.run = run;
+      this.driver = WorkloadDriver.of(run);
+    }
+  }
+
+  /**
+   * Creates the load.
+   *
+   * @param lease checked before each iteration starts
+   * @param t0 the start of the run, in nanoseconds of the clock
+   */
+  public DroneLoad(
+      RunPlan plan,
+      Partition partition,
+      Clock clock,
+      Lease lease,
+      long t0,
+      MetricsRecorder recorder) {
+    this.partition = partition;
+    this.assignments = new AssignmentTable(partition.of());
+    long warmUp = Long.MAX_VALUE;
+    for (Schedule schedule : plan.schedules()) {
+      if (schedule.includes(partition)) {
+        parts.add(new Part(new WorkloadRun(schedule, partition, clock, lease, t0, recorder)));
+      }
+      warmUp = Math.min(warmUp, schedule.profile().bounds().warmUp().toNanos());
+    }
+    this.probe = new TimerProbe(clock, recorder, t0 + warmUp);
+  }
+
+  /** Starts the drivers. No iteration starts before the run does. */
+  public void start() {
+    probe.start();
+    parts.forEach(part -> part.driver.start());
+  }
+
+  /**
+   * Takes over a share of a lost drone's load.
+   *
+   * @param known how many load changes the drone is known to have received in time
+   * @param survivors the indexes of the drones that take over
+   */
+  public void lose(int drone, long instant, int known, List<Integer> survivors) {
+    int before = assignments.of(partition.number()).size();
+    assignments.lose(drone, instant, known, survivors);
+    List<Assignment> now = assignments.of(partition.number());
+    for (Assignment assignment : now.subList(before, now.size())) {
+      parts.forEach(part -> part.driver.takeOver(assignment));
+    }
+  }
+
+  /**
+   * Changes the load from an instant on, until the next change.
+   *
+   * @param instant nanoseconds from T0
+   * @param factor of every arrival rate
+   * @param paused whether profile time is paused
+   */
+  public void steer(long instant, double factor, boolean paused) {
+    time = time.changed(instant, factor, paused);
+    for (Part part : parts) {
+      Schedule steered = part.plan.steered(time);
+      part.run.steer(steered);
+      part.driver.steer(steered, instant);
+    }
+  }
+
+  /** Stops starting iterations. Running ones may finish within the grace period. */
+  public void stop() {
+    parts.forEach(part -> part.driver.stop());
+  }
+
+  /** Stops starting iterations and interrupts running ones. */
+  public void abort() {
+    stop();
+    probe.stop();
+    aborted = true;
+  }
+
+  /**
+   * Enforces end times and grace periods. Called often.
+   *
+   * @param now in nanoseconds of the clock
+   */
+  public void tick(long now) {
+    probe.recordOverdue(now);
+    parts.forEach(part -> tick(part, now));
+    if (isDone()) {
+      probe.stop();
+    }
+  }
+
+  private void tick(Part part, long now) {
+    if (part.done) {
+      return;
+    }
+    if (now >= part.run.end()) {
+      part.driver.end();
+    }
+    if (part.stoppedAt == 0 && part.driver.isStopped()) {
+      part.stoppedAt = now;
+      part.run.inFlight().close();
+    }
+    if (aborted) {
+      part.run.inFlight().close();
+      cut(part, IterationRun::abort, now);
+    } else if (part.stoppedAt != 0 && now - part.stoppedAt >= grace(part)) {
+      cut(part, iteration -> iteration.cutOff(part.stoppedAt), now);
+    }
+    boolean endless = part.cutAt != 0 && now - part.cutAt >= MAX_UNWINDING;
+    part.done = part.stoppedAt != 0 && (endless || part.run.inFlight().isEmpty());
+  }
+
+  private static void cut(Part part, Consumer<IterationRun> cut, long now) {
+    part.run.inFlight().running().forEach(cut);
+    if (part.cutAt == 0) {
+      part.cutAt = now;
+    }
+  }
+
+  private static long grace(Part part) {
+    return part.run.schedule().profile().bounds().grace().toNanos();
+  }
+
+  /** Tells whether no more iterations will start. Some may still be running. */
+  public boolean isStopped() {
+    return parts.stream().allMatch(part -> part.driver.isStopped());
+  }
+
+  /** Tells whether all workloads have ended and are recorded. */
+  public boolean isDone() {
+    return parts.stream().allMatch(part -> part.done);
+  }
+
+  /** Returns how many iterations run now. */
+  public long inFlight() {
+    return parts.stream().mapToLong(part -> part.run.inFlight().count()).sum();
+  }
+
+  /** Returns how long ago the longest-running iteration was due, in microseconds. */
+  public long oldestMicros(long now) {
+    return parts.stream()
+        .mapToLong(part -> (now - part.run.inFlight().oldestDue(now)) / 1_000)
+        .max()
+        .orElse(0);
+  }
+
+  /** Returns the first failure that ended a workload early. */
+  public Optional<Throwable> failure() {
+    return parts.stream().flatMap(part -> part.driver.failure().stream()).findFirst();
+  }
+
+  /** Returns, by workload, how many iterations did not end although they were interrupted. */
+  public Map<String, Long> endless() {
+    Map<String, Long> endless = new TreeMap<>();
+    for (Part part : parts) {
+      if (part.cutAt != 0 && part.run.inFlight().count() > 0) {
+        endless.put(name(part), (long) part.run.inFlight().count());
+      }
+    }
+    return endless;
+  }
+
+  /** Returns, by workload, when the last iteration could start, in microseconds of the run. */
+  public Map<String, Long> stoppedMicros() {
+    Map<String, Long> stopped = new TreeMap<>();
+    parts.forEach(
+        part -> stopped.put(name(part), Math.max(0, part.stoppedAt - part.run.t0()) / 1_000));
+    return stopped;
+  }
+
+  /** Returns, by workload, how many of this drone's iterations were never due. */
+  public Map<String, Long> notReached() {
+    Map<String, Long> notReached = new TreeMap<>();
+    for (Part part : parts) {
+      part.driver.notReached().ifPresent(count -> notReached.put(name(part), count));
+    }
+    return notReached;
+  }
+
+  private static String name(Part part) {
+    return part.run.schedule().workload().name();
+  }
+}

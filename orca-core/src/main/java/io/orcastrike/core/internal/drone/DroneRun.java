@@ -1,0 +1,158 @@
+package io.orcastrike.core.internal.drone;
+
+import io.orcastrike.core.internal.bundle.TestCodeRunner;
+import io.orcastrike.core.internal.load.LoadChange;
+import io.orcastrike.core.internal.load.Partition;
+import io.orcastrike.core.internal.metrics.CountAggregator;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.protocol.Effect;
+import io.orcastrike.core.internal.protocol.FinalReportBuilder;
+import io.orcastrike.core.internal.protocol.Loss;
+import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.recorder.MetricsRecorder;
+import io.orcastrike.result.DroneHealth;
+import io.orcastrike.spi.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One run on a drone. Generates the load, takes snapshots and cleans up at the end.
+ *
+ * <p>Used by one thread at a time: the drone's.
+ */
+final class DroneRun {
+  private static final long SECOND = 1_000_000_000L;
+
+  /** The delay before taking a snapshot, to catch values recorded at the very end of its second. */
+  private static final long AFTER_END = 20_000_000L;
+
+  private final DroneTestContext test;
+  private final Clock clock;
+  private final long t0;
+  private final Lease lease;
+  private final MetricsRecorder recorder;
+  private final DroneLoad load;
+  private final HealthSampler health;
+  private final CountAggregator sums = new CountAggregator();
+  private final long startSkewMicros;
+  private @Nullable FutureTask<Optional<String>> cleanup;
+  private String failure = "";
+  private long loadEnd;
+  private int cut;
+
+  /** Begins the load. */
+  DroneRun(DroneTestContext test, Effect.Begin begin, Clock clock) {
+    this.test = test;
+    this.clock = clock;
+    this.t0 = begin.t0();
+    this.lease = new Lease(clock, begin.leaseUntil());
+    this.recorder = new MetricsRecorder(t0, test.plan().thresholdNames(), test.errors());
+    this.load = TestCodeRunner.here(test.loaded().classLoader(), () -> start(begin));
+    this.health = new HealthSampler(clock.nanos());
+    this.startSkewMicros = Math.max(0, clock.nanos() - t0) / 1_000;
+  }
+
+  /** The threads of the load inherit the context class loader. */
+  private DroneLoad start(Effect.Begin begin) {
+    Partition partition = new Partition(begin.number(), begin.of());
+    DroneLoad made = new DroneLoad(test.plan(), partition, clock, lease, t0, recorder);
+    made.start();
+    return made;
+  }
+
+  void stop() {
+    load.stop();
+  }
+
+  /**
+   * Stops starting iterations and interrupts running ones.
+   *
+   * @param why the drone's own reason; empty if the leader ordered the abort
+   */
+  void abort(String why) {
+    load.abort();
+    if (failure.isEmpty() && cleanup == null) {
+      failure = why;
+    }
+  }
+
+  void renewLease(long until) {
+    lease.renew(until);
+  }
+
+  /** Tells whether a start was refused because the lease had lapsed. */
+  boolean hasLapsed() {
+    return lease.hasLapsed();
+  }
+
+  void lose(Loss loss) {
+    load.lose(loss.drone(), loss.instant(), loss.steeringKnown(), loss.survivors());
+  }
+
+  void steer(LoadChange change) {
+    load.steer(change.instant(), change.factor(), change.paused());
+  }
+
+  /** Advances the load, and starts the cleanup when it is done. */
+  void tick() {
+    long now = clock.nanos();
+    load.tick(now);
+    if (load.isDone() && cleanup == null) {
+      loadEnd = now;
+      cleanup = TestCodeRunner.start("orca-cleanup", test.loaded().classLoader(), test::cleanUp);
+    }
+  }
+
+  /** Takes a snapshot of the whole seconds since the previous one, if any. */
+  Optional<MetricsSnapshot> cut() {
+    long now = clock.nanos();
+    int second = (int) Math.max(0, (now - t0 - AFTER_END) / SECOND);
+    if (now - t0 < AFTER_END || second <= cut || cleanup != null) {
+      return Optional.empty();
+    }
+    cut = second;
+
+    MetricsSnapshot snapshot =
+        recorder.cut(second, health.sample(now), load.inFlight(), load.oldestMicros(now));
+    sums.add(snapshot);
+    return Optional.of(snapshot);
+  }
+
+  /** Tells whether the load has ended and all is cleaned up. */
+  boolean isOver() {
+    return cleanup != null && cleanup.isDone();
+  }
+
+  /** Returns the last snapshot. Call once, when the run is over. */
+  MetricsSnapshot lastSnapshot() {
+    int end = (int) Math.max(cut + 1, (loadEnd - t0 + SECOND - 1) / SECOND);
+    MetricsSnapshot snapshot =
+        recorder.cutAll(end, cut == 0 ? health.sample(clock.nanos()) : DroneHealth.UNKNOWN);
+    sums.add(snapshot);
+    return snapshot;
+  }
+
+  /** Returns the final report. Call after the last snapshot. */
+  Message.FinalReport last() {
+    List<String> warnings = new ArrayList<>();
+    if (cleanup != null) {
+      cleanup.resultNow().ifPresent(warnings::add);
+    }
+    return FinalReportBuilder.builder()
+        .failure(
+            load.failure().map(thrown -> TestCodeRunner.text(thrown, test.mask())).orElse(failure))
+        .sums(sums.build())
+        .notReached(load.notReached())
+        .endless(load.endless())
+        .results(test.results())
+        .warnings(warnings)
+        .asked(List.copyOf(test.parameters().asked()))
+        .startSkewMicros(startSkewMicros)
+        .stoppedMicros(load.stoppedMicros())
+        .loadMicros((loadEnd - t0) / 1_000)
+        .build();
+  }
+}

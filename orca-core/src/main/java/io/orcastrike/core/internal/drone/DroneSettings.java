@@ -1,0 +1,37 @@
+package io.orcastrike.core.internal.drone;
+
+import io.orcastrike.core.config.DroneLimits;
+import io.orcastrike.core.config.ProtocolTiming;
+import io.orcastrike.spi.Clock;
+import io.orcastrike.spi.TestLoader;
+import io.orcastrike.spi.Transport;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The settings of a drone.
+ *
+ * @param name the display name
+ * @param namespace of the channels
+ * @param secrets where the test's secrets come from, by name
+ * @param warmUp warms the engine; drones of one process share it
+ * @param unsent keeps what no leader acknowledged
+ * @param acceptsInline whether it runs tests that leaders send
+ * @param limits of the runs it takes part in
+ * @param maxRuns the number of runs after which it exits; 0 for no limit
+ */
+@RecordBuilder
+public record DroneSettings(
+    String name,
+    String namespace,
+    Transport transport,
+    TestLoader loader,
+    Clock clock,
+    ProtocolTiming timing,
+    Function<String, Optional<String>> secrets,
+    DroneWarmUp warmUp,
+    UnsentBatches unsent,
+    boolean acceptsInline,
+    DroneLimits limits,
+    int maxRuns) {}

@@ -1,0 +1,147 @@
+package io.orcastrike.core.internal.drone;
+
+import io.orcastrike.api.DroneContext;
+import io.orcastrike.api.Parameters;
+import io.orcastrike.api.Scenario;
+import io.orcastrike.api.Target;
+import io.orcastrike.core.config.DroneLimits;
+import io.orcastrike.core.internal.bundle.SecretMask;
+import io.orcastrike.core.internal.bundle.TestCodeRunner;
+import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.recorder.ErrorReader;
+import io.orcastrike.spi.LoadedBundle;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * A loaded and planned test on a drone, and the context passed to its preparation.
+ *
+ * <p>Safe for use by many threads.
+ */
+public final class DroneTestContext implements DroneContext {
+  private static final Duration MAX_CLEANUP = Duration.ofSeconds(10);
+  private static final int MAX_RESULT_CHARACTERS = 32 * 1024;
+
+  private final String drone;
+  private final LoadedBundle loaded;
+  private final Parameters parameters;
+  private final Map<String, String> values;
+  private final RunPlan plan;
+  private final DroneLimits limits;
+  private final DroneWarmUp engine;
+  private final Map<String, String> results = new ConcurrentHashMap<>();
+  private final AtomicBoolean cleanedUp = new AtomicBoolean();
+
+  /** Plans the test; runs the author's {@code plan}. */
+  DroneTestContext(
+      String drone,
+      LoadedBundle loaded,
+      Message.Announcement announce,
+      Parameters parameters,
+      DroneWarmUp engine,
+      DroneLimits limits) {
+    this.drone = drone;
+    this.engine = engine;
+    this.limits = limits;
+    this.loaded = loaded;
+    this.parameters = parameters;
+    this.values = announce.values();
+    this.plan = RunPlan.of(loaded.test().plan(parameters), announce.shape(), loaded.classLoader());
+  }
+
+  public RunPlan plan() {
+    return plan;
+  }
+
+  public LoadedBundle loaded() {
+    return loaded;
+  }
+
+  /** Returns the test's results, with secrets masked. */
+  Map<String, String> results() {
+    Map<String, String> masked = new TreeMap<>();
+    results.forEach((name, value) -> masked.put(mask().apply(name), mask().apply(value)));
+    return masked;
+  }
+
+  SecretMask mask() {
+    return new SecretMask(parameters);
+  }
+
+  /** Returns an error reader that masks the test's secrets. */
+  public ErrorReader errors() {
+    return new ErrorReader(loaded.test().getClass().getName(), mask());
+  }
+
+  /**
+   * Calls the author's {@code cleanup}, the first time only.
+   *
+   * @return what went wrong, as text
+   */
+  public Optional<String> cleanUp() throws InterruptedException {
+    return cleanedUp.compareAndSet(false, true)
+        ? TestCodeRunner.call(
+                "orca-cleanup-" + drone,
+                loaded.classLoader(),
+                MAX_CLEANUP,
+                () -> false,
+                () -> loaded.test().cleanup())
+            .map(thrown -> "cleanup failed: " + TestCodeRunner.text(thrown, mask()))
+        : Optional.empty();
+  }
+
+  @Override
+  public String drone() {
+    return drone;
+  }
+
+  @Override
+  public Parameters parameters() {
+    return parameters;
+  }
+
+  @Override
+  public Map<String, String> values() {
+    return values;
+  }
+
+  @Override
+  public Duration warmUp() {
+    return engine.clientLength(plan);
+  }
+
+  @Override
+  public void warmUp(Scenario.Body body, Duration length) throws InterruptedException {
+    engine.warm(body, length);
+  }
+
+  @Override
+  public void requirePermitted(Target target) {
+    limits.requirePermitted(target);
+  }
+
+  @Override
+  public synchronized void result(String name, String value) {
+    int size = name.length() + value.length();
+    for (Map.Entry<String, String> entry : results.entrySet()) {
+      size += entry.getKey().equals(name) ? 0 : entry.getKey().length() + entry.getValue().length();
+    }
+    if (size > MAX_RESULT_CHARACTERS) {
+      throw new IllegalArgumentException(
+          String.format(
+              Locale.ROOT,
+              "results of a drone must have at most %,d characters in all, would have %,d (result"
+                  + " \"%s\")",
+              MAX_RESULT_CHARACTERS,
+              size,
+              name));
+    }
+    results.put(name, value);
+  }
+}

@@ -1,0 +1,60 @@
+package io.orcastrike.core.internal.drone;
+
+import com.sun.management.OperatingSystemMXBean;
+import io.orcastrike.result.DroneHealth;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+
+/**
+ * Samples the CPU, GC and heap usage of this process. Shares are computed over at least a second,
+ * so that a short, busy run does not look like an overloaded drone. CPU time is relative to the
+ * processors that the quota allows.
+ *
+ * <p>Used by one thread at a time.
+ */
+public final class HealthSampler {
+  private static final long MIN_NANOS = 1_000_000_000L;
+
+  private final OperatingSystemMXBean system =
+      ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+  private long sampledAt;
+  private long cpuNanos;
+  private long gcMillis;
+
+  /** Begins measuring. */
+  public HealthSampler(long nowNanos) {
+    sampledAt = nowNanos;
+    cpuNanos = cpu();
+    gcMillis = gc();
+  }
+
+  /** Returns the figures since the sample before. */
+  public DroneHealth sample(long nowNanos) {
+    long elapsed = Math.max(MIN_NANOS, nowNanos - sampledAt);
+    long cpu = cpu();
+    long gc = gc();
+    double quota = (double) elapsed * Runtime.getRuntime().availableProcessors();
+    Runtime runtime = Runtime.getRuntime();
+    DroneHealth health =
+        new DroneHealth(
+            Math.min(1, Math.max(0, (cpu - cpuNanos) / quota)),
+            Math.min(1, Math.max(0, (gc - gcMillis) * 1e6 / elapsed)),
+            (runtime.totalMemory() - runtime.freeMemory()) >> 20);
+    sampledAt = nowNanos;
+    cpuNanos = cpu;
+    gcMillis = gc;
+    return health;
+  }
+
+  private long cpu() {
+    return system == null ? 0 : system.getProcessCpuTime();
+  }
+
+  private static long gc() {
+    long sum = 0;
+    for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
+      sum += Math.max(0, collector.getCollectionTime());
+    }
+    return sum;
+  }
+}

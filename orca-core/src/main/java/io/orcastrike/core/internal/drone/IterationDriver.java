@@ -1,0 +1,123 @@
+package io.orcastrike.core.internal.drone;
+
+import io.orcastrike.api.Iterations;
+import io.orcastrike.core.internal.load.Assignment;
+import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.core.internal.load.SteeredTime;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Runs a fixed number of iterations, shared among users. Numbers are assigned to drones in advance,
+ * so no coordination is needed.
+ */
+final class IterationDriver implements WorkloadDriver {
+  private final WorkloadRun run;
+  private final long ownNumbers;
+  private final int ownUsers;
+  private final AtomicLong next = new AtomicLong();
+  private final AtomicLong admitted = new AtomicLong();
+  private final AtomicInteger living;
+  private final WakeableSleep naps = new WakeableSleep();
+  private volatile boolean stopping;
+
+  IterationDriver(WorkloadRun run, Iterations profile) {
+    this.run = run;
+    this.ownNumbers = run.partition().count(run.schedule().numbers());
+    this.ownUsers = (int) run.partition().count(profile.users());
+    this.living = new AtomicInteger(ownUsers);
+  }
+
+  @Override
+  public void start() {
+    for (int own = 0; own < ownUsers; own++) {
+      User user = new User(run.partition().number() + (long) own * run.partition().of());
+      Thread.ofVirtual().name("orca-user-", user.number()).start(() -> live(user));
+    }
+  }
+
+  private void live(User user) {
+    run.inFlight().enter(user);
+    try {
+      while (!stopping && run.clock().nanos() < run.t0()) {
+        naps.sleepUntil(run.clock(), run.t0(), naps.roused());
+      }
+      share(user);
+    } finally {
+      run.inFlight().leave(user);
+      user.end();
+      living.decrementAndGet();
+    }
+  }
+
+  private void share(User user) {
+    while (awaitResumption()) {
+      long own = next.getAndIncrement();
+      if (own >= ownNumbers) {
+        return;
+      }
+      long now = run.clock().nanos();
+      long number = run.partition().number() + own * run.partition().of();
+      if (run.schedule().hasRunOut(number)) {
+        return;
+      }
+      IterationRun iteration = new IterationRun(run, number, user, now);
+      if (!run.admit(iteration, now)) {
+        return;
+      }
+      admitted.incrementAndGet();
+      run.counts().planned(iteration.isWarmUp(), now);
+      iteration.run(now, now);
+      Thread.interrupted(); // test code may have left the flag set
+    }
+  }
+
+  /** Waits while the load is paused; false when it was stopped. */
+  private boolean awaitResumption() {
+    while (!stopping && run.isPaused(run.clock().nanos())) {
+      long seen = naps.roused();
+      SteeredTime time = run.schedule().time();
+      long paused = time.profileAt(run.clock().nanos() - run.t0());
+      naps.sleepUntil(run.clock(), run.t0() + time.leaves(paused), seen);
+    }
+    return !stopping;
+  }
+
+  /** Wakes the threads that wait for the end of a pause. */
+  @Override
+  public void steer(Schedule steered, long instant) {
+    naps.rouse();
+  }
+
+  @Override
+  public void stop() {
+    stopping = true;
+    naps.end();
+  }
+
+  @Override
+  public void end() {
+    stop();
+  }
+
+  @Override
+  public boolean isStopped() {
+    return stopping || living.get() == 0;
+  }
+
+  @Override
+  public Optional<Throwable> failure() {
+    return Optional.empty();
+  }
+
+  /** Does nothing: the numbers were assigned in advance. */
+  @Override
+  public void takeOver(Assignment assignment) {}
+
+  @Override
+  public OptionalLong notReached() {
+    return OptionalLong.of(ownNumbers - admitted.get());
+  }
+}

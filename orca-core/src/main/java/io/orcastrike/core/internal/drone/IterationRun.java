@@ -1,0 +1,320 @@
+package io.orcastrike.core.internal.drone;
+
+import io.orcastrike.api.Feeder;
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Scenario;
+import io.orcastrike.core.internal.metrics.Shortage;
+import io.orcastrike.core.internal.recorder.CountedErrors;
+import io.orcastrike.core.internal.recorder.ScenarioRecorder;
+import io.orcastrike.core.internal.recorder.StepRecorder;
+import io.orcastrike.result.Outcome;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One iteration. Runs the scenario's body and records the outcome exactly once, whether the body
+ * finishes or is cut off.
+ *
+ * <p>Used as {@link Iteration} says, and by the thread that cuts it.
+ */
+public final class IterationRun implements Iteration {
+  private static final long NOT_PAUSING = Long.MIN_VALUE;
+
+  private final WorkloadRun workload;
+  private final long number;
+  private final User user;
+  private final long due;
+  private final Scenario scenario;
+  private final ScenarioRecorder recorder;
+  private final StepRecorder trail = new StepRecorder();
+  private final CountedErrors counted = new CountedErrors();
+  private final AtomicBoolean ended = new AtomicBoolean();
+  private final AtomicLong pausedNanos = new AtomicLong();
+  private volatile @Nullable Thread thread;
+  private volatile long start;
+
+  /** When the current pause began. */
+  private volatile long pausingSince = NOT_PAUSING;
+
+  private @Nullable RandomGenerator random;
+
+  /** Caches the rows requested, so that asking again does not advance a per-drone feeder. */
+  private @Nullable Map<Feeder<?>, Object> rows;
+
+  public IterationRun(WorkloadRun workload, long number, User user, long due) {
+    int place = workload.schedule().scenarioOf(number);
+    this.workload = workload;
+    this.number = number;
+    this.user = user;
+    this.due = due;
+    this.start = due;
+    this.scenario = workload.schedule().scenario(place);
+    this.recorder = workload.recorder(place);
+  }
+
+  /**
+   * Runs the body on the calling thread, unless the iteration was cut before.
+   *
+   * @param now the time
+   * @param slotFree the earliest time it could have started if the drone had no lag
+   */
+  void run(long now, long slotFree) {
+    thread = Thread.currentThread();
+    trail.own();
+    start = now;
+    workload.lag(this, now, slotFree);
+    try {
+      if (!ended.get()) {
+        runBody();
+      }
+    } finally {
+      workload.ended(this);
+    }
+  }
+
+  private void runBody() {
+    Throwable failure = null;
+    try {
+      scenario.body().run(this);
+    } catch (Throwable e) {
+      // Anything test code throws is the iteration's result.
+      failure = e;
+    }
+    if (ended.compareAndSet(false, true)) {
+      Optional<Shortage> shortage = Shortage.of(failure);
+      shortage.ifPresent(workload::lacked);
+      record(failure == null ? Outcome.SUCCEEDED : outcomeOf(shortage), failure);
+    }
+  }
+
+  /** A resource shortage on the drone does not count as a failure of the target. */
+  private static Outcome outcomeOf(Optional<Shortage> shortage) {
+    return shortage.filter(lack -> lack != Shortage.NAME).isPresent()
+        ? Outcome.INTERRUPTED
+        : Outcome.FAILED;
+  }
+
+  /** Records a running iteration as interrupted, and interrupts it. */
+  void abort() {
+    if (ended.compareAndSet(false, true)) {
+      record(Outcome.INTERRUPTED, null);
+    }
+    interrupt();
+  }
+
+  /**
+   * Records a running iteration as unfinished, and interrupts it.
+   *
+   * @param graceStart when the grace period began that is now over
+   */
+  void cutOff(long graceStart) {
+    if (ended.compareAndSet(false, true)) {
+      Times times = times();
+      Optional<StepRecorder.Mark> stuck =
+          trail.current().filter(step -> step.begin() <= graceStart && pausingSince == NOT_PAUSING);
+      recorder.unfinished(
+          isWarmUp(),
+          times.response,
+          times.service,
+          times.paused,
+          times.service + pausedNanos.get(),
+          stuck.map(StepRecorder.Mark::name).orElse(""),
+          stuck.map(step -> times.end - step.begin()).orElse(0L));
+      recordIfSlow(stuck.isPresent() ? Outcome.FAILED : Outcome.INTERRUPTED, times);
+    }
+    interrupt();
+  }
+
+  private void interrupt() {
+    Thread running = thread;
+    if (running != null) {
+      running.interrupt();
+    }
+  }
+
+  User owner() {
+    return user;
+  }
+
+  long due() {
+    return due;
+  }
+
+  boolean isWarmUp() {
+    return workload.isWarmUp(due);
+  }
+
+  private record Times(long end, long response, long service, long paused) {}
+
+  private Times times() {
+    long earlierPauses = pausedNanos.get(); // read first, so that no pause counts twice
+    long since = pausingSince;
+    long end = workload.clock().nanos();
+    long paused = earlierPauses + (since == NOT_PAUSING ? 0 : end - since);
+    long from = workload.schedule().hasDueTimes() ? due : start;
+    return new Times(end, end - from - paused, end - start - paused, paused);
+  }
+
+  private void record(Outcome outcome, @Nullable Throwable failure) {
+    Times times = times();
+    recorder.ended(outcome, isWarmUp(), times.end, times.response, times.service, times.paused);
+    recordIfSlow(outcome, times);
+    if (failure != null && counted.isNew(failure)) {
+      recorder.error("", failure, trail.trace());
+    }
+  }
+
+  private void recordIfSlow(Outcome outcome, Times times) {
+    if (recorder.isSlow(isWarmUp(), times.response)) {
+      recorder.slow(
+          number, user.number(), outcome, start, times.end, times.response, times.service, trail);
+    }
+  }
+
+  @Override
+  public long number() {
+    return number;
+  }
+
+  @Override
+  public long user() {
+    return user.number();
+  }
+
+  @Override
+  public RandomGenerator random() {
+    RandomGenerator generator = random;
+    if (generator == null) {
+      generator = new SplittableRandom(workload.schedule().seedOf(number));
+      random = generator;
+    }
+    return generator;
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // a feeder's rows are of its type
+  public <T> T row(Feeder<T> feeder) {
+    if (!scenario.feeders().contains(feeder)) {
+      throw new IllegalArgumentException(
+          "scenario \"%s\" must declare %s with feed(...)".formatted(scenario.name(), feeder));
+    }
+    if (rows == null) {
+      rows = new HashMap<>();
+    }
+    return (T) rows.computeIfAbsent(feeder, asked -> workload.schedule().row(asked, number));
+  }
+
+  @Override
+  public <T extends @Nullable Object> T step(String name, Callable<T> action) throws Exception {
+    checkName("step", name);
+    long begin = workload.clock().nanos();
+    StepRecorder.Mark mark = trail.begin(name, begin);
+    try {
+      T result = action.call();
+      recordStep(name, Outcome.SUCCEEDED, begin, mark);
+      return result;
+    } catch (Throwable e) {
+      String trace = recordStep(name, outcomeOf(Shortage.of(e)), begin, mark);
+      if (!ended.get() && counted.isNew(e)) {
+        recorder.error(name, e, trace);
+      }
+      throw e;
+    }
+  }
+
+  @Override
+  public void timed(String name, Duration took) {
+    checkName("step", name);
+    if (took.isNegative()) {
+      throw new IllegalArgumentException(
+          "the time of a step must be >= 0, was %s (step \"%s\")".formatted(took, name));
+    }
+    if (!ended.get()) {
+      long end = workload.clock().nanos();
+      recorder.step(name, Outcome.SUCCEEDED, isWarmUp(), end, took.toNanos());
+      trail.timed(name, end, took.toNanos());
+    }
+  }
+
+  @Override
+  public void trace(String id) {
+    trail.trace(id);
+  }
+
+  @Override
+  public void exchange(Supplier<String> text) {
+    recorder.exchange(number, text);
+  }
+
+  @Override
+  public <T extends AutoCloseable> T ofUser(Object key, Supplier<T> maker) {
+    return user.keep(key, maker);
+  }
+
+  @Override
+  public boolean check(String name, boolean passed) {
+    checkName("check", name);
+    if (!ended.get()) {
+      recorder.check(name, passed, isWarmUp());
+    }
+    return passed;
+  }
+
+  @Override
+  public void pause(Duration duration) throws InterruptedException {
+    long begin = workload.clock().nanos();
+    pausingSince = begin;
+    try {
+      workload.clock().sleepUntil(begin + duration.toNanos());
+    } finally {
+      pausingSince = NOT_PAUSING;
+      pausedNanos.addAndGet(workload.clock().nanos() - begin);
+    }
+  }
+
+  @Override
+  public void count(String counter, long amount) {
+    checkName("counter", counter);
+    if (!ended.get() && !isWarmUp()) {
+      workload.count(counter, amount);
+    }
+  }
+
+  @Override
+  public void record(String distribution, long value) {
+    checkName("distribution", distribution);
+    if (value < 0) {
+      throw new IllegalArgumentException(
+          "a value must be >= 0, was %s (distribution \"%s\")".formatted(value, distribution));
+    }
+    if (!ended.get() && !isWarmUp()) {
+      workload.value(distribution, value);
+    }
+  }
+
+  private static void checkName(String what, String name) {
+    if (name.isBlank()) {
+      throw new IllegalArgumentException(
+          "name of a %s must not be blank, was \"%s\"".formatted(what, name));
+    }
+  }
+
+  /** Returns the id of the step's trace, or an empty string. */
+  private String recordStep(String name, Outcome outcome, long begin, StepRecorder.Mark mark) {
+    if (ended.get()) {
+      return "";
+    }
+    long end = workload.clock().nanos();
+    recorder.step(name, outcome, isWarmUp(), end, end - begin);
+    return trail.end(mark, outcome, end);
+  }
+}

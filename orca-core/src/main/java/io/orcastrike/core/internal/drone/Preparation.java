@@ -1,0 +1,236 @@
+package io.orcastrike.core.internal.drone;
+
+import io.orcastrike.api.Parameters;
+import io.orcastrike.core.internal.bundle.BundleLock;
+import io.orcastrike.core.internal.bundle.InlineAddress;
+import io.orcastrike.core.internal.bundle.InlineBundleLoader;
+import io.orcastrike.core.internal.bundle.SecretMask;
+import io.orcastrike.core.internal.bundle.TestCodeRunner;
+import io.orcastrike.core.internal.protocol.Channels;
+import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.spi.LoadedBundle;
+import io.orcastrike.spi.TestBundle;
+import io.orcastrike.spi.TestLoader;
+import io.orcastrike.spi.TestNotFoundException;
+import io.orcastrike.spi.Transport;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Loads, plans and prepares a test on a separate thread, since that can be slow. If it is
+ * cancelled, anything already prepared is cleaned up.
+ *
+ * <p>Used by one thread at a time: the drone's, and by its own.
+ */
+public final class Preparation {
+  private static final Logger LOG = LoggerFactory.getLogger(Preparation.class);
+  private static final Duration MAX_WAITING = Duration.ofSeconds(10);
+  private static final Duration MAX_WAITING_FOR_BUNDLE = Duration.ofSeconds(30);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  private final DroneSettings settings;
+  private final String run;
+  private final Message.Announcement announce;
+  private final FutureTask<DroneTestContext> task = new FutureTask<>(this::prepare);
+  private final Thread thread;
+
+  private Stage stage = Stage.WORKING;
+  private boolean givenUp;
+  private volatile boolean needsBundle;
+
+  /** The stage of the preparation. Cleanup must not be interrupted. */
+  private enum Stage {
+    WORKING,
+    CLEANING,
+    KEPT
+  }
+
+  /** Starts the preparation. */
+  public Preparation(DroneSettings settings, String run, Message.Announcement announce) {
+    this.settings = settings;
+    this.run = run;
+    this.announce = announce;
+    this.thread =
+        Thread.ofPlatform().name("orca-prepare-" + settings.name()).daemon().unstarted(task);
+    thread.setContextClassLoader(Preparation.class.getClassLoader());
+    thread.start();
+  }
+
+  boolean isDone() {
+    return task.isDone();
+  }
+
+  /**
+   * Returns the prepared test, once done.
+   *
+   * @throws RefusedException if the test could not be prepared
+   */
+  public DroneTestContext result() throws RefusedException, InterruptedException {
+    try {
+      return task.get();
+    } catch (ExecutionException e) {
+      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+      if (cause instanceof RefusedException refused) {
+        throw refused;
+      }
+      if (cause instanceof TestNotFoundException) {
+        throw new RefusedException(String.valueOf(cause.getMessage()), false);
+      }
+      throw new RefusedException(TestCodeRunner.text(cause, text -> text), false);
+    }
+  }
+
+  /** Cancels the preparation. If it is still running, interrupts it without waiting. */
+  public void giveUp() throws InterruptedException {
+    if (isKeptWhenGivenUp()) {
+      try {
+        dispose(result());
+      } catch (RefusedException e) {
+        LOG.debug("drone {}: nothing was prepared", settings.name(), e);
+      }
+    }
+  }
+
+  private synchronized boolean isKeptWhenGivenUp() {
+    givenUp = true;
+    if (stage == Stage.WORKING) {
+      thread.interrupt();
+    }
+    return stage == Stage.KEPT;
+  }
+
+  private synchronized boolean isKept() {
+    stage = givenUp ? Stage.CLEANING : Stage.KEPT;
+    return stage == Stage.KEPT;
+  }
+
+  private synchronized void beginCleaning() {
+    stage = Stage.CLEANING;
+  }
+
+  /** Waits for its end, for a bounded time. */
+  public void join() throws InterruptedException {
+    thread.join(MAX_WAITING);
+  }
+
+  private DroneTestContext prepare() throws Exception {
+    LoadedBundle loaded = load();
+    try {
+      DroneTestContext test = prepare(loaded);
+      if (!isKept()) {
+        cleanUp(test);
+        throw new CancellationException("given up");
+      }
+      return test;
+    } catch (Exception | Error e) {
+      loaded.close();
+      throw e;
+    }
+  }
+
+  private LoadedBundle load() throws TestNotFoundException {
+    boolean isInline = InlineAddress.parse(announce.test()).isPresent();
+    TestLoader loader =
+        isInline && settings.acceptsInline()
+            ? new InlineBundleLoader(this::awaitBundle)
+            : settings.loader();
+    try (TestBundle found = loader.find(announce.test())) {
+      BundleLock.check(found, announce.lock(), "the leader's");
+      return found.open();
+    }
+  }
+
+  /** Tells whether it waits for the leader to send the test. */
+  boolean needsBundle() {
+    return needsBundle;
+  }
+
+  /** Waits for the bundle, which the leader sends on request. */
+  private Optional<byte[]> awaitBundle(InlineAddress address)
+      throws IOException, InterruptedException {
+    String channel = new Channels(settings.namespace()).bundle(run);
+    long until = settings.clock().nanos() + MAX_WAITING_FOR_BUNDLE.toNanos();
+    try (Transport.Subscription inbox = settings.transport().subscribe(channel)) {
+      needsBundle = true;
+      while (settings.clock().nanos() < until) {
+        Optional<byte[]> bundle = inbox.next(POLL_INTERVAL);
+        if (bundle.isPresent() && address.isOf(bundle.get())) {
+          return bundle;
+        }
+      }
+    } finally {
+      needsBundle = false;
+    }
+    return Optional.empty();
+  }
+
+  private DroneTestContext prepare(LoadedBundle loaded) throws Exception {
+    Thread.currentThread().setContextClassLoader(loaded.classLoader());
+    Parameters parameters = Parameters.of(announce.parameters(), settings.secrets());
+    SecretMask mask = new SecretMask(parameters);
+    DroneTestContext test;
+    try {
+      test =
+          new DroneTestContext(
+              settings.name(), loaded, announce, parameters, settings.warmUp(), settings.limits());
+    } catch (Exception | Error e) {
+      throw new RefusedException(TestCodeRunner.text(e, mask), false);
+    }
+    List<String> broken = LimitRules.broken(settings.limits(), test.plan());
+    if (!broken.isEmpty()) {
+      throw new RefusedException(mask.apply(String.join("; ", broken)), false);
+    }
+    try {
+      loaded.test().prepare(test);
+      // After prepare, since opening a client may already have warmed up the engine.
+      settings.warmUp().warm(test.plan());
+      settings.warmUp().rest(test.plan());
+    } catch (Exception | Error e) {
+      beginCleaning();
+      cleanUp(test);
+      throw new RefusedException("prepare failed: " + TestCodeRunner.text(e, mask), true);
+    }
+    return test;
+  }
+
+  private void dispose(DroneTestContext test) throws InterruptedException {
+    cleanUp(test);
+    test.loaded().close();
+  }
+
+  private void cleanUp(DroneTestContext test) throws InterruptedException {
+    // An interrupt aimed at the preparation must not affect cleanup.
+    Thread.interrupted();
+    test.cleanUp().ifPresent(text -> LOG.warn("drone {}: {}", settings.name(), text));
+  }
+
+  /** Says why a drone does not take part, with secrets masked. */
+  public static final class RefusedException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    private final boolean prepareFailed;
+
+    RefusedException(String message, boolean prepareFailed) {
+      super(message);
+      this.prepareFailed = prepareFailed;
+    }
+
+    /** Tells whether the test's {@code prepare} threw. */
+    boolean prepareFailed() {
+      return prepareFailed;
+    }
+
+    @Override
+    public String getMessage() {
+      return String.valueOf(super.getMessage());
+    }
+  }
+}

@@ -1,0 +1,74 @@
+package io.orcastrike.core.internal.drone;
+
+import io.orcastrike.core.internal.metrics.DelayHistory;
+import io.orcastrike.core.internal.recorder.MetricsRecorder;
+import io.orcastrike.spi.Clock;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Measures how late a virtual thread wakes from a 10 ms timer. This shows the drone's own lag even
+ * when no arrivals are due.
+ */
+final class TimerProbe implements Runnable {
+  private static final long EVERY = DelayHistory.Delay.PROBE_MICROS * 1_000;
+
+  /** How long after its due time a wake-up is recorded by another thread. */
+  private static final long OVERDUE = 10 * EVERY;
+
+  private final Clock clock;
+  private final MetricsRecorder recorder;
+  private final AtomicLong next;
+  private final Thread thread = Thread.ofVirtual().name("orca-probe").unstarted(this);
+  private volatile boolean stopped;
+
+  /**
+   * Creates a probe.
+   *
+   * @param from when it begins: the end of warm-up
+   */
+  TimerProbe(Clock clock, MetricsRecorder recorder, long from) {
+    this.clock = clock;
+    this.recorder = recorder;
+    this.next = new AtomicLong(from);
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  void stop() {
+    stopped = true;
+    thread.interrupt();
+  }
+
+  /**
+   * Records the wake-ups that are long overdue. After a freeze, this puts the evidence into the
+   * same snapshot as the frozen seconds.
+   */
+  void recordOverdue(long now) {
+    recordUpTo(now - OVERDUE, now);
+  }
+
+  /** Records every wake-up due by a time, so that missed ones count too. */
+  private void recordUpTo(long time, long now) {
+    for (long due = next.get(); due <= time && !stopped; due = next.get()) {
+      if (next.compareAndSet(due, due + EVERY)) {
+        recorder.probe(due, now - due);
+      }
+    }
+  }
+
+  @Override
+  public void run() {
+    try {
+      while (!stopped) {
+        clock.sleepUntil(next.get());
+        long now = clock.nanos();
+        recordUpTo(now, now);
+      }
+    } catch (InterruptedException e) {
+      // stop() wakes this thread, which ends here
+      Thread.currentThread().interrupt();
+    }
+  }
+}

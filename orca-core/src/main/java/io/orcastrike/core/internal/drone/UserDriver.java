@@ -1,0 +1,242 @@
+package io.orcastrike.core.internal.drone;
+
+import io.orcastrike.api.Users;
+import io.orcastrike.core.internal.load.Assignment;
+import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.core.internal.load.SteeredTime;
+import io.orcastrike.core.internal.load.UserCurve;
+import io.orcastrike.core.internal.recorder.WorkloadRecorder.Cause;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Has each user run one iteration after another, on a virtual thread of its own while it is active.
+ * The k-th iteration of user u has the number k·maxUsers + u.
+ */
+final class UserDriver implements WorkloadDriver, Runnable {
+  /** How often the curve is looked at. */
+  private static final long TICK = 10_000_000L;
+
+  /** How often all users are checked, even if the curve is flat. */
+  private static final long POLL_NANOS = 1_000_000_000L;
+
+  private final WorkloadRun run;
+  private final UserCurve curve;
+  private final int maxUsers;
+  private final long pacing;
+  private final Queue<Assignment> added = new ConcurrentLinkedQueue<>();
+
+  /** Confined to the driver's thread. Ordered by number, except for users taken over. */
+  private final List<UserSlot> users = new ArrayList<>();
+
+  private volatile int held;
+  private final AtomicInteger exhausted = new AtomicInteger();
+
+  /** Counts users that ran out of rows before the load was meant to end. */
+  private final AtomicInteger unfed = new AtomicInteger();
+
+  private final WakeableSleep naps = new WakeableSleep();
+  private final Thread thread;
+  private final CountDownLatch done = new CountDownLatch(1);
+  private volatile boolean stopping;
+  private volatile @Nullable Throwable failure;
+
+  UserDriver(WorkloadRun run, Users profile) {
+    this.run = run;
+    this.curve = run.schedule().userCurve(profile);
+    this.maxUsers = curve.maxUsers();
+    this.pacing = profile.pacing().toNanos();
+    this.added.add(Assignment.of(run.partition()));
+    this.thread =
+        Thread.ofPlatform()
+            .name("orca-users-" + run.schedule().workload().name())
+            .daemon()
+            .unstarted(this);
+  }
+
+  @Override
+  public void start() {
+    thread.start();
+  }
+
+  @Override
+  public void stop() {
+    stopping = true;
+    naps.end();
+    thread.interrupt();
+  }
+
+  @Override
+  public void end() {
+    stop();
+  }
+
+  @Override
+  public boolean isStopped() {
+    return done.getCount() == 0;
+  }
+
+  @Override
+  public Optional<Throwable> failure() {
+    return Optional.ofNullable(failure);
+  }
+
+  @Override
+  public void takeOver(Assignment assignment) {
+    added.add(assignment);
+  }
+
+  /** Wakes the threads that wait for the end of a pause. */
+  @Override
+  public void steer(Schedule steered, long instant) {
+    naps.rouse();
+  }
+
+  @Override
+  public OptionalLong notReached() {
+    return unfed.get() == 0 ? OptionalLong.empty() : OptionalLong.of(unfed.get());
+  }
+
+  @Override
+  public void run() {
+    try {
+      long now = Math.max(run.t0(), run.clock().nanos());
+      long nextPoll = now;
+      int before = 0;
+      while (!stopping && now < run.end()) {
+        run.clock().sleepUntil(now);
+        adopt();
+        if (users.isEmpty()) {
+          break;
+        }
+        int active = curve.active(run.profileAt(now));
+        if (active != before || now >= nextPoll) {
+          startUsers(active, now - run.t0());
+          before = active;
+          nextPoll = now + POLL_NANOS;
+        }
+        now = Math.max(now + TICK, run.clock().nanos());
+      }
+    } catch (InterruptedException e) {
+      // stop() wakes this thread
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException | Error e) {
+      failure = e;
+    } finally {
+      done.countDown();
+    }
+  }
+
+  /** Adds the users of new assignments. */
+  private void adopt() {
+    for (Assignment assignment = added.poll(); assignment != null; assignment = added.poll()) {
+      for (long user = assignment.first(); user < maxUsers; user += assignment.stride()) {
+        users.add(new UserSlot(user, assignment.instant(), assignment.moves()));
+      }
+    }
+    held = users.size();
+  }
+
+  private void startUsers(int active, long sinceStart) {
+    for (UserSlot slot : users) {
+      if (slot.user().number() < active && slot.from() <= sinceStart && slot.wake()) {
+        Thread.ofVirtual()
+            .name("orca-user-", slot.user().number())
+            .start(
+                () -> {
+                  run.inFlight().enter(slot.user());
+                  live(slot);
+                  run.inFlight().leave(slot.user());
+                  slot.user().end();
+                  slot.rest();
+                });
+      }
+    }
+  }
+
+  /** Runs a user. Due times are in profile time, which stops during a pause. */
+  private void live(UserSlot slot) {
+    long user = slot.user().number();
+    long now = run.clock().nanos();
+    long free = run.profileAt(now);
+    long due = free;
+    while (isActive(user, now)) {
+      long number = slot.turn() * maxUsers + user;
+      if (run.schedule().hasRunOut(number)) {
+        if (number < run.schedule().numbers() && !slot.hasMoved()) {
+          unfed.incrementAndGet();
+        }
+        slot.exhaust();
+        if (exhausted.incrementAndGet() == held) {
+          stop();
+        }
+        return;
+      }
+      if (pacing > 0 && run.profileAt(now) - due > ArrivalDriver.MAX_DELAY_NANOS) {
+        drop(due);
+        slot.nextTurn();
+        due += pacing;
+        continue;
+      }
+      now = awaitDue(user, due, now);
+      if (now == SteeredTime.NEVER) {
+        return;
+      }
+      slot.nextTurn();
+      if (!iterate(number, slot.user(), due, free, now)) {
+        return;
+      }
+      now = run.clock().nanos();
+      free = run.profileAt(now);
+      due = pacing > 0 ? due + pacing : free;
+    }
+  }
+
+  /**
+   * Waits until due and returns the time, or {@code NEVER} if the load or this user ended first.
+   */
+  private long awaitDue(long user, long due, long from) {
+    long now = from;
+    while (isActive(user, now)) {
+      long seen = naps.roused();
+      long at = run.t0() + run.schedule().time().leaves(due);
+      if (at <= now) {
+        return now;
+      }
+      naps.sleepUntil(run.clock(), at, seen);
+      now = run.clock().nanos();
+    }
+    return SteeredTime.NEVER;
+  }
+
+  /** Runs one iteration. A pause of the run does not count as the user's waiting time. */
+  private boolean iterate(long number, User user, long due, long free, long now) {
+    long shift = now - run.profileAt(now);
+    IterationRun iteration = new IterationRun(run, number, user, due + shift);
+    if (!run.admit(iteration, now)) {
+      return false;
+    }
+    run.counts().planned(iteration.isWarmUp(), due + shift);
+    iteration.run(now, free + shift);
+    return !Thread.interrupted() || !stopping;
+  }
+
+  /** Drops a start that a paced user missed because its previous iteration took too long. */
+  private void drop(long profileDue) {
+    long due = run.t0() + run.schedule().time().leaves(profileDue);
+    boolean warm = run.isWarmUp(due);
+    run.counts().planned(warm, due);
+    run.counts().dropped(warm, Cause.LIMIT, run.clock().nanos(), 1);
+  }
+
+  private boolean isActive(long user, long now) {
+    return !stopping && now < run.end() && user < curve.active(run.profileAt(now));
+  }
+}

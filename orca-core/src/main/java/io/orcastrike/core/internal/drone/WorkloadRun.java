@@ -1,0 +1,142 @@
+package io.orcastrike.core.internal.drone;
+
+import io.orcastrike.core.internal.load.Partition;
+import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.core.internal.metrics.Shortage;
+import io.orcastrike.core.internal.recorder.MetricsRecorder;
+import io.orcastrike.core.internal.recorder.ScenarioRecorder;
+import io.orcastrike.core.internal.recorder.WorkloadRecorder;
+import io.orcastrike.spi.Clock;
+import java.util.List;
+
+/**
+ * The state shared by all iterations of a workload on one drone.
+ *
+ * <p>Safe for use by many threads.
+ */
+public final class WorkloadRun {
+  private volatile Schedule schedule;
+  private final Partition partition;
+  private final Clock clock;
+  private final Lease lease;
+  private final long t0;
+  private final long warmUpEnd;
+  private final MetricsRecorder recorder;
+  private final WorkloadRecorder counts;
+  private final List<ScenarioRecorder> scenarios;
+  private final InFlight inFlight = new InFlight();
+
+  public WorkloadRun(
+      Schedule schedule,
+      Partition partition,
+      Clock clock,
+      Lease lease,
+      long t0,
+      MetricsRecorder recorder) {
+    this.schedule = schedule;
+    this.partition = schedule.effective(partition);
+    this.clock = clock;
+    this.lease = lease;
+    this.t0 = t0;
+    this.warmUpEnd = t0 + schedule.profile().bounds().warmUp().toNanos();
+    this.recorder = recorder;
+    this.counts = recorder.workload(schedule.workload().name());
+    this.scenarios =
+        schedule.workload().scenarios().stream()
+            .map(scenario -> recorder.scenario(schedule.workload().name(), scenario.name()))
+            .toList();
+  }
+
+  Schedule schedule() {
+    return schedule;
+  }
+
+  Partition partition() {
+    return partition;
+  }
+
+  Clock clock() {
+    return clock;
+  }
+
+  long t0() {
+    return t0;
+  }
+
+  /** Returns when the load ends at the latest. */
+  long end() {
+    return t0 + schedule.end();
+  }
+
+  /** Switches to a schedule that includes a new load change. */
+  void steer(Schedule steered) {
+    schedule = steered;
+  }
+
+  /** Returns the profile time τ at a clock time. */
+  long profileAt(long nanos) {
+    return schedule.time().profileAt(nanos - t0);
+  }
+
+  boolean isPaused(long nanos) {
+    return schedule.time().isPaused(nanos - t0);
+  }
+
+  WorkloadRecorder counts() {
+    return counts;
+  }
+
+  InFlight inFlight() {
+    return inFlight;
+  }
+
+  ScenarioRecorder recorder(int scenario) {
+    return scenarios.get(scenario);
+  }
+
+  boolean isWarmUp(long due) {
+    return due < warmUpEnd;
+  }
+
+  /**
+   * Counts an iteration as begun; from now on it can be cut.
+   *
+   * @param now the time
+   * @return false if the load or the lease has ended, so the iteration must not run
+   */
+  boolean admit(IterationRun iteration, long now) {
+    if (!lease.holds(now) || !inFlight.begin(iteration)) {
+      return false;
+    }
+    counts.started(iteration.isWarmUp(), now);
+    return true;
+  }
+
+  /** Records the start delay caused by the drone. */
+  void lag(IterationRun iteration, long start, long slotFree) {
+    if (schedule.hasDueTimes() && !iteration.isWarmUp()) {
+      recorder.lag(start, start - Math.max(iteration.due(), slotFree));
+    }
+  }
+
+  void ended(IterationRun iteration) {
+    inFlight.end(iteration);
+  }
+
+  /** Notes that an iteration failed because of a resource shortage on this drone. */
+  void lacked(Shortage shortage) {
+    recorder.lacked(shortage);
+  }
+
+  void excess(long amount) {
+    recorder.excess(amount);
+  }
+
+  void count(String counter, long amount) {
+    recorder.count(counter, amount);
+  }
+
+  void value(String distribution, long value) {
+    recorder.value(distribution, clock.nanos(), value);
+  }
+}

@@ -1,0 +1,82 @@
+package io.orcastrike.core.internal.leader;
+
+import io.orcastrike.api.Plan;
+import io.orcastrike.core.internal.protocol.Codec;
+import io.orcastrike.core.internal.protocol.CodecException;
+import io.orcastrike.core.internal.protocol.Envelope;
+import io.orcastrike.core.internal.protocol.Header;
+import io.orcastrike.core.internal.protocol.Message;
+
+/**
+ * Decodes and validates drone messages for the leader. Anyone with a drone's password can send
+ * anything. So this is the one place that checks each field against the plan, the leader's clock or
+ * a fixed limit.
+ *
+ * <p>Safe for use by many threads.
+ */
+public final class DroneMessageReader {
+  private static final int MAX_NAME_LENGTH = 200;
+  private static final int MAX_REASON_LENGTH = 4_000;
+
+  private final Codec codec;
+  private final PlanNames names;
+
+  /** Creates a reader for a run of the plan. */
+  public DroneMessageReader(Codec codec, Plan plan) {
+    this.codec = codec;
+    this.names = new PlanNames(plan);
+  }
+
+  /**
+   * Reads a message of a drone.
+   *
+   * @param elapsedNanos since T0, by the leader's clock; 0 before
+   * @throws CodecException if the message is malformed or breaks a rule; names the drone if known
+   */
+  public Envelope read(byte[] bytes, long elapsedNanos) throws CodecException {
+    Envelope received;
+    try {
+      received = codec.decode(bytes).identified();
+    } catch (CodecException e) {
+      throw new CodecException(
+          String.valueOf(e.getMessage()), e.from().map(Header::identified).orElse(null), e);
+    }
+    try {
+      return new Envelope(received.header(), checked(received.message(), elapsedNanos));
+    } catch (IllegalArgumentException e) {
+      throw new CodecException(String.valueOf(e.getMessage()), received.header(), e);
+    }
+  }
+
+  private Message checked(Message message, long elapsedNanos) {
+    MessageLimits claims = new MessageLimits(names, elapsedNanos);
+    switch (message) {
+      case Message.Join join -> {
+        claims.factor(join.maxFactor());
+        return new Message.Join(
+            clipped(join.name(), MAX_NAME_LENGTH), join.planDigest(), join.maxFactor());
+      }
+      case Message.Preparing preparing -> {
+        return new Message.Preparing(
+            clipped(preparing.name(), MAX_NAME_LENGTH), preparing.needsBundle());
+      }
+      case Message.Refuse refuse -> {
+        return new Message.Refuse(
+            clipped(refuse.name(), MAX_NAME_LENGTH),
+            clipped(refuse.reason(), MAX_REASON_LENGTH),
+            refuse.prepareFailed());
+      }
+      case Message.DroneHeartbeat heartbeat -> claims.check(heartbeat);
+      case Message.Batch batch -> claims.check(batch);
+      case Message.Confirm unused -> {} // counts only if it names the leader's own T0
+      default ->
+          throw new IllegalArgumentException(
+              "a drone must not speak as a leader, sent a " + message.getClass().getSimpleName());
+    }
+    return message;
+  }
+
+  private static String clipped(String text, int maxLength) {
+    return text.length() <= maxLength ? text : text.substring(0, maxLength - 1) + "…";
+  }
+}

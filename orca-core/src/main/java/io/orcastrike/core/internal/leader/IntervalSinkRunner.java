@@ -1,0 +1,116 @@
+package io.orcastrike.core.internal.leader;
+
+import io.orcastrike.core.internal.protocol.JournalReader;
+import io.orcastrike.result.Delivery;
+import io.orcastrike.result.RecordedInterval;
+import io.orcastrike.spi.IntervalSink;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** Passes recorded intervals from the run's folder to a sink, at the sink's own pace. */
+final class IntervalSinkRunner implements SinkRunner.PeriodicTask {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+  private static final Duration MAX_CHECKING = Duration.ofSeconds(15);
+
+  private final IntervalSink sink;
+  private final Path folder;
+  private final SinkRunner calls;
+  private @Nullable JournalReader record;
+
+  IntervalSinkRunner(IntervalSink sink, Path folder) {
+    this.sink = sink;
+    this.folder = folder;
+    this.calls = new SinkRunner(sink, this);
+  }
+
+  /** Returns the runner for the sink's other calls. */
+  SinkRunner calls() {
+    return calls;
+  }
+
+  boolean isRequired() {
+    return sink.isRequired();
+  }
+
+  /** Returns the delivery status. It is never complete if the sink missed anything. */
+  Delivery delivery() {
+    Delivery reported;
+    try {
+      reported = sink.delivery();
+    } catch (RuntimeException e) {
+      return new Delivery(sink.name(), false, "it failed to say what has arrived: " + e);
+    }
+    return reported.complete() && !calls.hasTakenAll()
+        ? new Delivery(reported.sink(), false, reported.text() + "; it did not take all of the run")
+        : reported;
+  }
+
+  /** Returns why the sink cannot be reached, if so; waits for a bounded time. */
+  Optional<String> check() throws InterruptedException {
+    FutureTask<Void> check =
+        new FutureTask<>(
+            () -> {
+              sink.check();
+              return null;
+            });
+    Thread.ofPlatform().name("orca-check-" + sink.name()).daemon().start(check);
+    try {
+      check.get(MAX_CHECKING.toSeconds(), TimeUnit.SECONDS);
+      return Optional.empty();
+    } catch (ExecutionException e) {
+      return Optional.of("%s: %s".formatted(sink.name(), reason(e)));
+    } catch (TimeoutException e) {
+      check.cancel(true);
+      return Optional.of(
+          "%s did not answer within %s s".formatted(sink.name(), MAX_CHECKING.toSeconds()));
+    }
+  }
+
+  private static String reason(ExecutionException e) {
+    Throwable cause = e.getCause();
+    return cause == null ? e.toString() : String.valueOf(cause.getMessage());
+  }
+
+  @Override
+  public Duration every() {
+    return POLL_INTERVAL;
+  }
+
+  /** Passes on the intervals recorded since the last call. Does not retry failures. */
+  @Override
+  public void run() throws Exception {
+    if (record == null) {
+      record = JournalReader.open(folder);
+    }
+    Exception failure = null;
+    for (RecordedInterval next = record.next(); next != null; next = record.next()) {
+      try {
+        sink.recorded(next);
+      } catch (InterruptedException e) {
+        throw e;
+      } catch (Exception e) {
+        failure = e;
+      }
+      if (calls.isGivenUp()) {
+        break;
+      }
+    }
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (record != null) {
+      record.close();
+    }
+  }
+}

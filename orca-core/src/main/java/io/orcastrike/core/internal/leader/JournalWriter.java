@@ -1,0 +1,93 @@
+package io.orcastrike.core.internal.leader;
+
+import io.orcastrike.core.internal.protocol.Codec;
+import io.orcastrike.core.internal.protocol.JournalEntry;
+import io.orcastrike.core.internal.protocol.JournalFile;
+import io.orcastrike.core.internal.protocol.JournalReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a run's journal and interval file. The journal holds everything the leader decided and
+ * received, so {@link RunRecovery} can produce a report if the leader dies. {@link JournalReader}
+ * reads the intervals for sinks. Without a folder, nothing is written.
+ *
+ * <p>Used by one thread at a time.
+ */
+public class JournalWriter implements AutoCloseable {
+  private final Codec codec = new Codec();
+  private final @Nullable JournalFile journal;
+  private final @Nullable JournalFile intervals;
+
+  public JournalWriter(@Nullable JournalFile journal, @Nullable JournalFile intervals) {
+    this.journal = journal;
+    this.intervals = intervals;
+  }
+
+  /**
+   * Creates a run's files, replacing those of an earlier run.
+   *
+   * @param folder empty: nothing is written
+   * @throws IOException if they cannot be created, or a leader is still writing there
+   */
+  public static JournalWriter begin(Optional<Path> folder) throws IOException {
+    if (folder.isEmpty()) {
+      return new JournalWriter(null, null);
+    }
+    JournalFile.requireUnused(folder.get());
+    Files.deleteIfExists(folder.get().resolve(JournalFile.NAME));
+    JournalFile journal = JournalFile.create(folder.get().resolve(JournalFile.NAME));
+    try {
+      return new JournalWriter(journal, beginIntervals(folder.get()));
+    } catch (IOException e) {
+      journal.close();
+      throw e;
+    }
+  }
+
+  /** Recreates only the interval file, which replaying the journal fills again. */
+  public static JournalWriter ofRecovery(Path folder) throws IOException {
+    return new JournalWriter(null, beginIntervals(folder));
+  }
+
+  private static JournalFile beginIntervals(Path folder) throws IOException {
+    Files.deleteIfExists(folder.resolve(JournalReader.NAME));
+    return JournalFile.create(folder.resolve(JournalReader.NAME));
+  }
+
+  /** Appends an entry to the journal. It is durable after the next {@link #sync}. */
+  void append(JournalEntry entry) throws IOException {
+    if (journal != null) {
+      journal.append(codec.encode(entry));
+    }
+  }
+
+  void sync() throws IOException {
+    if (journal != null) {
+      journal.sync();
+    }
+  }
+
+  /** Adds an interval, or a part of one. */
+  void record(JournalEntry interval) {
+    if (intervals != null) {
+      try {
+        intervals.append(codec.encode(interval));
+      } catch (IOException e) {
+        throw new UncheckedIOException("the run's intervals cannot be written", e);
+      }
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (JournalFile first = journal;
+        JournalFile second = intervals) {
+      // closes both, even if one fails
+    }
+  }
+}

@@ -1,0 +1,484 @@
+package io.orcastrike.core.internal.leader;
+
+import io.orcastrike.core.config.ProtocolTiming;
+import io.orcastrike.core.config.SteeringCommand;
+import io.orcastrike.core.config.SteeringResponse;
+import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.bundle.InlineBundle;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.protocol.Channels;
+import io.orcastrike.core.internal.protocol.ClockReading;
+import io.orcastrike.core.internal.protocol.Codec;
+import io.orcastrike.core.internal.protocol.Effect;
+import io.orcastrike.core.internal.protocol.Envelope;
+import io.orcastrike.core.internal.protocol.Header;
+import io.orcastrike.core.internal.protocol.JournalEntry;
+import io.orcastrike.core.internal.protocol.LeaderSettings;
+import io.orcastrike.core.internal.protocol.LeaderSettingsBuilder;
+import io.orcastrike.core.internal.protocol.LeaderStateMachine;
+import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.protocol.TeamMember;
+import io.orcastrike.core.internal.verdict.StopReason;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SteeringEvent;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.Clock;
+import io.orcastrike.spi.Transport;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Leads one run: announces the test, starts the team, merges and evaluates its results, and
+ * reports. One thread carries out the state machine's effects.
+ */
+public final class Leader {
+  private static final Logger LOG = LoggerFactory.getLogger(Leader.class);
+  private static final Duration TICK = Duration.ofMillis(10);
+  private static final long SECOND = 1_000_000_000L;
+
+  /** Leaves room for a signature. */
+  private static final int MAX_ANNOUNCE_BYTES = Codec.MAX_BYTES - 1_024;
+
+  /** How much longer than its plan a run may take before it is aborted. */
+  private static final long MAX_OVERDUE = 60 * SECOND;
+
+  /** Limited because the result lists every command. */
+  private static final int MAX_COMMANDS = 1_000;
+
+  private final TestLifecycle test;
+  private final ReportAssembler reports;
+  private final Transport transport;
+  private final Clock clock;
+  private final ProtocolTiming timing;
+  private final JournalWriter log;
+  private final Channels channels;
+  private final Optional<InlineBundle> bundle;
+  private final RunSinks sinks;
+  private final int everyone;
+  private final long clockGap;
+  private final String process = UUID.randomUUID().toString();
+  private final Codec codec = new Codec();
+  private final SteeringQueue requests = new SteeringQueue();
+  private final ConcurrentLinkedQueue<StopReason> endings = new ConcurrentLinkedQueue<>();
+  private @Nullable LeaderStateMachine machine;
+  private @Nullable SteeringHandler steering;
+  private @Nullable RunResults results;
+  private @Nullable IntervalWriter intervals;
+  private volatile @Nullable Progress latest;
+  private long t0;
+  private long progressAt;
+
+  /**
+   * Creates the leader of a run.
+   *
+   * @param bundle the test, if the leader sends it to the drones
+   * @param everyone the total number of drones; 0 if unknown
+   */
+  public Leader(
+      TestLifecycle test,
+      ReportAssembler reports,
+      Swarm swarm,
+      Clock clock,
+      JournalWriter log,
+      Optional<InlineBundle> bundle,
+      RunSinks sinks,
+      int everyone) {
+    this.test = test;
+    this.reports = reports;
+    this.transport = swarm.transport();
+    this.clock = clock;
+    this.timing = swarm.timing();
+    this.channels = new Channels(swarm.namespace());
+    this.bundle = bundle;
+    this.sinks = sinks;
+    this.everyone = everyone;
+    this.clockGap = clock.wallNanos() - clock.nanos();
+    this.log = log;
+  }
+
+  /** Ends the run early. Thread-safe. */
+  public void end(StopReason ending) {
+    endings.add(ending);
+  }
+
+  /** Requests a load change. Thread-safe. */
+  public SteeringResponse steer(SteeringCommand command, String by) throws InterruptedException {
+    return requests.ask(command, by);
+  }
+
+  /** Returns the latest progress. Thread-safe. */
+  public Optional<Progress> progress() {
+    return Optional.ofNullable(latest);
+  }
+
+  /** Leads the run to its end and returns the report. Called once. */
+  public RunReport lead() throws InterruptedException {
+    try {
+      Optional<String> refusal = sinks.check();
+      if (refusal.isPresent()) {
+        reports.fail(Verdict.NO_QUORUM, refusal.get());
+      } else {
+        run(test.announce(test.setUp(() -> !endings.isEmpty()), deadline()));
+      }
+      endRecord();
+    } catch (TestLifecycle.SetUpException e) {
+      endings.forEach(reports::ending);
+      reports.fail(Verdict.NOT_PREPARED, e.getMessage());
+    } catch (IOException | RuntimeException e) {
+      reports.fail(e);
+      letGo();
+    } finally {
+      requests.close();
+      test.tearDown().ifPresent(reports::warn);
+    }
+    sinks.warnings().forEach(reports::warn);
+    return sinks.end(reports.build(Optional.ofNullable(results), machine));
+  }
+
+  /**
+   * Builds a report from the journal of a leader that died. The run is not resumed.
+   *
+   * @param unsent unacknowledged batches that drones saved
+   */
+  public RunReport report(RunRecovery recovery, List<Envelope> unsent)
+      throws IOException, InterruptedException {
+    LeaderStateMachine leader = machine(role(recovery.announce()));
+    for (JournalEntry entry = recovery.next(); entry != null; entry = recovery.next()) {
+      if (entry instanceof JournalEntry.LoggedMessage logged) {
+        take(leader.restore(logged.envelope(), now()));
+      } else if (entry instanceof JournalEntry.Steered by) {
+        reports.steered(
+            new SteeringEvent(by.second(), by.command(), by.by(), by.accepted(), by.text()));
+      }
+    }
+    for (Envelope left : unsent) {
+      take(leader.restore(left, now()));
+    }
+    String reason = "this is what was left of the run after its leader had gone";
+    reports.ending(new StopReason(Verdict.NOT_COMPLETED, reason, true));
+    endRecord();
+    test.loaded().close();
+    return sinks.end(reports.build(Optional.ofNullable(results), leader));
+  }
+
+  /** Writes the remaining partial intervals. */
+  private void endRecord() {
+    if (results != null && intervals != null) {
+      results.aggregation().close();
+      intervals.close();
+    }
+  }
+
+  private void run(Message.Announcement announce) throws IOException, InterruptedException {
+    String run = reports.runId();
+    if (!isSendable(run, announce)) {
+      return;
+    }
+    log.append(reports.opening(announce));
+    LeaderStateMachine leader = machine(role(announce));
+    try (LeaderInbox inbox =
+        new LeaderInbox(
+            transport, channels, run, test.plan().plan(), codec, this::now, this::elapsed)) {
+      while (leader.state() != LeaderStateMachine.State.OVER) {
+        List<Effect> effects = inbox.next(leader, TICK);
+        for (StopReason ending = endings.poll(); ending != null; ending = endings.poll()) {
+          effects.addAll(order(leader, ending));
+        }
+        effects.addAll(leader.tick(now()));
+        List<Runnable> answers = obey(leader, effects);
+        perform(effects);
+        answers.forEach(Runnable::run);
+        watch(leader);
+      }
+    }
+  }
+
+  private LeaderSettings role(Message.Announcement announce) {
+    return LeaderSettingsBuilder.builder()
+        .run(reports.runId())
+        .process(process)
+        .announce(announce)
+        .canonical(test.plan().canonical())
+        .everyone(everyone)
+        .losses(reports.losses())
+        .timing(timing.withStartLead(test.plan().startLead()))
+        .channels(channels)
+        .build();
+  }
+
+  /** Applies queued commands. Returns the responses to give after journaling and sending. */
+  private List<Runnable> obey(LeaderStateMachine leader, List<Effect> effects) throws IOException {
+    List<Runnable> answers = new ArrayList<>();
+    for (SteeringQueue.Request next = requests.next(); next != null; next = requests.next()) {
+      SteeringQueue.Request request = next;
+      SteeringResponse answer =
+          SteeringResponse.no(
+              String.format(Locale.ROOT, "a run takes at most %,d commands", MAX_COMMANDS));
+      if (reports.steering().size() < MAX_COMMANDS) {
+        long elapsed = results == null ? -1 : now().wall() - t0;
+        answer = obey(leader, request, elapsed, effects);
+        SteeringEvent command =
+            new SteeringEvent(
+                Math.max(0, elapsed) / SECOND,
+                request.command().text(),
+                request.by(),
+                answer.accepted(),
+                answer.text());
+        reports.steered(command);
+        log.append(
+            new JournalEntry.Steered(
+                command.second(),
+                command.command(),
+                command.by(),
+                command.accepted(),
+                command.text()));
+      }
+      SteeringResponse given = answer;
+      answers.add(() -> request.answer(given));
+    }
+    return answers;
+  }
+
+  private SteeringResponse obey(
+      LeaderStateMachine leader,
+      SteeringQueue.Request request,
+      long elapsed,
+      List<Effect> effects) {
+    return switch (request.command()) {
+      case SteeringCommand.Stop stop ->
+          reports.isEnding()
+              ? SteeringResponse.no("the run ends already")
+              : end(leader, "stopped by " + request.by(), false, effects);
+      case SteeringCommand.Abort abort -> end(leader, "aborted by " + request.by(), true, effects);
+      case SteeringCommand.Pause pause -> change(request, elapsed, effects);
+      case SteeringCommand.Resume resume -> change(request, elapsed, effects);
+      case SteeringCommand.Rate rate -> change(request, elapsed, effects);
+    };
+  }
+
+  private SteeringResponse change(
+      SteeringQueue.Request request, long elapsed, List<Effect> effects) {
+    return steering == null
+        ? SteeringResponse.no("the run has not begun")
+        : steering.change(request.command(), elapsed, now(), effects);
+  }
+
+  private SteeringResponse end(
+      LeaderStateMachine leader, String reason, boolean interrupts, List<Effect> effects) {
+    if (leader.state() == LeaderStateMachine.State.RELEASING) {
+      return SteeringResponse.no("the run has ended");
+    }
+    effects.addAll(order(leader, new StopReason(Verdict.NOT_COMPLETED, reason, interrupts)));
+    return SteeringResponse.yes(
+        interrupts
+            ? "aborts: nothing more begins, what runs is interrupted"
+            : "stops: nothing more begins, what runs may finish");
+  }
+
+  private LeaderStateMachine machine(LeaderSettings role) {
+    LeaderStateMachine leader = new LeaderStateMachine(role, now());
+    machine = leader;
+    steering = new SteeringHandler(test.plan(), leader);
+    return leader;
+  }
+
+  private Header header(String run) {
+    return new Header(Header.VERSION, run, process, process, 0, clock.wallNanos());
+  }
+
+  /** Fails the run if the announcement is too large. It would otherwise be lost silently. */
+  private boolean isSendable(String run, Message.Announcement announce) {
+    int size = codec.encode(new Envelope(header(run), announce)).length;
+    if (size > MAX_ANNOUNCE_BYTES) {
+      reports.fail(
+          Verdict.USAGE,
+          String.format(
+              Locale.ROOT,
+              "parameters and what setUp returned must fit %,d bytes with the test's name and"
+                  + " files, had %,d",
+              MAX_ANNOUNCE_BYTES,
+              size));
+    }
+    return size <= MAX_ANNOUNCE_BYTES;
+  }
+
+  /** Releases the drones without journaling, after a failure. Ending the load is always safe. */
+  private void letGo() {
+    LeaderStateMachine leader = machine;
+    if (leader != null) {
+      for (Effect effect : leader.order(Message.Order.RELEASE, "the leader failed", now())) {
+        if (effect instanceof Effect.Send send) {
+          send(send.channel(), send.envelope());
+        }
+      }
+    }
+  }
+
+  private long deadline() {
+    return clock.wallNanos() + timing.quorumWithin().toNanos();
+  }
+
+  /**
+   * Returns an upper bound on the elapsed load time, since this machine may have been suspended.
+   */
+  private long elapsed() {
+    return results == null ? 0 : Math.max(now().wall(), clock.wallNanos()) - t0;
+  }
+
+  private List<Effect> order(LeaderStateMachine leader, StopReason ending) {
+    if (leader.state() == LeaderStateMachine.State.RELEASING) {
+      return List.of(); // the run has ended
+    }
+    reports.ending(ending);
+    Message.Order order = ending.interrupts() ? Message.Order.ABORT : Message.Order.STOP;
+    return leader.order(order, ending.reason(), now());
+  }
+
+  /** Journals and merges, syncs to disk, and only then sends. */
+  private void perform(List<Effect> effects) throws IOException {
+    take(effects);
+    log.sync();
+    for (Effect effect : effects) {
+      if (effect instanceof Effect.Send send) {
+        send(send.channel(), send.envelope());
+      }
+    }
+  }
+
+  private void take(List<Effect> effects) throws IOException {
+    for (Effect effect : effects) {
+      switch (effect) {
+        case Effect.Log entry -> log.append(new JournalEntry.LoggedMessage(entry.envelope()));
+        case Effect.Merge merge -> merge(merge.drone(), merge.batch());
+        case Effect.Go go -> go(go);
+        case Effect.Lost lost -> lost(lost);
+        case Effect.Send unused -> {}
+        case Effect.SendBundle unused -> sendBundle();
+        case Effect.Over unused -> {}
+        case Effect.OfDrone unused -> {}
+      }
+    }
+  }
+
+  private void sendBundle() {
+    if (bundle.isPresent()) {
+      try {
+        transport.publish(channels.bundle(reports.runId()), bundle.get().content());
+      } catch (IOException e) {
+        LOG.debug("the test will be asked for again", e);
+      }
+    }
+  }
+
+  private void send(String channel, Envelope envelope) {
+    try {
+      transport.publish(channel, codec.encode(envelope));
+    } catch (IOException e) {
+      LOG.debug("the leader will say it again", e);
+    }
+  }
+
+  private void go(Effect.Go go) {
+    t0 = go.t0();
+    List<String> names = go.team().stream().map(TeamMember::name).toList();
+    IntervalWriter recorded = new IntervalWriter(log, go.team());
+    intervals = recorded;
+    results =
+        new RunResults(
+            Objects.requireNonNull(steering)::plan,
+            names,
+            reports.maxLag(),
+            recorded::unfinished,
+            recorded::swarm);
+    reports.started(go.team(), t0);
+    sinks.started(reports.info());
+  }
+
+  /** Stops waiting for a lost drone's data. Data that still arrives is merged. */
+  private void lost(Effect.Lost lost) {
+    reports.lost(lost.loss(), lost.reason());
+    if (results != null && intervals != null) {
+      intervals.lost(lost.loss().drone());
+      results.aggregation().finish(lost.loss().drone());
+    }
+  }
+
+  private void merge(int drone, Message.Batch batch) {
+    if (results == null || intervals == null) {
+      return;
+    }
+    if (batch.snapshot() != null) {
+      MetricsSnapshot merged = results.aggregation().add(drone, batch.snapshot(), batch.closes());
+      intervals.add(drone, batch, merged);
+    }
+    end(drone, batch.last());
+  }
+
+  private void end(int drone, Message.@Nullable FinalReport last) {
+    if (last != null && results != null && intervals != null) {
+      reports.last(drone, last);
+      intervals.finish(drone);
+      results.aggregation().finish(drone);
+    }
+  }
+
+  /**
+   * Ends the run if a threshold or timeout requires it, and publishes progress once a second. The
+   * first update precedes the load, so that cold code does not disturb it.
+   */
+  private void watch(LeaderStateMachine leader) {
+    RunResults current = results;
+    SteeringHandler steered = steering;
+    long elapsed = Math.max(0, now().wall() - t0);
+    if (current == null || steered == null || leader.state() != LeaderStateMachine.State.RUNNING) {
+      return;
+    }
+    current
+        .abortDemanded()
+        .ifPresent(
+            threshold ->
+                endOnce(Verdict.FAILED, "threshold %s ended the run early".formatted(threshold)));
+    if (elapsed > steered.durationWithGrace(elapsed).toNanos() + MAX_OVERDUE) {
+      // Also applies if an earlier stop had no effect.
+      end(new StopReason(Verdict.NOT_COMPLETED, "the run did not end in time", true));
+    }
+    if (clock.nanos() >= progressAt) {
+      progressAt = clock.nanos() + SECOND;
+      Duration planned = steered.duration(elapsed);
+      boolean loading = elapsed < planned.toNanos() && !reports.isEnding();
+      Progress progress =
+          current.progress(
+              Duration.ofNanos(elapsed),
+              planned,
+              loading ? Progress.State.RUNNING : Progress.State.FINISHING,
+              steered.load(elapsed),
+              leader::isHeard,
+              reports.lost());
+      latest = progress;
+      sinks.progressed(progress);
+    }
+  }
+
+  private void endOnce(Verdict verdict, String reason) {
+    if (!reports.isEnding()) {
+      end(new StopReason(verdict, reason, true));
+    }
+  }
+
+  /** Derives wall time from the monotonic clock, so that clock adjustments do not shift the run. */
+  private ClockReading now() {
+    long nanos = clock.nanos();
+    return new ClockReading(nanos, nanos + clockGap);
+  }
+}

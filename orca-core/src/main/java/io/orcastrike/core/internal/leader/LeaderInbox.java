@@ -1,0 +1,135 @@
+package io.orcastrike.core.internal.leader;
+
+import io.orcastrike.api.Plan;
+import io.orcastrike.core.internal.protocol.Channels;
+import io.orcastrike.core.internal.protocol.ClockReading;
+import io.orcastrike.core.internal.protocol.Codec;
+import io.orcastrike.core.internal.protocol.CodecException;
+import io.orcastrike.core.internal.protocol.Effect;
+import io.orcastrike.core.internal.protocol.Envelope;
+import io.orcastrike.core.internal.protocol.LeaderStateMachine;
+import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.spi.Transport;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Receives drone messages for the leader, and its own echoed heartbeats on a separate channel.
+ *
+ * <p>Used by one thread at a time.
+ */
+public final class LeaderInbox implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(LeaderInbox.class);
+
+  /** The memory limit for one round of reading, so that a flood cannot keep the leader busy. */
+  private static final long MAX_BYTES = 32 << 20;
+
+  /** The minimum memory counted per message. */
+  private static final long BASE_BYTES = 32 << 10;
+
+  /** Limits warnings, so that invalid messages cannot flood the log. */
+  private static final int MAX_LOGGED = 20;
+
+  private final Codec codec;
+  private final DroneMessageReader intake;
+  private final Supplier<ClockReading> now;
+  private final LongSupplier elapsedNanos;
+  private final Transport.Subscription drones;
+  private final Transport.Subscription heartbeats;
+  private int dropped;
+
+  /**
+   * Subscribes to a run's channels.
+   *
+   * @param elapsedNanos reads the time since T0
+   * @throws IOException if the transport cannot be subscribed to
+   */
+  public LeaderInbox(
+      Transport transport,
+      Channels channels,
+      String run,
+      Plan plan,
+      Codec codec,
+      Supplier<ClockReading> now,
+      LongSupplier elapsedNanos)
+      throws IOException {
+    this.codec = codec;
+    this.intake = new DroneMessageReader(codec, plan);
+    this.now = now;
+    this.elapsedNanos = elapsedNanos;
+    this.drones = transport.subscribe(channels.leader(run));
+    this.heartbeats = transport.subscribe(channels.heartbeat(run));
+  }
+
+  /**
+   * Passes received messages to the state machine and returns its effects.
+   *
+   * @param timeout how long to wait for the first message
+   */
+  public List<Effect> next(LeaderStateMachine leader, Duration timeout)
+      throws InterruptedException {
+    List<Effect> effects = new ArrayList<>();
+    long bytes = 0;
+    Optional<byte[]> message = drones.next(timeout);
+    while (message.isPresent()) {
+      bytes += hear(leader, message.get(), effects);
+      message = bytes < MAX_BYTES ? drones.next(Duration.ZERO) : Optional.empty();
+    }
+    for (bytes = 0; bytes < MAX_BYTES; bytes += BASE_BYTES) {
+      Optional<byte[]> heartbeat = heartbeats.next(Duration.ZERO);
+      if (heartbeat.isEmpty()) {
+        break;
+      }
+      hearHeartbeat(leader, heartbeat.get(), effects);
+    }
+    return effects;
+  }
+
+  /** Handles a message and returns its memory size. */
+  private long hear(LeaderStateMachine leader, byte[] bytes, List<Effect> effects) {
+    try {
+      // Read the clock after the message: the leader may have been paused just before it.
+      Envelope received = intake.read(bytes, elapsedNanos.getAsLong());
+      effects.addAll(leader.receive(received, now.get()));
+      return BASE_BYTES
+          + (received.message() instanceof Message.Batch batch ? batch.unpackedBytes() : 0);
+    } catch (CodecException e) {
+      drop(e);
+      e.from()
+          .ifPresent(
+              from ->
+                  effects.addAll(leader.putOut(from, String.valueOf(e.getMessage()), now.get())));
+      return BASE_BYTES;
+    }
+  }
+
+  private void hearHeartbeat(LeaderStateMachine leader, byte[] bytes, List<Effect> effects) {
+    try {
+      Envelope received = codec.decode(bytes);
+      if (received.message() instanceof Message.LeaderHeartbeat) {
+        effects.addAll(leader.receive(received, now.get()));
+      }
+    } catch (CodecException e) {
+      drop(e);
+    }
+  }
+
+  private void drop(CodecException why) {
+    Level level = dropped++ < MAX_LOGGED ? Level.WARN : Level.DEBUG;
+    LOG.atLevel(level).log("the leader dropped a message: {}", why.getMessage());
+  }
+
+  @Override
+  public void close() {
+    drones.close();
+    heartbeats.close();
+  }
+}

@@ -1,0 +1,240 @@
+package io.orcastrike.core.internal.leader;
+
+import io.orcastrike.core.internal.metrics.MetricsChecksum;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.Unfinished;
+import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.SlowIteration;
+import java.util.Collection;
+
+/**
+ * Checks that a drone's message is plausible at a given time in the run. Each method throws {@link
+ * IllegalArgumentException} for impossible values.
+ *
+ * <p>Used by one thread at a time, for one message.
+ */
+final class MessageLimits {
+  private static final long SECOND = 1_000_000_000L;
+
+  /** The tolerated clock offset between leader and drone, followed by the tolerated drift. */
+  private static final long APART = 5 * SECOND;
+
+  private static final long DRIFT = 1_000;
+
+  /** Limits the counts in one message, so that sums do not overflow in a long run. */
+  private static final long MAX_COUNTED = 10_000_000_000L;
+
+  /**
+   * The maximum batches per second of a run, followed by the backlog allowed after a transport
+   * outage.
+   */
+  private static final int MAX_BATCHES = 64;
+
+  private static final int MAX_SECONDS_HELD = 120;
+
+  private static final int FEW = 100;
+  private static final int MAX_NAME_LENGTH = 500;
+  private static final int MAX_TEXT_LENGTH = 4_000;
+
+  private final PlanNames names;
+  private final long latestNanos;
+  private long counted;
+
+  /**
+   * Creates the limits for one message.
+   *
+   * @param elapsedNanos since T0, by the leader's clock
+   */
+  MessageLimits(PlanNames names, long elapsedNanos) {
+    this.names = names;
+    this.latestNanos = Math.max(0, elapsedNanos) * (DRIFT + 1) / DRIFT + APART;
+  }
+
+  void check(Message.DroneHeartbeat heartbeat) {
+    long elapsed = heartbeat.elapsedNanos();
+    rule(elapsed <= latestNanos, "elapsedNanos", latestNanos, elapsed);
+    count("steeringInTime", heartbeat.steeringInTime());
+  }
+
+  void check(Message.Batch batch) {
+    long max = MAX_BATCHES * (latestNanos / SECOND + MAX_SECONDS_HELD);
+    rule(batch.number() >= 1 && batch.number() <= max, "a batch's number", max, batch.number());
+    rule(
+        batch.oldestHeld() >= 1 && batch.oldestHeld() <= batch.number(),
+        "the oldest batch held",
+        batch.number(),
+        batch.oldestHeld());
+    if (batch.snapshot() != null) {
+      check(batch.snapshot());
+    }
+    if (batch.last() != null) {
+      check(batch.last());
+    }
+  }
+
+  private void check(MetricsSnapshot snapshot) {
+    long latest = Math.ceilDiv(latestNanos, SECOND);
+    rule(snapshot.to() <= latest, "the end of recorded seconds", latest, snapshot.to());
+    snapshot.workloads().forEach(this::check);
+    snapshot.series().forEach(this::check);
+    snapshot.unfinished().forEach(this::check);
+    for (MetricsSnapshot.LongestSuccess longest : snapshot.longest()) {
+      names.requireScenario(longest.workload(), longest.scenario());
+      micros("the longest success", longest.micros());
+    }
+    for (CheckResult check : snapshot.checks()) {
+      names.requireScenario(check.scenario());
+      text("a check", check.name(), MAX_NAME_LENGTH);
+      count("a check's results", check.passed(), check.failed());
+    }
+    snapshot.counters().forEach(counter -> text("a counter", counter.name(), MAX_NAME_LENGTH));
+    snapshot
+        .distributions()
+        .forEach(value -> text("a distribution", value.name(), MAX_NAME_LENGTH));
+    snapshot.errors().forEach(this::check);
+    snapshot.slowest().forEach(this::check);
+    check(snapshot.drone());
+  }
+
+  private void check(MetricsSnapshot.WorkloadCounts load) {
+    names.requireWorkload(load.workload());
+    count("iterations", load.planned(), load.started());
+    count(
+        "dropped iterations",
+        load.dropped().limit(),
+        load.dropped().generator(),
+        load.dropped().late());
+  }
+
+  private void check(SeriesStats series) {
+    names.requireScenario(series.key().workload(), series.key().scenario());
+    text("a step", series.key().step(), MAX_NAME_LENGTH);
+    count("a series", series.count(), series.response().count());
+    rule(series.pausedMicros() >= 0, "pausedMicros", Long.MAX_VALUE, series.pausedMicros());
+    if (series.key().isIteration()) {
+      longest("a service time", series.service());
+      longest("a response time", series.response());
+    } else {
+      rule(series.response().isEmpty(), "a step's response times", 0, series.response().count());
+    }
+  }
+
+  private void check(Unfinished unfinished) {
+    SeriesStats iterations = unfinished.iterations();
+    check(iterations);
+    text("a step", unfinished.step(), MAX_NAME_LENGTH);
+    longest("an age", unfinished.ages());
+    longest("a service time", unfinished.stepTimes());
+    long count = unfinished.count();
+    if (!iterations.key().isIteration()
+        || iterations.key().outcome() != Outcome.INTERRUPTED
+        || count == 0
+        || iterations.response().count() != count
+        || unfinished.ages().count() != count
+        || unfinished.stepTimes().count() != (unfinished.step().isEmpty() ? 0 : count)) {
+      throw new IllegalArgumentException("inconsistent counts of unfinished iterations");
+    }
+  }
+
+  private void check(MetricsSnapshot.Failures failures) {
+    ErrorKey key = failures.key();
+    names.requireScenario(key.scenario());
+    text("a step", key.step(), MAX_NAME_LENGTH);
+    text("an error's type", key.type(), MAX_TEXT_LENGTH);
+    text("an error's place", key.place(), MAX_TEXT_LENGTH);
+    rule(failures.samples().size() <= FEW, "samples of an error", FEW, failures.samples().size());
+    failures.samples().forEach(sample -> text("an error's message", sample, MAX_TEXT_LENGTH));
+    text("a response", failures.response(), MAX_TEXT_LENGTH);
+    count("errors", failures.count());
+  }
+
+  private void check(SlowIteration iteration) {
+    names.requireScenario(iteration.workload(), iteration.scenario());
+    micros("beganMicros", iteration.beganMicros());
+    micros("responseMicros", iteration.responseMicros());
+    micros("serviceMicros", iteration.serviceMicros());
+  }
+
+  private void check(MetricsSnapshot.DroneStats generator) {
+    longest("a delay", generator.lag());
+    longest("a delay", generator.probe());
+    micros("oldestMicros", generator.oldestMicros());
+    count("iterations in flight", generator.inFlight(), generator.excess());
+    generator.shortages().values().forEach(times -> count("shortages", times));
+    DroneHealth health = generator.health();
+    share("cpuShare", health.cpuShare());
+    share("gcShare", health.gcShare());
+    rule(
+        health.heapMegabytes() <= MAX_COUNTED,
+        "heapMegabytes",
+        MAX_COUNTED,
+        health.heapMegabytes());
+  }
+
+  private void check(Message.FinalReport last) {
+    text("a failure", last.failure(), MAX_TEXT_LENGTH);
+    rule(last.warnings().size() <= FEW, "warnings", FEW, last.warnings().size());
+    check(last.sums());
+    counts(last.notReached().values());
+    counts(last.endless().values());
+    last.notReached().keySet().forEach(names::requireWorkload);
+    last.endless().keySet().forEach(names::requireWorkload);
+    micros("startSkewMicros", last.startSkewMicros());
+    micros("startSkewBoundMicros", last.startSkewBoundMicros());
+    last.stoppedMicros().keySet().forEach(names::requireWorkload);
+    last.stoppedMicros().values().forEach(stopped -> micros("stoppedMicros", stopped));
+    micros("loadMicros", last.loadMicros());
+  }
+
+  private void check(MetricsChecksum sums) {
+    text("a digest", sums.digest(), MAX_NAME_LENGTH);
+    sums.loads().forEach(load -> names.requireWorkload(load.workload()));
+  }
+
+  /** Checks a rate factor. */
+  void factor(double factor) {
+    rule(factor >= 0 && factor < Double.MAX_VALUE, "maxFactor", Double.MAX_VALUE, factor);
+  }
+
+  private static void share(String what, double share) {
+    rule(share >= 0 && share <= MAX_COUNTED, what, MAX_COUNTED, share);
+  }
+
+  /** Checks a time. It may be before T0, but not by much. */
+  private void micros(String what, long micros) {
+    long latest = latestNanos / 1_000;
+    rule(micros >= -latest && micros <= latest, what, latest, micros);
+  }
+
+  private void longest(String what, Distribution micros) {
+    micros(what, micros.max());
+  }
+
+  private void counts(Collection<Long> counts) {
+    counts.forEach(count -> count("iterations", count));
+  }
+
+  private void count(String what, long... counts) {
+    for (long count : counts) {
+      rule(count >= 0 && count <= MAX_COUNTED - counted, what, MAX_COUNTED - counted, count);
+      counted += count;
+    }
+  }
+
+  private static void text(String what, String text, int longest) {
+    rule(text.length() <= longest, "the length of " + what, longest, text.length());
+  }
+
+  private static void rule(boolean kept, String what, Number max, Number was) {
+    if (!kept) {
+      throw new IllegalArgumentException(
+          "%s must be from 0 to %s, was %s".formatted(what, max, was));
+    }
+  }
+}

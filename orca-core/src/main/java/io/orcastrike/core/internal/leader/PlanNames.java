@@ -1,0 +1,60 @@
+package io.orcastrike.core.internal.leader;
+
+import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
+
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Scenario;
+import io.orcastrike.result.SeriesKey;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The names of a plan's workloads and scenarios. A drone that reports other names has a different
+ * plan or is malicious.
+ *
+ * <p>Immutable.
+ */
+final class PlanNames {
+  private final Map<String, Set<String>> scenarios;
+
+  PlanNames(Plan plan) {
+    this.scenarios =
+        plan.workloads().stream()
+            .collect(
+                toMap(
+                    workload -> workload.name(),
+                    workload ->
+                        workload.scenarios().stream().map(Scenario::name).collect(toSet())));
+  }
+
+  /**
+   * Checks the name of a workload.
+   *
+   * @throws IllegalArgumentException if the plan has no such workload
+   */
+  void requireWorkload(String workload) {
+    require(scenarios.containsKey(workload), "a workload", workload);
+  }
+
+  /** Checks that the workload has the scenario. */
+  void requireScenario(String workload, String scenario) {
+    requireWorkload(workload);
+    require(scenarios.getOrDefault(workload, Set.of()).contains(scenario), "a scenario", scenario);
+  }
+
+  /** Checks that some workload has the scenario. */
+  void requireScenario(String scenario) {
+    boolean isKnown =
+        scenario.equals(SeriesKey.OTHER)
+            || scenarios.values().stream().anyMatch(names -> names.contains(scenario));
+    require(isKnown, "a scenario", scenario);
+  }
+
+  private static void require(boolean known, String what, String name) {
+    if (!known) {
+      throw new IllegalArgumentException(
+          "%s must be in the plan, was \"%.50s\"".formatted(what, name));
+    }
+  }
+}

@@ -1,0 +1,204 @@
+package io.orcastrike.core.internal.leader;
+
+import io.orcastrike.api.Threshold;
+import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.metrics.DroneAggregator;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.RunAggregator;
+import io.orcastrike.core.internal.metrics.Second;
+import io.orcastrike.core.internal.metrics.Unfinished;
+import io.orcastrike.core.internal.verdict.Evaluation;
+import io.orcastrike.core.internal.verdict.Measurements;
+import io.orcastrike.core.internal.verdict.RunEnd;
+import io.orcastrike.core.internal.verdict.RunEvaluator;
+import io.orcastrike.result.DroneLoss;
+import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.DroneResultBuilder;
+import io.orcastrike.result.GeneratorDelay;
+import io.orcastrike.result.Interval;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.ProgressBuilder;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesStats;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import java.util.function.ObjIntConsumer;
+import java.util.function.Supplier;
+
+/**
+ * Merges what the drones send, hands each second to the evaluation, and converts both into the
+ * records of a result.
+ *
+ * <p>Used by one thread at a time.
+ */
+public final class RunResults {
+  private static final int SHOWN_SECONDS = 60;
+
+  private final Supplier<RunPlan> plan;
+  private final List<String> names;
+  private final Duration maxLag;
+  private final RunAggregator aggregation;
+  private final RunEvaluator evaluator;
+
+  /**
+   * Creates the results of a run.
+   *
+   * @param plan returns the plan with the steering so far
+   * @param names of the drones, in the order of the team
+   * @param maxLag delays of the drones up to this are ignored
+   * @param unfinished receives iterations that were cut off, with the index of their drone
+   * @param seconds receives each second of all drones together
+   */
+  public RunResults(
+      Supplier<RunPlan> plan,
+      List<String> names,
+      Duration maxLag,
+      ObjIntConsumer<MetricsSnapshot> unfinished,
+      Consumer<Interval> seconds) {
+    RunEvaluator evaluator = new RunEvaluator(plan.get().plan(), maxLag);
+    RunAggregator.Listener listener =
+        new RunAggregator.Listener() {
+          @Override
+          public long failed(Unfinished iterations, Second second) {
+            return evaluator.failed(plan.get(), iterations, second);
+          }
+
+          @Override
+          public void decided(int drone, MetricsSnapshot iterations) {
+            unfinished.accept(iterations, drone);
+          }
+
+          @Override
+          public void covered(Second second, Interval interval) {
+            evaluator.add(plan.get(), second);
+            seconds.accept(interval);
+          }
+        };
+    this.plan = plan;
+    this.names = List.copyOf(names);
+    this.maxLag = maxLag;
+    this.evaluator = evaluator;
+    this.aggregation = new RunAggregator(names.size(), plan.get().thresholdNames(), listener);
+  }
+
+  /** Returns the aggregation, which takes the drones' snapshots. */
+  public RunAggregator aggregation() {
+    return aggregation;
+  }
+
+  /** Returns the first threshold that demands the run to end now. */
+  public Optional<Threshold> abortDemanded() {
+    return evaluator.abortDemanded();
+  }
+
+  /**
+   * Returns the run's progress.
+   *
+   * @param load how it is steered
+   * @param heard tells whether a drone's heartbeats arrive
+   * @param losses drones that were lost
+   */
+  public Progress progress(
+      Duration elapsed,
+      Duration planned,
+      Progress.State state,
+      Progress.Steering load,
+      IntPredicate heard,
+      List<DroneLoss> losses) {
+    List<Progress.DroneStatus> drones = new ArrayList<>();
+    long oldestMicros = 0;
+    for (int i = 0; i < names.size(); i++) {
+      DroneAggregator sum = aggregation.drones().get(i);
+      oldestMicros = Math.max(oldestMicros, sum.last().oldestMicros());
+      drones.add(
+          new Progress.DroneStatus(
+              names.get(i),
+              heard.test(i),
+              !sum.isFinished() && sum.covered() + 3 < elapsed.toSeconds(),
+              sum.last().inFlight(),
+              sum.last().health(),
+              Math.max(sum.lag().percentile(99), sum.probe().percentile(99))));
+    }
+    Measurements run = measurements(Map.of());
+    return ProgressBuilder.builder()
+        .elapsed(elapsed)
+        .planned(planned)
+        .state(state)
+        .steering(load)
+        .totals(run.whole().totals(workload -> true, true))
+        .rates(evaluator.rates(run))
+        .series(run.whole().series(key -> !key.warmUp()))
+        .recent(aggregation.lastIntervals(SHOWN_SECONDS))
+        .oldestRunning(Duration.ofNanos(oldestMicros * 1_000))
+        .thresholds(evaluator.thresholds(run, 0))
+        .errors(aggregation.errorGroups())
+        .drones(drones)
+        .losses(losses)
+        .invalid(evaluator.invalid(run))
+        .build();
+  }
+
+  /** Begins a drone's result with what was measured of the drone itself. */
+  public DroneResultBuilder drone(int drone) {
+    DroneAggregator sum = aggregation.drones().get(drone);
+    return DroneResultBuilder.builder()
+        .number(drone)
+        .name(names.get(drone))
+        .lag(sum.lag())
+        .probe(sum.probe())
+        .health(sum.worst());
+  }
+
+  /**
+   * Evaluates a run that has ended, and returns a report of what was measured.
+   *
+   * @param stoppedMicros by workload, when the last drone stopped starting iterations, if known
+   */
+  public RunReport report(
+      RunInfo info, RunEnd end, Map<String, Long> stoppedMicros, List<DroneResult> drones) {
+    Measurements run = measurements(stoppedMicros);
+    Evaluation evaluation = evaluator.evaluate(run, end);
+    PlanOrder order = PlanOrder.of(run.plan().plan());
+    List<SeriesStats> series = order.series(aggregation.series());
+    List<String> warnings = new ArrayList<>(evaluation.warnings());
+    if (aggregation.namesOverflowed()) {
+      warnings.add("more than 200 step names: the rest is counted under \"(other)\"");
+    }
+    warnings.addAll(GeneratorDelay.of(drones).warnings(series, maxLag));
+    return RunReport.builder(info, evaluation.verdict())
+        .reasons(evaluation.reasons())
+        .invalid(evaluation.invalid())
+        .complete(end.complete())
+        .totals(end.totals())
+        .workloads(end.workloads())
+        .rates(evaluator.rates(run))
+        .series(series)
+        .thresholds(evaluation.thresholds())
+        .errors(aggregation.errorGroups())
+        .slowest(aggregation.slowest())
+        .checks(order.checks(aggregation.checks()))
+        .counters(aggregation.counters())
+        .distributions(aggregation.distributions())
+        .drones(drones)
+        .timeline(aggregation.intervals())
+        .timeSeries(order.timeSeries(aggregation.timeSeries()))
+        .warnings(warnings)
+        .build();
+  }
+
+  private Measurements measurements(Map<String, Long> stoppedMicros) {
+    long covered = aggregation.covered() * 1_000_000L;
+    return new Measurements(
+        plan.get(),
+        aggregation.whole(),
+        aggregation.drones(),
+        names,
+        workload -> stoppedMicros.getOrDefault(workload, covered) / 1e6);
+  }
+}

@@ -1,0 +1,150 @@
+package io.orcastrike.core.internal.leader;
+
+import io.orcastrike.result.Delivery;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.IntervalSink;
+import io.orcastrike.spi.ResultSink;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Drives all sinks of a run. Interval sinks finish first, so that the others can report their
+ * delivery status.
+ */
+public final class RunSinks {
+  /** Verdicts based on measurements. Any other verdict takes priority over a sink failure. */
+  private static final Set<Verdict> JUDGED =
+      Set.of(Verdict.PASSED, Verdict.FAILED, Verdict.INCONCLUSIVE, Verdict.INVALID);
+
+  private static final Duration MAX_ENDING = Duration.ofSeconds(60);
+
+  /** A run without load has little to deliver, and the sink is often why it failed. */
+  private static final Duration MAX_WITHOUT_LOAD = Duration.ofSeconds(5);
+
+  private final Duration maxEnding;
+  private final List<IntervalSinkRunner> records = new ArrayList<>();
+  private final List<SinkRunner> all = new ArrayList<>();
+  private final List<SinkRunner> others = new ArrayList<>();
+  private final List<String> unreachable = new ArrayList<>();
+
+  /**
+   * Starts a runner for each sink.
+   *
+   * @param folder holds the run's intervals, if a sink needs them
+   */
+  public RunSinks(List<ResultSink> sinks, Optional<Path> folder) {
+    this(sinks, folder, MAX_ENDING);
+  }
+
+  /**
+   * Starts a runner for each sink.
+   *
+   * @param folder holds the run's intervals, if a sink needs them
+   * @param maxEnding how long a sink may take to finish
+   */
+  RunSinks(List<ResultSink> sinks, Optional<Path> folder, Duration maxEnding) {
+    this.maxEnding = maxEnding;
+    for (ResultSink sink : sinks) {
+      if (sink instanceof IntervalSink published) {
+        IntervalSinkRunner feed = new IntervalSinkRunner(published, folder.orElseThrow());
+        records.add(feed);
+        all.add(feed.calls());
+      } else {
+        SinkRunner feed = new SinkRunner(sink, SinkRunner.PeriodicTask.NOTHING);
+        others.add(feed);
+        all.add(feed);
+      }
+    }
+  }
+
+  /** Tells whether any sink needs the recorded intervals. */
+  public static boolean takeRecord(List<ResultSink> sinks) {
+    return sinks.stream().anyMatch(IntervalSink.class::isInstance);
+  }
+
+  /**
+   * Checks that the sinks are reachable. An unreachable optional sink causes a warning.
+   *
+   * @return why a required sink is unreachable, if one is
+   */
+  Optional<String> check() throws InterruptedException {
+    List<String> refusals = new ArrayList<>();
+    for (IntervalSinkRunner record : records) {
+      Optional<String> trouble = record.check();
+      if (trouble.isPresent()) {
+        boolean required = record.isRequired();
+        String text =
+            "a %ssink cannot be reached: %s".formatted(required ? "required " : "", trouble.get());
+        (required ? refusals : unreachable).add(text);
+      }
+    }
+    return refusals.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", refusals));
+  }
+
+  void started(RunInfo info) {
+    all.forEach(feed -> feed.started(info));
+  }
+
+  void progressed(Progress progress) {
+    all.forEach(feed -> feed.progressed(progress));
+  }
+
+  /** Returns what went wrong up to now. */
+  List<String> warnings() {
+    List<String> warnings = new ArrayList<>(unreachable);
+    all.forEach(feed -> warnings.addAll(feed.warnings()));
+    return warnings;
+  }
+
+  /**
+   * Hands all sinks the report and waits for them, for a bounded time.
+   *
+   * @return the report with its delivery results
+   */
+  RunReport end(RunReport report) throws InterruptedException {
+    RunReport ended = deliver(report);
+    others.forEach(feed -> feed.ended(ended));
+    List<String> warnings = new ArrayList<>(ended.warnings());
+    for (SinkRunner feed : others) {
+      addNew(warnings, feed.join(maxEnding));
+    }
+    return ended.withWarnings(warnings);
+  }
+
+  private RunReport deliver(RunReport report) throws InterruptedException {
+    records.forEach(feed -> feed.calls().ended(report));
+    List<String> warnings = new ArrayList<>(report.warnings());
+    List<String> reasons = new ArrayList<>(report.reasons());
+    List<Delivery> deliveries = new ArrayList<>();
+    boolean isShort = false;
+    boolean hasBegun = !report.info().drones().isEmpty();
+    Duration max = hasBegun ? maxEnding : shorter(maxEnding, MAX_WITHOUT_LOAD);
+    for (IntervalSinkRunner feed : records) {
+      addNew(warnings, feed.calls().join(max));
+      Delivery delivery = feed.delivery();
+      deliveries.add(delivery);
+      // Otherwise the gap is only listed under deliveries and does not affect the verdict.
+      if (!delivery.complete() && feed.isRequired() && JUDGED.contains(report.verdict())) {
+        isShort = true;
+        reasons.add("%s is missing data: %s".formatted(delivery.sink(), delivery.text()));
+      }
+    }
+    RunReport delivered = report.withDeliveries(deliveries).withWarnings(warnings);
+    return isShort ? delivered.withVerdict(Verdict.NOT_COMPLETED, reasons) : delivered;
+  }
+
+  private static Duration shorter(Duration one, Duration other) {
+    return one.compareTo(other) < 0 ? one : other;
+  }
+
+  private static void addNew(List<String> warnings, List<String> more) {
+    more.stream().filter(warning -> !warnings.contains(warning)).forEach(warnings::add);
+  }
+}

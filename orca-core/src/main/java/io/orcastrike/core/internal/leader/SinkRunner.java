@@ -1,0 +1,176 @@
+package io.orcastrike.core.internal.leader;
+
+import io.orcastrike.core.internal.bundle.TestCodeRunner;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.spi.ResultSink;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Calls one sink on its own thread, so that a slow or broken sink delays nothing else. A slow sink
+ * misses progress updates, but never the start or the end.
+ */
+final class SinkRunner {
+  private static final Logger LOG = LoggerFactory.getLogger(SinkRunner.class);
+  private static final int MAX_WAITING = 2;
+  private static final Duration MAX_CLOSING = Duration.ofSeconds(5);
+  private static final Duration QUIET = Duration.ofSeconds(2);
+
+  private final ResultSink sink;
+  private final PeriodicTask between;
+  private final LinkedBlockingQueue<Call> calls = new LinkedBlockingQueue<>();
+  private final List<String> warnings = new CopyOnWriteArrayList<>();
+  private final Thread thread;
+  private boolean begun;
+  private volatile boolean ended;
+  private volatile boolean missed;
+  private volatile boolean givenUp;
+
+  /** A queued call to the sink. The last call ends the thread. */
+  private record Call(String what, boolean last, TestCodeRunner.Action action) {}
+
+  /** A task that runs repeatedly on the sink's thread between start and end. */
+  interface PeriodicTask extends AutoCloseable {
+    /** Does nothing. */
+    PeriodicTask NOTHING =
+        new PeriodicTask() {
+          @Override
+          public Duration every() {
+            return Duration.ofDays(1);
+          }
+
+          @Override
+          public void run() {}
+
+          @Override
+          public void close() {}
+        };
+
+    /** Returns the maximum wait between executions. */
+    Duration every();
+
+    /** Runs the task once. */
+    void run() throws Exception;
+  }
+
+  /** Starts the sink's thread. */
+  SinkRunner(ResultSink sink, PeriodicTask between) {
+    this.sink = sink;
+    this.between = between;
+    this.thread = Thread.ofPlatform().name("orca-sink-" + sink.name()).daemon().start(this::feed);
+  }
+
+  void started(RunInfo info) {
+    calls.add(
+        new Call(
+            "start",
+            false,
+            () -> {
+              begun = true;
+              sink.started(info);
+            }));
+  }
+
+  void progressed(Progress progress) {
+    if (calls.size() < MAX_WAITING) {
+      calls.add(new Call("progress", false, () -> sink.progressed(progress)));
+    }
+  }
+
+  void ended(RunReport report) {
+    calls.add(
+        new Call(
+            "end",
+            false,
+            () -> {
+              sink.ended(report);
+              ended = true;
+            }));
+    calls.add(new Call("close", true, () -> {}));
+  }
+
+  /** Waits for the sink to close and interrupts it on timeout. Returns all its warnings. */
+  List<String> join(Duration max) throws InterruptedException {
+    boolean isQuick = max.compareTo(QUIET) <= 0;
+    if (!isQuick && !thread.join(QUIET)) {
+      LOG.warn("waiting for sink {}, up to {} s", sink.name(), max.toSeconds());
+    }
+    if (!thread.join(isQuick ? max : max.minus(QUIET))) {
+      givenUp = true;
+      thread.interrupt();
+      warnings.add("sink %s did not finish within %s s".formatted(sink.name(), max.toSeconds()));
+      thread.join(MAX_CLOSING);
+    }
+    return warnings;
+  }
+
+  /** Tells whether the sink received all intervals and the final report in time. */
+  boolean hasTakenAll() {
+    return ended && !missed && !givenUp;
+  }
+
+  /** Tells whether the sink was abandoned, even if it ignores the interrupt. */
+  boolean isGivenUp() {
+    return givenUp;
+  }
+
+  /** Returns what went wrong up to now. */
+  List<String> warnings() {
+    return warnings;
+  }
+
+  private void feed() {
+    try {
+      boolean last = false;
+      while (!last && !givenUp) {
+        Call call = calls.poll(between.every().toMillis(), TimeUnit.MILLISECONDS);
+        if (begun) {
+          missed = !call(new Call("record", false, between::run)) || missed;
+        }
+        if (call != null && !givenUp) {
+          call(call);
+          last = call.last;
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      close(between);
+      close(sink);
+    }
+  }
+
+  private void close(AutoCloseable closed) {
+    try {
+      call(new Call("close", true, closed::close));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Runs a call and returns whether it succeeded. */
+  private boolean call(Call call) throws InterruptedException {
+    try {
+      call.action.run();
+      return true;
+    } catch (InterruptedException e) {
+      throw e;
+    } catch (Exception | Error e) {
+      // Catch Errors too: a sink must not kill this thread before the run ends.
+      String warning =
+          "sink %s failed at the run's %s: %s".formatted(sink.name(), call.what, e.getMessage());
+      LOG.warn(warning, e);
+      if (!warnings.contains(warning)) {
+        warnings.add(warning);
+      }
+      return false;
+    }
+  }
+}

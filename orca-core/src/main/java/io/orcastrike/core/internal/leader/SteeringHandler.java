@@ -1,0 +1,140 @@
+package io.orcastrike.core.internal.leader;
+
+import io.orcastrike.core.config.SteeringCommand;
+import io.orcastrike.core.config.SteeringResponse;
+import io.orcastrike.core.internal.load.LoadChange;
+import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.load.SteeredTime;
+import io.orcastrike.core.internal.protocol.ClockReading;
+import io.orcastrike.core.internal.protocol.Effect;
+import io.orcastrike.core.internal.protocol.LeaderStateMachine;
+import io.orcastrike.result.Progress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Turns steering commands into load changes and tracks their effect on the plan.
+ *
+ * <p>Used by one thread at a time: the leader's.
+ */
+final class SteeringHandler {
+  private static final long SECOND = 1_000_000_000L;
+
+  private final RunPlan plan;
+  private final LeaderStateMachine machine;
+
+  SteeringHandler(RunPlan plan, LeaderStateMachine machine) {
+    this.plan = plan;
+    this.machine = machine;
+  }
+
+  /**
+   * Changes the load if possible.
+   *
+   * @param elapsed nanoseconds from T0
+   * @param effects collects the state machine's effects
+   */
+  SteeringResponse change(
+      SteeringCommand command, long elapsed, ClockReading now, List<Effect> effects) {
+    if (elapsed < 0 || machine.state() != LeaderStateMachine.State.RUNNING) {
+      return SteeringResponse.no("the load has not begun, or has ended");
+    }
+    Progress.Steering load = last();
+    long instant = machine.steerableFrom(now);
+    long end = duration(elapsed).toNanos();
+    if (instant >= end) {
+      return SteeringResponse.no(
+          "the load ends at %s, and cannot change before %s".formatted(clock(end), clock(instant)));
+    }
+    return switch (command) {
+      case SteeringCommand.Pause pause ->
+          load.paused()
+              ? SteeringResponse.no("the load is paused already")
+              : change(new LoadChange(instant, load.factor(), true), now, effects, "pauses");
+      case SteeringCommand.Resume resume ->
+          load.paused()
+              ? change(new LoadChange(instant, load.factor(), false), now, effects, "goes on")
+              : SteeringResponse.no("the load is not paused");
+      case SteeringCommand.Rate rate ->
+          plan.hasArrivals()
+              ? change(
+                  new LoadChange(instant, rate.factor(), load.paused()),
+                  now,
+                  effects,
+                  "goes at %s times the plan's rate".formatted(rate.factor()))
+              : SteeringResponse.no(
+                  "the plan has no arrival rate: users and iterations have no rate");
+      case SteeringCommand.Stop stop -> throw new IllegalArgumentException("an end is no change");
+      case SteeringCommand.Abort abort -> throw new IllegalArgumentException("an end is no change");
+    };
+  }
+
+  private SteeringResponse change(
+      LoadChange change, ClockReading now, List<Effect> effects, String what) {
+    try {
+      effects.addAll(machine.steer(change, now));
+      return SteeringResponse.yes("%s at %s".formatted(what, clock(change.instant())));
+    } catch (IllegalArgumentException | IllegalStateException e) {
+      return SteeringResponse.no(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private Progress.Steering last() {
+    List<LoadChange> all = machine.steering();
+    return all.isEmpty() ? Progress.Steering.PLANNED : load(all.getLast());
+  }
+
+  /** Returns the steering in effect at a time since T0, ignoring changes that are still pending. */
+  Progress.Steering load(long elapsed) {
+    return machine.steering().reversed().stream()
+        .filter(change -> change.instant() <= elapsed)
+        .findFirst()
+        .map(SteeringHandler::load)
+        .orElse(Progress.Steering.PLANNED);
+  }
+
+  private static Progress.Steering load(LoadChange change) {
+    return new Progress.Steering(change.factor(), change.paused());
+  }
+
+  /** Returns the plan with steering applied. */
+  RunPlan plan() {
+    return plan.steered(time());
+  }
+
+  private SteeredTime time() {
+    SteeredTime time = SteeredTime.UNSTEERED;
+    for (LoadChange change : machine.steering()) {
+      time = time.changed(change.instant(), change.factor(), change.paused());
+    }
+    return time;
+  }
+
+  /**
+   * Returns the load's duration, excluding the grace period. An open pause is treated as ending
+   * now.
+   */
+  Duration duration(long elapsed) {
+    return plan.duration(resumed(elapsed));
+  }
+
+  /** Returns the load's duration, including the grace period. */
+  Duration durationWithGrace(long elapsed) {
+    return plan.durationWithGrace(resumed(elapsed));
+  }
+
+  private SteeredTime resumed(long elapsed) {
+    SteeredTime time = time();
+    if (!last().paused()) {
+      return time;
+    }
+    long now = Math.max(elapsed, machine.steering().getLast().instant());
+    return time.changed(now, last().factor(), false);
+  }
+
+  private static String clock(long nanos) {
+    long seconds = Math.max(0, nanos) / SECOND;
+    return String.format(Locale.ROOT, "%02d:%02d", seconds / 60, seconds % 60);
+  }
+}

@@ -1,0 +1,77 @@
+package io.orcastrike.core.internal.leader;
+
+import io.orcastrike.core.config.SteeringCommand;
+import io.orcastrike.core.config.SteeringResponse;
+import java.time.Duration;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes steering commands to the leader's thread and returns its responses.
+ *
+ * <p>Safe for use by many threads.
+ */
+final class SteeringQueue {
+  private static final int MAX_WAITING = 100;
+  private static final int MAX_NAME = 64;
+  private static final Duration MAX_WAIT = Duration.ofSeconds(5);
+
+  private final BlockingQueue<Request> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
+  private volatile boolean closed;
+
+  /**
+   * A command that waits for a response.
+   *
+   * @param answer holds at most one response
+   */
+  record Request(SteeringCommand command, String by, BlockingQueue<SteeringResponse> answer) {
+    /** Answers; the first answer counts. */
+    void answer(SteeringResponse given) {
+      answer.offer(given);
+    }
+  }
+
+  /** Submits a command and waits briefly for the leader's response. */
+  SteeringResponse ask(SteeringCommand command, String by) throws InterruptedException {
+    Request request = new Request(command, harmless(by), new ArrayBlockingQueue<>(1));
+    if (closed) {
+      return SteeringResponse.no("the run has ended");
+    }
+    if (!waiting.offer(request)) {
+      return SteeringResponse.no("too many commands wait for the leader");
+    }
+    if (closed) {
+      close(); // the leader may not have seen this one
+    }
+    SteeringResponse given = request.answer.poll(MAX_WAIT.toNanos(), TimeUnit.NANOSECONDS);
+    if (given == null) {
+      boolean taken = !waiting.remove(request);
+      return SteeringResponse.no(
+          "the leader has not answered within %s s%s"
+              .formatted(
+                  MAX_WAIT.toSeconds(), taken ? "; it may still obey" : " and does not obey"));
+    }
+    return given;
+  }
+
+  /** Sanitizes the name, which the sender chooses freely. */
+  private static String harmless(String by) {
+    String shown = by.replaceAll("\\p{Cntrl}", " ");
+    return shown.length() > MAX_NAME ? shown.substring(0, MAX_NAME) : shown;
+  }
+
+  /** Returns the next queued request, or null. */
+  @Nullable Request next() {
+    return waiting.poll();
+  }
+
+  /** Refuses all queued and future commands. */
+  void close() {
+    closed = true;
+    for (Request request = waiting.poll(); request != null; request = waiting.poll()) {
+      request.answer(SteeringResponse.no("the run has ended"));
+    }
+  }
+}

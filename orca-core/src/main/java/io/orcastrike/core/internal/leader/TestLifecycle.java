@@ -1,0 +1,168 @@
+package io.orcastrike.core.internal.leader;
+
+import io.orcastrike.api.Parameters;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.core.config.SteadyLoad;
+import io.orcastrike.core.internal.bundle.SecretMask;
+import io.orcastrike.core.internal.bundle.TestCodeRunner;
+import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.protocol.AnnouncementBuilder;
+import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.spi.LoadedBundle;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The leader's side of a test: planning, setup and teardown. */
+public final class TestLifecycle {
+  private static final Duration MAX_SET_UP = Duration.ofMinutes(10);
+  private static final Duration MAX_TEAR_DOWN = Duration.ofMinutes(2);
+  private static final int MAX_VALUE_CHARACTERS = 32 * 1024;
+
+  private final LoadedBundle loaded;
+  private final RunSettings options;
+  private final Parameters parameters;
+  private final RunPlan plan;
+  private Map<String, String> values = Map.of();
+
+  /** Calls the test's {@code plan} method. Its exceptions propagate. */
+  public TestLifecycle(LoadedBundle loaded, RunSettings options, Parameters parameters) {
+    this.loaded = loaded;
+    this.options = options;
+    this.parameters = parameters;
+    ClassLoader tests = loaded.classLoader();
+    this.plan =
+        TestCodeRunner.here(
+            tests, () -> RunPlan.of(loaded.test().plan(parameters), options.shape(), tests));
+  }
+
+  public RunPlan plan() {
+    return plan;
+  }
+
+  LoadedBundle loaded() {
+    return loaded;
+  }
+
+  Set<String> asked() {
+    return parameters.asked();
+  }
+
+  public Message.Announcement announce(Map<String, String> setUpValues, long notAfter) {
+    return AnnouncementBuilder.builder()
+        .test(options.test())
+        .lock(options.lock())
+        .parameters(options.parameters())
+        .values(setUpValues)
+        .seed(options.shape().seed())
+        .scale(options.shape().scale())
+        .maxDurationMillis(options.shape().maxDuration().map(Duration::toMillis).orElse(0L))
+        .steadyRate(options.shape().steady().map(SteadyLoad::perSecond).orElse(0.0))
+        .settleMillis(options.shape().steady().map(load -> load.settle().toMillis()).orElse(0L))
+        .holdMillis(options.shape().steady().map(load -> load.hold().toMillis()).orElse(0L))
+        .thresholds(options.shape().thresholds().stream().map(Threshold::toString).toList())
+        .min(options.min())
+        .max(options.max())
+        .notAfter(notAfter)
+        .build();
+  }
+
+  /**
+   * Calls the author's {@code setUp}.
+   *
+   * @param stopped whether the run is to end, so that the call is interrupted
+   * @throws SetUpException if it failed or was stopped, or returned what may not be sent
+   */
+  public Map<String, String> setUp(BooleanSupplier stopped)
+      throws SetUpException, InterruptedException {
+    AtomicReference<Map<String, String>> returned = new AtomicReference<>(Map.of());
+    Optional<Throwable> thrown =
+        TestCodeRunner.call(
+            "orca-setup",
+            loaded.classLoader(),
+            MAX_SET_UP,
+            stopped,
+            () -> returned.set(copy(loaded.test().setUp(parameters))));
+    if (thrown.isPresent()) {
+      throw new SetUpException("setUp failed: " + TestCodeRunner.text(thrown.get(), mask()));
+    }
+    check(returned.get());
+    values = returned.get();
+    return values;
+  }
+
+  /** Copies the map. Rejects a null map, key or value. */
+  private static Map<String, String> copy(@Nullable Map<String, ? extends @Nullable String> given) {
+    Map<String, String> copy = new HashMap<>();
+    if (given == null) {
+      throw new IllegalArgumentException("setUp must not return null");
+    }
+    given.forEach(
+        (name, value) -> {
+          if (name == null || value == null) {
+            throw new IllegalArgumentException(
+                "setUp must not return null, returned it as \"%s\"".formatted(name));
+          }
+          copy.put(name, value);
+        });
+    return copy;
+  }
+
+  private void check(Map<String, String> returned) throws SetUpException {
+    int size = 0;
+    for (Map.Entry<String, String> entry : returned.entrySet()) {
+      size += entry.getKey().length() + entry.getValue().length();
+      if (mask().finds(entry.getValue()) || mask().finds(entry.getKey())) {
+        throw new SetUpException(
+            "setUp must not return a secret, returned one as \"%s\"; ask for it in prepare"
+                .formatted(mask().apply(entry.getKey())));
+      }
+    }
+    if (size > MAX_VALUE_CHARACTERS) {
+      throw new SetUpException(
+          String.format(
+              Locale.ROOT,
+              "setUp must return at most %,d characters in all, returned %,d",
+              MAX_VALUE_CHARACTERS,
+              size));
+    }
+  }
+
+  /** Calls the test's {@code tearDown}, whatever the run's outcome. Returns the failure, if any. */
+  public Optional<String> tearDown() throws InterruptedException {
+    Map<String, String> given = Map.copyOf(values);
+    Optional<Throwable> thrown =
+        TestCodeRunner.call(
+            "orca-teardown",
+            loaded.classLoader(),
+            MAX_TEAR_DOWN,
+            () -> false,
+            () -> loaded.test().tearDown(parameters, given));
+    loaded.close();
+    return thrown.map(e -> "tearDown failed: " + TestCodeRunner.text(e, mask()));
+  }
+
+  private SecretMask mask() {
+    return new SecretMask(parameters);
+  }
+
+  /** Thrown if a test's setup fails. */
+  public static final class SetUpException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    SetUpException(String message) {
+      super(message);
+    }
+
+    @Override
+    public String getMessage() {
+      return String.valueOf(super.getMessage());
+    }
+  }
+}

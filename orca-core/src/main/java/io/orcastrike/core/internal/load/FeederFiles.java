@@ -1,0 +1,171 @@
+package io.orcastrike.core.internal.load;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.orcastrike.api.Feeder;
+import io.orcastrike.api.Row;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.ref.WeakReference;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Reads the rows of feeders from the class path of their test. */
+public final class FeederFiles {
+  private static final ObjectMapper JSON =
+      JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+
+  private static final byte[] BYTE_ORDER_MARK = "\ufeff".getBytes(StandardCharsets.UTF_8);
+
+  /** Matches what a class path name must not contain: a leading slash or a "./" segment. */
+  private static final Pattern HERE = Pattern.compile("^/|(?<![^/])\\./");
+
+  private static final WeakReference<FileRows> NOTHING = new WeakReference<>(null);
+
+  /** So that a leader and its drones in one process share one copy. */
+  private static final Map<Feeder.Source<Row>, WeakReference<FileRows>> READ = new HashMap<>();
+
+  private FeederFiles() {}
+
+  /**
+   * Returns all rows of a feeder.
+   *
+   * @throws IllegalArgumentException saying what is wrong with its file, and where
+   */
+  public static List<?> rows(Feeder<?> feeder, ClassLoader tests) {
+    List<?> rows =
+        switch (feeder.source()) {
+          case Feeder.Source.Csv csv -> read(csv, csv.resource(), tests, CsvReader::rows);
+          case Feeder.Source.JsonLines json ->
+              read(json, json.resource(), tests, FeederFiles::jsonLines);
+          case Feeder.Source.Rows<?> list -> list.rows();
+        };
+    if (rows.isEmpty()) {
+      throw new IllegalArgumentException(
+          "a feeder must have at least one row, had 0 (" + feeder + ")");
+    }
+    return rows;
+  }
+
+  /** Reads one file at a time. Callers that read the same content share the rows. */
+  private static List<Row> read(
+      Feeder.Source<Row> source,
+      String resource,
+      ClassLoader tests,
+      BiFunction<byte[], String, FileRows> reader) {
+    synchronized (READ) {
+      byte[] text = text(resource, tests);
+      FileRows there = READ.getOrDefault(source, NOTHING).get();
+      if (there != null && there.isOf(text)) {
+        return there;
+      }
+      requireUtf8(text, resource);
+      FileRows rows = reader.apply(text, resource);
+      READ.values().removeIf(old -> old.refersTo(null));
+      READ.put(source, new WeakReference<>(rows));
+      return rows;
+    }
+  }
+
+  private static byte[] text(String resource, ClassLoader tests) {
+    String name = HERE.matcher(resource).replaceAll("");
+    try (InputStream in = tests.getResourceAsStream(name)) {
+      if (in == null) {
+        throw new IllegalArgumentException(
+            ("a feeder's file must be on the test's class path, \"%s\" is not there: put it beside"
+                 + " the test's classes or its .java file, and name it there in a //FILES line if"
+                 + " it has any or a leader hands it out")
+                .formatted(resource));
+      }
+      byte[] text = in.readAllBytes();
+      boolean hasMark = Arrays.mismatch(text, BYTE_ORDER_MARK) == BYTE_ORDER_MARK.length;
+      return hasMark ? Arrays.copyOfRange(text, BYTE_ORDER_MARK.length, text.length) : text;
+    } catch (IOException e) {
+      throw new IllegalArgumentException("feeder file \"%s\" is unreadable".formatted(resource), e);
+    }
+  }
+
+  /** Rejects other charsets, which would garble the text. */
+  private static void requireUtf8(byte[] text, String resource) {
+    CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+    ByteBuffer from = ByteBuffer.wrap(text);
+    CharBuffer to = CharBuffer.allocate(8192);
+    CoderResult result;
+    do {
+      result = decoder.decode(from, to.clear(), true);
+    } while (result.isOverflow());
+    if (result.isError()) {
+      long line = 1 + IntStream.range(0, from.position()).filter(i -> text[i] == '\n').count();
+      throw new IllegalArgumentException(
+          ("a feeder's file must be in UTF-8, was not: save it so, or convert it, such as by"
+                  + " \"iconv -f ISO-8859-1 -t UTF-8\" (%s, line %s)")
+              .formatted(resource, line));
+    }
+  }
+
+  private static FileRows jsonLines(byte[] text, String resource) {
+    IntStream.Builder begins = IntStream.builder();
+    int line = 0;
+    for (int at = 0; at < text.length; at = endOfLine(text, at) + 1) {
+      line++;
+      String json = line(text, at);
+      if (!json.isBlank()) {
+        row(json, resource, line);
+        begins.add(at);
+      }
+    }
+    return new FileRows(
+        text, begins.build().toArray(), at -> row(line(text, at), resource, /* line= */ 0));
+  }
+
+  private static String line(byte[] text, int at) {
+    return new String(text, at, endOfLine(text, at) - at, StandardCharsets.UTF_8);
+  }
+
+  private static int endOfLine(byte[] text, int at) {
+    int end = at;
+    while (end < text.length && text[end] != '\n') {
+      end++;
+    }
+    return end;
+  }
+
+  private static Row row(String json, String resource, int line) {
+    try {
+      JsonNode node = JSON.readTree(json);
+      if (node.isObject()) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        node.properties()
+            .forEach(
+                field ->
+                    fields.put(
+                        field.getKey(),
+                        field.getValue().isValueNode()
+                            ? field.getValue().asText()
+                            : field.getValue().toString()));
+        return new Row(fields);
+      }
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException(
+          "a line must be a JSON object, was not (%s, line %s): %s"
+              .formatted(resource, line, e.getOriginalMessage()),
+          e);
+    }
+    throw new IllegalArgumentException(
+        "a line must be a JSON object, was %s (%s, line %s)".formatted(json, resource, line));
+  }
+}

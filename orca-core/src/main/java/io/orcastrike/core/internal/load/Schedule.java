@@ -1,0 +1,284 @@
+package io.orcastrike.core.internal.load;
+
+import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Feeder;
+import io.orcastrike.api.Iterations;
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Scenario;
+import io.orcastrike.api.Users;
+import io.orcastrike.api.Workload;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The schedule of a workload. It is a pure function of plan and overrides, so the leader and all
+ * drones agree.
+ *
+ * <p>Safe for use by many threads.
+ */
+public final class Schedule {
+  /** Stands for a number of iterations that is not known beforehand. */
+  static final long UNBOUNDED = Long.MAX_VALUE;
+
+  private final Workload workload;
+  private final LoadProfile profile;
+  private final long seed;
+  private final double scale;
+  private final ScenarioMix mix;
+  private final Feeders feeders;
+  private final @Nullable PlannedArrivals planned;
+  private final @Nullable Arrivals arrivals;
+  private final long numbers;
+
+  /** The first number without a row; unbounded where rows last as long as the profile. */
+  private final long rowsEnd;
+
+  /** Nanoseconds from T0 after which the load ends, whatever the time of its profile. */
+  private final long limit;
+
+  private final SteeredTime time;
+
+  /** Cached, since every iteration reads it. */
+  private final long end;
+
+  private Schedule(Workload workload, PlanOverrides shape, ClassLoader tests) {
+    this.workload = workload;
+    this.profile =
+        shape
+            .maxDuration()
+            .filter(max -> max.compareTo(workload.profile().duration()) < 0)
+            .map(max -> workload.profile().maxDuration(max))
+            .orElse(workload.profile());
+    this.seed = Seeds.named(shape.seed(), workload.name());
+    this.scale = shape.scale();
+    this.mix = new ScenarioMix(workload.scenarios(), Seeds.named(seed, "mix"));
+    this.feeders = Feeders.of(workload, Seeds.named(seed, "rows"), tests);
+    this.planned =
+        profile instanceof ArrivalRate rate
+            ? Arrivals.of(rate, scale, Seeds.named(seed, "arrivals"))
+            : null;
+    this.arrivals = planned;
+    this.numbers = Math.min(numbersOfProfile(), feeders.numbers(Feeder.Order.UNTIL_USED_UP, mix));
+    this.rowsEnd = rowsEnd();
+    this.limit =
+        Stream.concat(
+                shape.maxDuration().stream(), workload.profile().bounds().maxDuration().stream())
+            .mapToLong(Duration::toNanos)
+            .min()
+            .orElse(SteeredTime.NEVER);
+    this.time = SteeredTime.UNSTEERED;
+    this.end = end(time);
+  }
+
+  private Schedule(Schedule plan, SteeredTime time) {
+    this.workload = plan.workload;
+    this.profile = plan.profile;
+    this.seed = plan.seed;
+    this.scale = plan.scale;
+    this.mix = plan.mix;
+    this.feeders = plan.feeders;
+    this.planned = plan.planned;
+    this.limit = plan.limit;
+    this.time = time;
+    this.arrivals = planned == null ? null : new SteeredArrivals(planned, time, limit);
+    this.numbers = Math.min(numbersOfProfile(), feeders.numbers(Feeder.Order.UNTIL_USED_UP, mix));
+    this.rowsEnd = rowsEnd();
+    this.end = end(time);
+  }
+
+  /**
+   * Returns the schedule of a workload.
+   *
+   * @param tests where feeders find their files
+   * @throws IllegalArgumentException if a feeder's file is missing or wrong
+   */
+  static Schedule of(Workload workload, PlanOverrides shape, ClassLoader tests) {
+    return new Schedule(workload, shape, tests);
+  }
+
+  /** Returns this schedule with load changes applied. */
+  public Schedule steered(SteeredTime changed) {
+    return changed.changes() == 0 ? this : new Schedule(this, changed);
+  }
+
+  /** Returns the mapping from run time to profile time. */
+  public SteeredTime time() {
+    return time;
+  }
+
+  /** Returns the workload. */
+  public Workload workload() {
+    return workload;
+  }
+
+  /** Returns the profile, capped at the run's maximum duration. */
+  public LoadProfile profile() {
+    return profile;
+  }
+
+  /**
+   * Returns the latest end of the load, from the start of the run. This is the profile's end, which
+   * pauses postpone, or the maximum duration, which counts real time.
+   */
+  public Duration duration() {
+    return Duration.ofNanos(end());
+  }
+
+  /**
+   * Returns the duration in nanoseconds; {@code NEVER} in an open-ended pause without a maximum.
+   */
+  public long end() {
+    return end;
+  }
+
+  /** Returns when the load ends under the given load changes. */
+  long end(SteeredTime other) {
+    return Math.min(limit, other.reaches(profile.duration().toNanos()));
+  }
+
+  /** Returns the total of planned iterations, or empty for a user profile. */
+  public OptionalLong planned() {
+    return numbers == UNBOUNDED || profile instanceof Users
+        ? OptionalLong.empty()
+        : OptionalLong.of(numbers);
+  }
+
+  /** Returns how many iterations are planned for a drone; empty with users. */
+  public OptionalLong planned(Partition partition) {
+    return planned().isEmpty()
+        ? OptionalLong.empty()
+        : OptionalLong.of(includes(partition) ? effective(partition).count(numbers) : 0);
+  }
+
+  /** Returns how many iterations are planned for a drone, allowing for lost drones. */
+  public OptionalLong planned(AssignmentTable assignments, int drone, int team) {
+    return profile instanceof ArrivalRate
+        ? OptionalLong.of(
+            assignments.of(drone).stream()
+                .mapToLong(assignment -> assignment.count(arrivals(), numbers))
+                .sum())
+        : planned(new Partition(drone, team));
+  }
+
+  /**
+   * Returns the target at a time: iterations per second or users.
+   *
+   * @param seconds from the start of the run
+   */
+  public double target(double seconds) {
+    return switch (profile) {
+      case ArrivalRate rate -> RateCurve.of(rate, scale).rate(seconds);
+      case Users users -> new UserCurve(users, scale).active((long) (seconds * 1e9));
+      case Iterations iterations -> iterations.users();
+    };
+  }
+
+  /** Returns the rate over time, of profiles that have one. */
+  Stream<RateCurve> curve() {
+    return switch (profile) {
+      case ArrivalRate rate -> Stream.of(RateCurve.of(rate, scale));
+      case Users users -> Stream.empty();
+      case Iterations iterations -> Stream.empty();
+    };
+  }
+
+  /** Tells whether iterations have a due time that they can be late for. */
+  public boolean hasDueTimes() {
+    return switch (profile) {
+      case ArrivalRate rate -> true;
+      case Users users -> !users.pacing().isZero();
+      case Iterations iterations -> false;
+    };
+  }
+
+  /** Returns the peak number of users, or 0 for an arrival rate. */
+  public int users() {
+    return switch (profile) {
+      case ArrivalRate rate -> 0;
+      case Users users -> new UserCurve(users, scale).maxUsers();
+      case Iterations iterations -> iterations.users();
+    };
+  }
+
+  /**
+   * Returns the partition that a drone actually runs. With fewer users than drones, some are idle.
+   */
+  public Partition effective(Partition partition) {
+    return profile instanceof Iterations iterations && iterations.users() < partition.of()
+        ? new Partition(partition.number(), iterations.users())
+        : partition;
+  }
+
+  /** Tells whether a drone has a part of the load. */
+  public boolean includes(Partition partition) {
+    return !(profile instanceof Iterations iterations) || partition.number() < iterations.users();
+  }
+
+  /** Returns the number at which the load is meant to end. */
+  public long numbers() {
+    return numbers;
+  }
+
+  /** Tells whether no row is left for a number and all after it: the load ends before its time. */
+  public boolean hasRunOut(long number) {
+    return number >= rowsEnd;
+  }
+
+  /**
+   * Describes the feeders that have too few rows, and how many are needed. For a user profile, this
+   * is known only after users have run out.
+   *
+   * @param ranOut whether users have run out of rows
+   */
+  public List<String> tooFewRows(boolean ranOut) {
+    return profile instanceof Users && !ranOut
+        ? List.of()
+        : new TooFewRows(this, mix, feeders).texts();
+  }
+
+  /** Returns when each number is due; only arrival rates have that. */
+  public Arrivals arrivals() {
+    return Objects.requireNonNull(arrivals, "only arrival rates have due times");
+  }
+
+  public UserCurve userCurve(Users users) {
+    return new UserCurve(users, scale);
+  }
+
+  public Scenario scenario(int place) {
+    return workload.scenarios().get(place);
+  }
+
+  public int scenarioOf(long number) {
+    return mix.scenarioOf(number);
+  }
+
+  public Object row(Feeder<?> feeder, long number) {
+    return feeders.row(feeder, number, mix);
+  }
+
+  Feeders feeders() {
+    return feeders;
+  }
+
+  public long seedOf(long number) {
+    return Seeds.fold(seed, number);
+  }
+
+  private long rowsEnd() {
+    long rows = Math.min(numbers, feeders.numbers(Feeder.Order.ONCE, mix));
+    return rows < numbersOfProfile() ? rows : UNBOUNDED;
+  }
+
+  private long numbersOfProfile() {
+    return switch (profile) {
+      case ArrivalRate rate -> arrivals().total();
+      case Users users -> UNBOUNDED;
+      case Iterations iterations -> Math.max(1, Math.round(iterations.total() * scale));
+    };
+  }
+}

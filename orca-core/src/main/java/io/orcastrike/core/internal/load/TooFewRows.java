@@ -1,0 +1,67 @@
+package io.orcastrike.core.internal.load;
+
+import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Feeder;
+import io.orcastrike.api.Iterations;
+import io.orcastrike.api.Users;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+
+/** Describes the use-once feeders that have too few rows for their workload. */
+record TooFewRows(Schedule schedule, ScenarioMix mix, Feeders feeders) {
+
+  List<String> texts() {
+    return schedule.workload().scenarios().stream()
+        .flatMap(scenario -> scenario.feeders().stream())
+        .distinct()
+        .filter(feeder -> feeder.order() == Feeder.Order.ONCE && endsTheLoad(feeder))
+        .map(
+            feeder ->
+                "load \"%s\" takes %s; give it more, or say untilUsedUp() if the load is to end with them"
+                    .formatted(schedule.workload().name(), taken(feeder)))
+        .toList();
+  }
+
+  /** For a user profile the demand is unknown, so the feeder that runs out first is blamed. */
+  private boolean endsTheLoad(Feeder<?> feeder) {
+    long end = feeders.numbers(feeder, mix);
+    return schedule.profile() instanceof Users
+        ? end == feeders.numbers(Feeder.Order.ONCE, mix)
+        : end < schedule.numbers();
+  }
+
+  private String taken(Feeder<?> feeder) {
+    int rows = feeders.size(feeder);
+    return switch (schedule.profile()) {
+      case ArrivalRate rate ->
+          String.format(
+              Locale.ROOT,
+              "%,d rows of %s: its %,d rows last %s of %s",
+              mix.ordinal(schedule.numbers(), feeder),
+              feeder,
+              rows,
+              time(schedule.arrivals().dueNanos(feeders.numbers(feeder, mix))),
+              time(schedule.end()));
+      case Iterations iterations ->
+          String.format(
+              Locale.ROOT,
+              "%,d rows of %s, which has %,d",
+              mix.ordinal(schedule.numbers(), feeder),
+              feeder,
+              rows);
+      case Users users ->
+          String.format(
+              Locale.ROOT,
+              "more rows of %s: its %,d rows did not last for %s",
+              feeder,
+              rows,
+              time(schedule.end()));
+    };
+  }
+
+  private static String time(long nanos) {
+    BigDecimal seconds = BigDecimal.valueOf(nanos / 1_000_000, 3);
+    return seconds.stripTrailingZeros().toPlainString() + " s";
+  }
+}

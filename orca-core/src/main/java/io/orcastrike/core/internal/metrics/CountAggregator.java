@@ -1,0 +1,189 @@
+package io.orcastrike.core.internal.metrics;
+
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.Totals;
+import io.orcastrike.result.TotalsBuilder;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+
+/**
+ * Sums the counts of snapshots, without their distributions. Small enough to keep for each drone of
+ * a large swarm.
+ *
+ * <p>Used by one thread at a time.
+ */
+public final class CountAggregator {
+  /** More than any hand-written test has. Further series go under "other". */
+  private static final int MAX_SERIES = 10_000;
+
+  private final Map<SeriesKey, SeriesCount> series = new HashMap<>();
+  private final Map<LoadKey, MetricsSnapshot.WorkloadCounts> loads = new HashMap<>();
+
+  private record LoadKey(String workload, boolean warmUp) {}
+
+  /** Adds a snapshot. Unfinished iterations count as interrupted. */
+  public void add(MetricsSnapshot snapshot) {
+    snapshot.series().forEach(part -> add(count(part)));
+    snapshot.unfinished().forEach(part -> add(count(part.iterations())));
+    snapshot.workloads().forEach(this::add);
+  }
+
+  /** Returns the sums. */
+  public MetricsChecksum build() {
+    return new MetricsChecksum(
+        count(key -> true),
+        digest(),
+        loads.values().stream()
+            .sorted(
+                Comparator.comparing(MetricsSnapshot.WorkloadCounts::workload)
+                    .thenComparing(MetricsSnapshot.WorkloadCounts::warmUp))
+            .toList());
+  }
+
+  private String digest() {
+    MessageDigest digest;
+    try {
+      digest = MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK has SHA-256", e);
+    }
+    series.values().stream()
+        .sorted(Comparator.comparing(SeriesCount::key, SeriesAggregator.ORDER))
+        .forEach(count -> digest.update(line(count)));
+    return HexFormat.of().formatHex(digest.digest());
+  }
+
+  private static byte[] line(SeriesCount count) {
+    SeriesKey key = count.key();
+    return "%s\0%s\0%s\0%s\0%s\0%s\0%s\0%s\n"
+        .formatted(
+            key.workload(),
+            key.scenario(),
+            key.step(),
+            key.outcome(),
+            key.warmUp(),
+            count.count(),
+            count.maxMicros(),
+            count.pausedMicros())
+        .getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Returns how much each series holds. */
+  public List<SeriesCount> series() {
+    return List.copyOf(series.values());
+  }
+
+  /** Returns what was counted of each workload. */
+  public List<MetricsSnapshot.WorkloadCounts> loads() {
+    return List.copyOf(loads.values());
+  }
+
+  /** Returns how many iterations or steps ended in series. */
+  long count(Predicate<SeriesKey> selected) {
+    long count = 0;
+    for (SeriesCount part : series.values()) {
+      count += selected.test(part.key()) ? part.count() : 0;
+    }
+    return count;
+  }
+
+  /** Returns the totals of the selected workloads, without unreached iterations. */
+  public Totals totals(Predicate<String> workload, boolean withWarmUp) {
+    long planned = 0;
+    long started = 0;
+    Totals.Dropped dropped = Totals.Dropped.ZERO;
+    for (MetricsSnapshot.WorkloadCounts load : loads.values()) {
+      if (workload.test(load.workload()) && (withWarmUp || !load.warmUp())) {
+        planned += load.planned();
+        started += load.started();
+        dropped = dropped.plus(load.dropped());
+      }
+    }
+    return TotalsBuilder.builder()
+        .planned(planned)
+        .started(started)
+        .succeeded(ended(workload, Outcome.SUCCEEDED, withWarmUp))
+        .failed(ended(workload, Outcome.FAILED, withWarmUp))
+        .interrupted(ended(workload, Outcome.INTERRUPTED, withWarmUp))
+        .dropped(dropped)
+        .build();
+  }
+
+  /**
+   * Returns a drone's final totals for a workload. Planned iterations not accounted for are
+   * undelivered. If data is incomplete, ended iterations count as started, and those without a
+   * reported end as interrupted.
+   *
+   * @param planned the drone's planned iterations; empty if not fixed
+   * @param notReached from its final report
+   * @param complete whether all its data arrived; if so, inconsistencies are left visible
+   */
+  public Totals settled(String workload, OptionalLong planned, long notReached, boolean complete) {
+    Totals reported = totals(workload::equals, true);
+    long started = complete ? reported.started() : Math.max(reported.started(), reported.ended());
+    long interrupted =
+        complete ? reported.interrupted() : started - reported.succeeded() - reported.failed();
+    long known = started + reported.dropped().total() + notReached;
+    // A drone can exceed its plan if it learned of a load change too late.
+    long all = Math.max(known, planned.orElse(known));
+    return TotalsBuilder.builder()
+        .planned(all)
+        .started(started)
+        .succeeded(reported.succeeded())
+        .failed(reported.failed())
+        .interrupted(interrupted)
+        .dropped(reported.dropped())
+        .notReached(notReached)
+        .undelivered(all - known)
+        .build();
+  }
+
+  private long ended(Predicate<String> workload, Outcome outcome, boolean withWarmUp) {
+    return count(
+        key ->
+            key.isIteration()
+                && key.outcome() == outcome
+                && workload.test(key.workload())
+                && (withWarmUp || !key.warmUp()));
+  }
+
+  private static SeriesCount count(SeriesStats part) {
+    return new SeriesCount(part.key(), part.count(), part.service().max(), part.pausedMicros());
+  }
+
+  private void add(SeriesCount part) {
+    boolean isKept = series.size() < MAX_SERIES || series.containsKey(part.key());
+    series.merge(
+        isKept ? part.key() : part.key().withStep(SeriesKey.OTHER),
+        part,
+        (a, b) ->
+            new SeriesCount(
+                a.key(),
+                a.count() + b.count(),
+                Math.max(a.maxMicros(), b.maxMicros()),
+                a.pausedMicros() + b.pausedMicros()));
+  }
+
+  private void add(MetricsSnapshot.WorkloadCounts load) {
+    loads.merge(
+        new LoadKey(load.workload(), load.warmUp()),
+        load,
+        (a, b) ->
+            new MetricsSnapshot.WorkloadCounts(
+                a.workload(),
+                a.warmUp(),
+                a.planned() + b.planned(),
+                a.started() + b.started(),
+                a.dropped().plus(b.dropped())));
+  }
+}

@@ -1,0 +1,76 @@
+package io.orcastrike.core.internal.metrics;
+
+import io.orcastrike.result.Distribution;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * How late the drones were in each second of the last hour.
+ *
+ * <p>Used by one thread at a time.
+ */
+public final class DelayHistory {
+  private static final int MAX_SECONDS = 3_600;
+
+  private final Deque<Delay> seconds = new ArrayDeque<>();
+
+  /**
+   * How late the worst drone was during a period, in microseconds.
+   *
+   * @param start the longest delay of an iteration's start
+   * @param wakeUp the longest delay of a thread's wake-up
+   * @param stalled the total time during which threads could not run
+   */
+  public record Delay(long start, long wakeUp, long stalled) {
+    /** No delay. */
+    public static final Delay NONE = new Delay(0, 0, 0);
+
+    /** A wake-up delay up to this is normal on any machine. */
+    public static final long PROMPT_MICROS = 1_000;
+
+    /** Each wake-up of a drone's probe stands for this much time. */
+    public static final long PROBE_MICROS = 10_000;
+
+    static Delay of(MetricsSnapshot.DroneStats drone) {
+      long stalled = 0;
+      if (drone.probe().max() > PROMPT_MICROS) {
+        for (Distribution.Bucket late : drone.probe().buckets()) {
+          stalled += late.count() * Math.clamp(late.upTo() - PROMPT_MICROS, 0, PROBE_MICROS);
+        }
+      }
+      return new Delay(drone.lag().max(), drone.probe().max(), stalled);
+    }
+
+    /** Combines the delays of two drones in the same period. */
+    Delay worst(Delay other) {
+      return new Delay(
+          Math.max(start, other.start),
+          Math.max(wakeUp, other.wakeUp),
+          Math.max(stalled, other.stalled));
+    }
+
+    private Delay then(Delay next) {
+      return new Delay(
+          Math.max(start, next.start), Math.max(wakeUp, next.wakeUp), stalled + next.stalled);
+    }
+  }
+
+  void add(Delay second) {
+    seconds.addFirst(second);
+    if (seconds.size() > MAX_SECONDS) {
+      seconds.removeLast();
+    }
+  }
+
+  /**
+   * Returns the delay during the latest seconds.
+   *
+   * @param ignoredMicros a second in which no delay was longer than this counts as on time
+   */
+  public Delay last(long count, long ignoredMicros) {
+    return seconds.stream()
+        .limit(count)
+        .filter(second -> Math.max(second.start, second.wakeUp) > ignoredMicros)
+        .reduce(Delay.NONE, Delay::then);
+  }
+}

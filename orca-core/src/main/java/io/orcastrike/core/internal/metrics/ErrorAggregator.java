@@ -1,0 +1,68 @@
+package io.orcastrike.core.internal.metrics;
+
+import io.orcastrike.core.internal.recorder.ErrorRecorder;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.ErrorKey;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Groups of errors over drones and time; at most 100, the rest under "other".
+ *
+ * <p>Used by one thread at a time.
+ */
+public final class ErrorAggregator {
+  private final Map<ErrorKey, ErrorGroup> groups = new LinkedHashMap<>();
+
+  public void add(MetricsSnapshot snapshot) {
+    for (MetricsSnapshot.Failures part : snapshot.errors()) {
+      boolean isKept = groups.size() < ErrorRecorder.MAX_GROUPS || groups.containsKey(part.key());
+      ErrorKey key = isKept ? part.key() : ErrorKey.OTHER;
+      ErrorGroup added =
+          new ErrorGroup(
+              key,
+              part.count(),
+              snapshot.from(),
+              snapshot.to() - 1,
+              isKept ? part.samples() : List.of(),
+              isKept ? part.response() : "");
+      groups.merge(key, added, ErrorAggregator::join);
+    }
+  }
+
+  /** Returns the groups, most frequent first. */
+  public List<ErrorGroup> groups() {
+    return groups.values().stream()
+        .sorted(Comparator.comparingLong(ErrorGroup::count).reversed())
+        .toList();
+  }
+
+  /** Returns the groups in snapshot form. */
+  List<MetricsSnapshot.Failures> failures() {
+    return groups.values().stream()
+        .map(
+            group ->
+                new MetricsSnapshot.Failures(
+                    group.key(), group.count(), group.samples(), group.response()))
+        .toList();
+  }
+
+  private static ErrorGroup join(ErrorGroup a, ErrorGroup b) {
+    List<String> samples = new ArrayList<>(a.samples());
+    for (String sample : b.samples()) {
+      if (ErrorSamples.isNew(sample, samples)) {
+        samples.add(sample);
+      }
+    }
+    return new ErrorGroup(
+        a.key(),
+        a.count() + b.count(),
+        Math.min(a.firstSecond(), b.firstSecond()),
+        Math.max(a.lastSecond(), b.lastSecond()),
+        samples,
+        a.response().isEmpty() ? b.response() : a.response());
+  }
+}

@@ -1,0 +1,61 @@
+package io.orcastrike.core.internal.metrics;
+
+import java.util.List;
+
+/** Chooses sample messages for an error group. */
+public final class ErrorSamples {
+  private static final int MAX_SAMPLES = 3;
+
+  private ErrorSamples() {}
+
+  /**
+   * Tells whether to keep a message. It must differ from the samples by more than numbers or ids.
+   */
+  public static boolean isNew(String message, List<String> samples) {
+    if (samples.size() >= MAX_SAMPLES) {
+      return false;
+    }
+    for (String sample : samples) {
+      if (isAlike(sample, message)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Tells whether texts are the same but for words with digits in them. */
+  private static boolean isAlike(String a, String b) {
+    int i = 0;
+    int j = 0;
+    while (i < a.length() && j < b.length()) {
+      int wordOfA = endOfWord(a, i) - i;
+      int wordOfB = endOfWord(b, j) - j;
+      boolean isNumber = hasDigit(a, i, wordOfA) && hasDigit(b, j, wordOfB);
+      int length = Math.max(1, wordOfA); // a separator is one character
+      if (!isNumber && (wordOfA != wordOfB || !a.regionMatches(i, b, j, length))) {
+        return false;
+      }
+      i += length;
+      j += Math.max(1, wordOfB);
+    }
+    return i == a.length() && j == b.length();
+  }
+
+  private static int endOfWord(String text, int from) {
+    int end = from;
+    while (end < text.length()
+        && (Character.isLetterOrDigit(text.charAt(end)) || text.charAt(end) == '-')) {
+      end++;
+    }
+    return end;
+  }
+
+  private static boolean hasDigit(String text, int from, int length) {
+    for (int i = from; i < from + length; i++) {
+      if (Character.isDigit(text.charAt(i))) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,69 @@
+package io.orcastrike.core.internal.metrics;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * A first-come, first-served quota that none of several contributors can use up alone.
+ *
+ * <p>Safe for use by many threads.
+ */
+final class FairQuota<T> {
+  private final long size;
+  private final long share;
+  private final Map<T, Long> held = new ConcurrentHashMap<>();
+  private final Map<Integer, Long> brought = new HashMap<>();
+  private final Set<Integer> refused = ConcurrentHashMap.newKeySet();
+  private final ReentrantLock adding = new ReentrantLock();
+  private long taken;
+
+  /**
+   * Creates a quota.
+   *
+   * @param sharers the number of contributors; if several, each may use up to three quarters
+   */
+  FairQuota(long size, int sharers) {
+    this.size = size;
+    this.share = sharers == 1 ? size : size * 3 / 4;
+  }
+
+  /** Tells whether an item is already admitted with at least this size. */
+  boolean holds(T thing, long large) {
+    return held.getOrDefault(thing, 0L) >= large;
+  }
+
+  /** Admits an item with at least this size if possible, and tells whether it is admitted. */
+  boolean admits(int from, T thing, long large) {
+    // Check again after a refusal: another contributor may just have added it.
+    return holds(thing, large)
+        || (refused.contains(from) ? holds(thing, large) : add(from, thing, large));
+  }
+
+  private boolean add(int from, T thing, long large) {
+    adding.lock();
+    try {
+      long more = large - held.getOrDefault(thing, 0L);
+      long its = brought.getOrDefault(from, 0L) + Math.max(0, more);
+      if (more > 0 && (its > share || taken + more > size)) {
+        refused.add(from);
+        return false;
+      }
+      if (more > 0) {
+        taken += more;
+        brought.put(from, its);
+        held.put(thing, large);
+      }
+      return true;
+    } finally {
+      adding.unlock();
+    }
+  }
+
+  /** Tells whether something was ever refused. */
+  boolean isFull() {
+    return !refused.isEmpty();
+  }
+}

@@ -1,0 +1,259 @@
+package io.orcastrike.core.internal.metrics;
+
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.SlowIteration;
+import io.orcastrike.result.Totals;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Sums of snapshots: of a second, a drone or the run. Adding is exact, so the order does not
+ * matter.
+ *
+ * <p>Used by one thread at a time.
+ */
+public final class MetricsAggregator {
+  private final Map<SeriesKey, SeriesAggregator> series = new HashMap<>();
+  private final CountAggregator sums = new CountAggregator();
+  private final Map<CheckKey, CheckResult> checks = new HashMap<>();
+  private final Map<String, Long> counters = new TreeMap<>();
+  private final Map<String, DistributionBuilder> values = new TreeMap<>();
+  private final ErrorAggregator errors = new ErrorAggregator();
+  private final SlowIterationAggregator slow = new SlowIterationAggregator();
+  private final Map<ScenarioKey, Long> longest = new HashMap<>();
+  private DelayHistory.Delay delay = DelayHistory.Delay.NONE;
+  private long oldestMicros;
+  private int to;
+  private boolean hasUnfinished;
+
+  private record ScenarioKey(String workload, String scenario) {}
+
+  private record CheckKey(String scenario, String name) {}
+
+  void add(MetricsSnapshot snapshot) {
+    snapshot.series().forEach(part -> sum(part.key()).add(part));
+    sums.add(snapshot);
+    snapshot
+        .checks()
+        .forEach(
+            check ->
+                add(
+                    new CheckResult(
+                        check.scenario(), check.name(), check.passed(), check.failed())));
+    snapshot
+        .counters()
+        .forEach(counter -> counters.merge(counter.name(), counter.amount(), Long::sum));
+    snapshot.distributions().forEach(part -> values(part.name()).add(part.distribution()));
+    errors.add(snapshot);
+    slow.add(snapshot);
+    snapshot
+        .longest()
+        .forEach(
+            each ->
+                longest.merge(
+                    new ScenarioKey(each.workload(), each.scenario()), each.micros(), Math::max));
+    delay = delay.worst(DelayHistory.Delay.of(snapshot.drone()));
+    oldestMicros = Math.max(oldestMicros, snapshot.drone().oldestMicros());
+    to = Math.max(to, snapshot.to());
+  }
+
+  /** Adds iterations that were unfinished, once their outcome is decided. */
+  void addUnfinished(MetricsSnapshot decided) {
+    add(decided);
+    hasUnfinished = true;
+  }
+
+  /** Tells whether this includes iterations that were cut off at the end of a grace period. */
+  public boolean hasUnfinished() {
+    return hasUnfinished;
+  }
+
+  /** Returns the end of the latest snapshot, in seconds of the run. */
+  int to() {
+    return to;
+  }
+
+  DelayHistory.Delay delay() {
+    return delay;
+  }
+
+  /** Returns the highest age of a running iteration at the end of a snapshot, in microseconds. */
+  public long oldestMicros() {
+    return oldestMicros;
+  }
+
+  /**
+   * Returns the length of the longest successful iteration in microseconds, pauses included.
+   *
+   * @param selected tests the names of workload and scenario
+   */
+  public OptionalLong longestSuccess(BiPredicate<String, String> selected) {
+    return longest.entrySet().stream()
+        .filter(each -> selected.test(each.getKey().workload(), each.getKey().scenario()))
+        .mapToLong(Map.Entry::getValue)
+        .max();
+  }
+
+  /** Returns the series without their times. */
+  public List<SeriesCount> counts() {
+    return sums.series();
+  }
+
+  /** Returns all that this holds, as a snapshot of those seconds. */
+  MetricsSnapshot snapshot(int from, int to, long inFlight) {
+    return MetricsSnapshotBuilder.builder()
+        .from(from)
+        .to(to)
+        .workloads(sums.loads())
+        .series(series(key -> true))
+        .checks(
+            checks.values().stream()
+                .map(
+                    check ->
+                        new CheckResult(
+                            check.scenario(), check.name(), check.passed(), check.failed()))
+                .toList())
+        .counters(
+            counters.entrySet().stream()
+                .map(counter -> new MetricsSnapshot.Counter(counter.getKey(), counter.getValue()))
+                .toList())
+        .distributions(
+            values.entrySet().stream()
+                .map(
+                    value ->
+                        new MetricsSnapshot.CustomDistribution(
+                            value.getKey(), value.getValue().build()))
+                .toList())
+        .errors(errors.failures())
+        .slowest(slow.slowest())
+        .drone(MetricsSnapshot.DroneStats.inFlight(inFlight))
+        .build();
+  }
+
+  /** Adds every series to sums of others. */
+  void addSeriesTo(Map<SeriesKey, SeriesAggregator> sums) {
+    series.forEach((key, part) -> sums.computeIfAbsent(key, SeriesAggregator::new).add(part));
+  }
+
+  /** Returns the errors, most frequent first. */
+  public List<ErrorGroup> errors() {
+    return errors.groups();
+  }
+
+  List<SlowIteration> slowest() {
+    return slow.slowest();
+  }
+
+  /** Merges the selected series' times that latency thresholds evaluate. */
+  public Distribution judged(Predicate<SeriesKey> selected) {
+    return merge(selected, SeriesAggregator::judged);
+  }
+
+  /** Returns the sum of series' service times. */
+  Distribution service(Predicate<SeriesKey> selected) {
+    return merge(selected, SeriesAggregator::service);
+  }
+
+  private Distribution merge(
+      Predicate<SeriesKey> selected, Function<SeriesAggregator, DistributionBuilder> times) {
+    DistributionBuilder sum = new DistributionBuilder();
+    series.forEach(
+        (key, part) -> {
+          if (selected.test(key)) {
+            sum.add(times.apply(part));
+          }
+        });
+    return sum.build();
+  }
+
+  /** Returns how many iterations or steps ended in series. */
+  public long count(Predicate<SeriesKey> selected) {
+    return sums.count(selected);
+  }
+
+  /** Returns the totals of the selected workloads, without unreached iterations. */
+  public Totals totals(Predicate<String> workload, boolean withWarmUp) {
+    return sums.totals(workload, withWarmUp);
+  }
+
+  /** Returns a check's results over all scenarios. */
+  public CheckResult check(String name) {
+    long passed = 0;
+    long failed = 0;
+    for (CheckResult check : checks.values()) {
+      if (check.name().equals(name)) {
+        passed += check.passed();
+        failed += check.failed();
+      }
+    }
+    return new CheckResult("", name, passed, failed);
+  }
+
+  /** Returns the check results, in order. */
+  public List<CheckResult> checks() {
+    return checks.values().stream()
+        .sorted(Comparator.comparing(CheckResult::scenario).thenComparing(CheckResult::name))
+        .toList();
+  }
+
+  /** Returns the custom counters. */
+  public Map<String, Long> counters() {
+    return Collections.unmodifiableMap(counters);
+  }
+
+  /** Returns a custom distribution; empty if nothing was recorded. */
+  public Distribution distribution(String name) {
+    DistributionBuilder recorded = values.get(name);
+    return recorded == null ? Distribution.EMPTY : recorded.build();
+  }
+
+  Map<String, Distribution> distributions() {
+    Map<String, Distribution> result = new TreeMap<>();
+    values.forEach((name, builder) -> result.put(name, builder.build()));
+    return result;
+  }
+
+  /** Returns the selected series, in order. */
+  public List<SeriesStats> series(Predicate<SeriesKey> selected) {
+    List<SeriesStats> result = new ArrayList<>();
+    series.forEach(
+        (key, sum) -> {
+          if (selected.test(key)) {
+            result.add(sum.build());
+          }
+        });
+    result.sort(Comparator.comparing(SeriesStats::key, SeriesAggregator.ORDER));
+    return result;
+  }
+
+  private void add(CheckResult check) {
+    checks.merge(
+        new CheckKey(check.scenario(), check.name()),
+        check,
+        (a, b) ->
+            new CheckResult(
+                a.scenario(), a.name(), a.passed() + b.passed(), a.failed() + b.failed()));
+  }
+
+  private SeriesAggregator sum(SeriesKey key) {
+    return series.computeIfAbsent(key, SeriesAggregator::new);
+  }
+
+  private DistributionBuilder values(String name) {
+    return values.computeIfAbsent(name, key -> new DistributionBuilder());
+  }
+}

@@ -1,0 +1,233 @@
+package io.orcastrike.core.internal.metrics;
+
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.SlowIteration;
+import io.orcastrike.result.Totals;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * What a drone recorded in whole seconds of a run.
+ *
+ * <p>Immutable.
+ *
+ * @param from its first second
+ * @param to the second after its last
+ * @param workloads how many iterations of each workload were due, begun and dropped
+ * @param series the stats of iterations and steps that ended
+ * @param longest the longest successful iteration of each scenario
+ * @param unfinished iterations that were cut off at the end of a grace period; not in the series
+ * @param checks check results, excluding warm-up
+ * @param counters custom counters, excluding warm-up
+ * @param distributions custom distributions, excluding warm-up
+ * @param errors by group
+ * @param slowest iterations among their scenario's slowest on the drone so far, excluding warm-up
+ * @param drone the drone's own stats
+ */
+@RecordBuilder
+public record MetricsSnapshot(
+    int from,
+    int to,
+    List<WorkloadCounts> workloads,
+    List<SeriesStats> series,
+    List<LongestSuccess> longest,
+    List<Unfinished> unfinished,
+    List<CheckResult> checks,
+    List<Counter> counters,
+    List<CustomDistribution> distributions,
+    List<Failures> errors,
+    List<SlowIteration> slowest,
+    DroneStats drone) {
+  /** The maximum length of a run: 100 days. */
+  private static final int MAX_SECONDS = 100 * 24 * 3_600;
+
+  /** Copies the lists, and checks the seconds: the leader counts them one by one. */
+  public MetricsSnapshot {
+    if (from < 0 || to < from || to > MAX_SECONDS) {
+      throw new IllegalArgumentException(
+          String.format(
+              Locale.ROOT,
+              "a snapshot's seconds must be in order, from 0 to %,d, were %,d to %,d",
+              MAX_SECONDS,
+              from,
+              to));
+    }
+    workloads = List.copyOf(workloads);
+    series = List.copyOf(series);
+    longest = List.copyOf(longest);
+    unfinished = List.copyOf(unfinished);
+    checks = List.copyOf(checks);
+    counters = List.copyOf(counters);
+    distributions = List.copyOf(distributions);
+    errors = List.copyOf(errors);
+    slowest = List.copyOf(slowest);
+  }
+
+  /** Iterations of a workload that were due, begun and dropped. */
+  public record WorkloadCounts(
+      String workload, boolean warmUp, long planned, long started, Totals.Dropped dropped) {}
+
+  /** The length of a scenario's longest successful iteration, pauses and warm-up included. */
+  public record LongestSuccess(String workload, String scenario, long micros) {}
+
+  /** What was added to a counter. */
+  public record Counter(String name, long amount) {}
+
+  /** What was recorded of a distribution. */
+  public record CustomDistribution(String name, Distribution distribution) {}
+
+  /**
+   * Errors that are counted together.
+   *
+   * @param samples messages that no earlier snapshot of the drone had
+   * @param response the start of a response, only in the group's first snapshot
+   */
+  public record Failures(ErrorKey key, long count, List<String> samples, String response) {
+    /** Copies the samples. */
+    public Failures {
+      samples = List.copyOf(samples);
+    }
+  }
+
+  /**
+   * The drone's own stats.
+   *
+   * @param lag microseconds that iterations started late, excluding warm-up
+   * @param probe microseconds that a virtual thread woken every 10 ms woke late
+   * @param inFlight iterations running at the end
+   * @param oldestMicros the age of the longest-running iteration
+   * @param excess iterations so far that started early because a load change arrived late
+   * @param shortages how many iterations failed up to then because of a resource shortage on the
+   *     drone
+   * @param namesOverflowed whether names above the limit were put under "other"
+   */
+  @RecordBuilder
+  public record DroneStats(
+      Distribution lag,
+      Distribution probe,
+      DroneHealth health,
+      long inFlight,
+      long oldestMicros,
+      long excess,
+      Map<Shortage, Long> shortages,
+      boolean namesOverflowed) {
+    /** Nothing known. */
+    public static final DroneStats UNKNOWN = inFlight(0);
+
+    /** Copies the shortages. */
+    public DroneStats {
+      shortages = Map.copyOf(shortages);
+    }
+
+    /** Returns stats with only the in-flight count. */
+    static DroneStats inFlight(long count) {
+      return DroneStatsBuilder.builder()
+          .lag(Distribution.EMPTY)
+          .probe(Distribution.EMPTY)
+          .health(DroneHealth.UNKNOWN)
+          .inFlight(count)
+          .build();
+    }
+  }
+
+  /** Returns a copy whose slowest iterations are attributed to a drone. */
+  MetricsSnapshot of(int drone) {
+    List<SlowIteration> its = slowest.stream().map(iteration -> iteration.of(drone)).toList();
+    return MetricsSnapshotBuilder.builder(this).slowest(its).build();
+  }
+
+  /** Returns a copy with other drone stats. */
+  MetricsSnapshot withDrone(DroneStats other) {
+    return MetricsSnapshotBuilder.builder(this).drone(other).build();
+  }
+
+  /** Returns the iterations of all workloads, warm-up included. */
+  public Totals totals() {
+    CountAggregator sums = new CountAggregator();
+    sums.add(this);
+    return sums.totals(workload -> true, true);
+  }
+
+  /** Returns how much memory the distributions of this take, in bytes. */
+  public long unpackedBytes() {
+    return Stream.of(
+            series.stream().flatMap(part -> Stream.of(part.response(), part.service())),
+            unfinished.stream()
+                .flatMap(
+                    part ->
+                        Stream.of(
+                            part.iterations().response(),
+                            part.iterations().service(),
+                            part.ages(),
+                            part.stepTimes())),
+            distributions.stream().map(CustomDistribution::distribution),
+            Stream.of(drone.lag(), drone.probe()))
+        .flatMap(distributions -> distributions)
+        .filter(distribution -> !distribution.isEmpty())
+        .mapToLong(Distribution::unpackedBytes)
+        .sum();
+  }
+
+  /** Tells whether {@link #halves()} makes smaller ones. */
+  public boolean isDivisible() {
+    return Stream.of(
+            workloads,
+            series,
+            longest,
+            unfinished,
+            checks,
+            counters,
+            distributions,
+            errors,
+            slowest)
+        .anyMatch(list -> list.size() > 1);
+  }
+
+  /** Splits this into two snapshots of the same seconds. The second has the drone stats. */
+  public List<MetricsSnapshot> halves() {
+    return List.of(
+        MetricsSnapshotBuilder.builder()
+            .from(from)
+            .to(to)
+            .workloads(first(workloads))
+            .series(first(series))
+            .longest(first(longest))
+            .unfinished(first(unfinished))
+            .checks(first(checks))
+            .counters(first(counters))
+            .distributions(first(distributions))
+            .errors(first(errors))
+            .slowest(first(slowest))
+            .drone(DroneStats.UNKNOWN)
+            .build(),
+        MetricsSnapshotBuilder.builder()
+            .from(from)
+            .to(to)
+            .workloads(second(workloads))
+            .series(second(series))
+            .longest(second(longest))
+            .unfinished(second(unfinished))
+            .checks(second(checks))
+            .counters(second(counters))
+            .distributions(second(distributions))
+            .errors(second(errors))
+            .slowest(second(slowest))
+            .drone(drone)
+            .build());
+  }
+
+  private static <T> List<T> first(List<T> list) {
+    return list.subList(0, list.size() / 2);
+  }
+
+  private static <T> List<T> second(List<T> list) {
+    return list.subList(list.size() / 2, list.size());
+  }
+}

@@ -1,0 +1,65 @@
+package io.orcastrike.core.internal.metrics;
+
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.DroneHealth;
+
+/** The interval of one drone that is being filled. */
+final class OpenInterval {
+  private MetricsAggregator counts = new MetricsAggregator();
+  private DistributionBuilder lag = new DistributionBuilder();
+  private DistributionBuilder probe = new DistributionBuilder();
+  private DroneHealth worst = DroneHealth.UNKNOWN;
+  private MetricsSnapshot.DroneStats last = MetricsSnapshot.DroneStats.UNKNOWN;
+  private int from = -1;
+  private int to;
+  private long number;
+  private boolean finished;
+
+  void add(long batch, MetricsSnapshot snapshot, boolean closes) {
+    from = isEmpty() ? snapshot.from() : Math.min(from, snapshot.from());
+    to = Math.max(to, snapshot.to());
+    number = batch;
+    counts.add(snapshot);
+    if (closes) {
+      last = snapshot.drone();
+      lag.add(last.lag());
+      probe.add(last.probe());
+      worst = worst.worst(last.health());
+    }
+  }
+
+  boolean isEmpty() {
+    return from < 0;
+  }
+
+  /** Tells whether the next second belongs to another interval. */
+  boolean isFull() {
+    return to / DroneIntervalMerger.SECONDS > from / DroneIntervalMerger.SECONDS;
+  }
+
+  void finish() {
+    finished = true;
+  }
+
+  boolean isFinished() {
+    return finished;
+  }
+
+  /** Returns the last batch in it. */
+  long number() {
+    return number;
+  }
+
+  /** Returns what is in it, and begins the next. */
+  MetricsSnapshot take() {
+    MetricsSnapshot.DroneStats generator =
+        DroneStatsBuilder.builder(last).lag(lag.build()).probe(probe.build()).health(worst).build();
+    MetricsSnapshot taken = counts.snapshot(from, to, 0).withDrone(generator);
+    counts = new MetricsAggregator();
+    lag = new DistributionBuilder();
+    probe = new DistributionBuilder();
+    worst = DroneHealth.UNKNOWN;
+    from = -1;
+    return taken;
+  }
+}

@@ -1,0 +1,27 @@
+package io.orcastrike.core.internal.metrics;
+
+/**
+ * A second of a run that all drones have reported. Valid only during the call that receives it.
+ *
+ * @param number from 0
+ * @param counts what ended in it
+ * @param whole the run so far
+ * @param delays how late the drones were, up to and including this second
+ * @param endsExactly false if a snapshot of several seconds extends beyond it
+ */
+public record Second(
+    int number,
+    MetricsAggregator counts,
+    MetricsAggregator whole,
+    DelayHistory delays,
+    boolean endsExactly) {
+  /** Returns the time at which it ends, in seconds of the run. */
+  public int end() {
+    return number + 1;
+  }
+
+  /** Estimates the second in which something began that took this long and ended in this one. */
+  public int start(long micros) {
+    return (int) Math.max(0, number + 0.5 - micros / 1e6);
+  }
+}

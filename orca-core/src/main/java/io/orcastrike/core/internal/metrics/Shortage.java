@@ -1,0 +1,85 @@
+package io.orcastrike.core.internal.metrics;
+
+import java.io.IOException;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A resource shortage on a drone that fails an iteration through no fault of the target. */
+public enum Shortage {
+  /** No more files or sockets may be open. */
+  FILES(
+      "ran out of open files",
+      "raise its limit (ulimit -n)",
+      "Too many open files",
+      "Too many open files in system"),
+  /** Every local port is taken. */
+  PORTS(
+      "ran out of local ports",
+      "keep connections open, allow more ports (net.ipv4.ip_local_port_range), or add drones",
+      "Cannot assign requested address",
+      "Can't assign requested address",
+      "Address already in use: connect"),
+  /** The system has no memory for sockets. */
+  BUFFERS(
+      "ran out of memory for sockets",
+      "allow the system more, or add drones",
+      "No buffer space available",
+      "Cannot allocate memory"),
+  /** The heap is full, or no thread can be made. */
+  MEMORY("ran out of memory", "give it a larger heap (-Xmx), or add drones"),
+  /** A host name cannot be resolved. The leader checks whether other drones can resolve it. */
+  NAME("cannot resolve a name that other drones can", "mend its DNS");
+
+  private static final int MAX_CAUSES = 20;
+
+  private final String happened;
+  private final String remedy;
+
+  @SuppressWarnings("ImmutableEnumChecker") // made by List.of
+  private final List<String> messages;
+
+  Shortage(String happened, String remedy, String... messages) {
+    this.happened = happened;
+    this.remedy = remedy;
+    this.messages = List.of(messages);
+  }
+
+  /** Returns the shortage that a failure indicates, whichever client threw it. */
+  public static Optional<Shortage> of(@Nullable Throwable failure) {
+    try {
+      return find(failure);
+    } catch (RuntimeException | Error e) {
+      return Optional.empty(); // a test's exception may throw when inspected
+    }
+  }
+
+  private static Optional<Shortage> find(@Nullable Throwable failure) {
+    Throwable cause = failure;
+    for (int i = 0; i < MAX_CAUSES && cause != null; i++) {
+      if (cause instanceof OutOfMemoryError) {
+        return Optional.of(MEMORY);
+      }
+      if (cause instanceof UnknownHostException) {
+        return Optional.of(NAME);
+      }
+      String message = cause.getMessage();
+      if (cause instanceof IOException && message != null) {
+        for (Shortage shortage : values()) {
+          if (shortage.messages.stream().anyMatch(message::endsWith)) {
+            return Optional.of(shortage);
+          }
+        }
+      }
+      cause = cause.getCause();
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the message for a drone, with a remedy. */
+  public String describe(String drone, long times) {
+    return String.format(Locale.ROOT, "%s %s %,d times: %s", drone, happened, times, remedy);
+  }
+}

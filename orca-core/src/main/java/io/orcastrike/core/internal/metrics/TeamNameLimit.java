@@ -1,0 +1,131 @@
+package io.orcastrike.core.internal.metrics;
+
+import io.orcastrike.core.internal.recorder.ErrorRecorder;
+import io.orcastrike.core.internal.recorder.MetricsRecorder;
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Limits the distinct names across a team; the rest go under "other". No drone can use up the limit
+ * alone.
+ *
+ * <p>Used by one thread at a time.
+ */
+final class TeamNameLimit {
+  private static final int MAX_STEPS = 200;
+
+  /** Named distributions may use 1/SHARE of the memory in each aggregator. */
+  private static final int SHARE = 16;
+
+  private final Set<String> reserved;
+  private final StepNameLimit steps;
+  private final NameLimit checks;
+  private final NameLimit counters;
+  private final NameLimit values;
+  private final FairQuota<ErrorKey> errors;
+  private final FairQuota<Object> distributions;
+
+  /**
+   * Creates the limits for a run.
+   *
+   * @param reserved names that are always kept
+   * @param memory that the leader has, in bytes
+   */
+  TeamNameLimit(Set<String> reserved, int team, long memory) {
+    this.reserved = reserved;
+    steps = new StepNameLimit(MAX_STEPS, team, reserved);
+    checks = new NameLimit(MetricsRecorder.MAX_NAMES, team, reserved);
+    counters = new NameLimit(MetricsRecorder.MAX_NAMES, team, reserved);
+    values = new NameLimit(MetricsRecorder.MAX_NAMES, team, reserved);
+    errors = new FairQuota<>(ErrorRecorder.MAX_GROUPS, team);
+    distributions = new FairQuota<>(memory / SHARE, team);
+  }
+
+  /** Returns unfinished iterations with their step's name within the limit. */
+  Unfinished limited(int drone, Unfinished iterations) {
+    return iterations.step().isEmpty()
+        ? iterations
+        : iterations.withStep(steps.admit(drone, iterations.step()));
+  }
+
+  /** Returns what a drone sent, with names within the limits and without unfinished iterations. */
+  MetricsSnapshot limited(int drone, MetricsSnapshot snapshot) {
+    return MetricsSnapshotBuilder.builder()
+        .from(snapshot.from())
+        .to(snapshot.to())
+        .workloads(snapshot.workloads())
+        .series(snapshot.series().stream().map(part -> limited(drone, part)).toList())
+        .longest(snapshot.longest())
+        .checks(
+            snapshot.checks().stream()
+                .map(
+                    check ->
+                        new CheckResult(
+                            check.scenario(),
+                            checks.admit(drone, check.name()),
+                            check.passed(),
+                            check.failed()))
+                .toList())
+        .counters(
+            snapshot.counters().stream()
+                .map(
+                    part ->
+                        new MetricsSnapshot.Counter(
+                            counters.admit(drone, part.name()), part.amount()))
+                .toList())
+        .distributions(snapshot.distributions().stream().map(part -> limited(drone, part)).toList())
+        .errors(limited(drone, snapshot.errors()))
+        .slowest(snapshot.slowest())
+        .drone(snapshot.drone())
+        .build();
+  }
+
+  private SeriesStats limited(int drone, SeriesStats part) {
+    SeriesKey key = part.key();
+    if (key.isIteration()) {
+      return part;
+    }
+    SeriesKey kept = key.withStep(steps.admit(drone, key.step()));
+    if (!isKept(drone, kept, kept.step(), part.service())) {
+      kept = key.withStep(SeriesKey.OTHER);
+    }
+    return kept.equals(key)
+        ? part
+        : new SeriesStats(kept, part.response(), part.service(), part.pausedMicros());
+  }
+
+  private MetricsSnapshot.CustomDistribution limited(
+      int drone, MetricsSnapshot.CustomDistribution part) {
+    String name = values.admit(drone, part.name());
+    boolean isKept = isKept(drone, name, name, part.distribution());
+    return new MetricsSnapshot.CustomDistribution(
+        isKept ? name : SeriesKey.OTHER, part.distribution());
+  }
+
+  /** Tells whether a distribution fits in memory. Those with reserved names are always kept. */
+  private boolean isKept(int drone, Object key, String name, Distribution distribution) {
+    return reserved.contains(name)
+        || distributions.admits(drone, key, distribution.unpackedBytes());
+  }
+
+  private List<MetricsSnapshot.Failures> limited(
+      int drone, List<MetricsSnapshot.Failures> failures) {
+    return failures.stream()
+        .map(
+            part ->
+                errors.admits(drone, part.key(), 1)
+                    ? part
+                    : new MetricsSnapshot.Failures(ErrorKey.OTHER, part.count(), List.of(), ""))
+        .toList();
+  }
+
+  /** Tells whether the step of a series was ever put under "other". */
+  boolean overflowed() {
+    return steps.overflowed() || distributions.isFull();
+  }
+}

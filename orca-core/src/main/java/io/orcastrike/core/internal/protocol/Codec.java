@@ -1,0 +1,307 @@
+package io.orcastrike.core.internal.protocol;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.annotation.PropertyAccessor;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
+import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.std.StdSerializer;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.result.Distribution;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encodes messages as JSON, with distributions in base64. Unknown fields are ignored, so that later
+ * versions can add fields.
+ *
+ * <p>Safe for use by many threads.
+ */
+public final class Codec {
+  /** The maximum message size in bytes. Bundles may be larger, but do not use this codec. */
+  public static final int MAX_BYTES = 256 * 1024;
+
+  /** The memory limit for a message's distributions. A few encoded bytes can unpack to 442 KB. */
+  static final long MAX_UNPACKED = 32 << 20;
+
+  /** Several times deeper than any message is. */
+  private static final int DEEPEST = 50;
+
+  private static final int MAX_REASON_LENGTH = 200;
+
+  /** Shared, since it learns how each type is written and read, which takes a while. */
+  private static final ObjectMapper JSON = json();
+
+  @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+  @JsonSubTypes({
+    @JsonSubTypes.Type(value = Message.Announcement.class, name = "announce"),
+    @JsonSubTypes.Type(value = Message.Acknowledgement.class, name = "answer"),
+    @JsonSubTypes.Type(value = Message.Start.class, name = "start"),
+    @JsonSubTypes.Type(value = Message.LeaderHeartbeat.class, name = "beat"),
+    @JsonSubTypes.Type(value = Message.Join.class, name = "join"),
+    @JsonSubTypes.Type(value = Message.Preparing.class, name = "preparing"),
+    @JsonSubTypes.Type(value = Message.Refuse.class, name = "refuse"),
+    @JsonSubTypes.Type(value = Message.Confirm.class, name = "confirm"),
+    @JsonSubTypes.Type(value = Message.DroneHeartbeat.class, name = "heartbeat"),
+    @JsonSubTypes.Type(value = Message.Batch.class, name = "batch")
+  })
+  private interface TypedMessage {}
+
+  @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+  @JsonSubTypes({
+    @JsonSubTypes.Type(value = JournalEntry.RunStarted.class, name = "run-started"),
+    @JsonSubTypes.Type(value = JournalEntry.LoggedMessage.class, name = "message"),
+    @JsonSubTypes.Type(value = JournalEntry.Steered.class, name = "steered"),
+    @JsonSubTypes.Type(value = JournalEntry.DroneMetrics.class, name = "drone-metrics"),
+    @JsonSubTypes.Type(value = JournalEntry.SwarmMetrics.class, name = "swarm-metrics")
+  })
+  private interface TypedEntry {}
+
+  /** These Jackson mix-ins mark the only fields that may be null. */
+  @SuppressWarnings("UnusedVariable")
+  private abstract static class NullableBeat {
+    @JsonSetter(nulls = Nulls.SET)
+    @Nullable Long go;
+  }
+
+  @SuppressWarnings("UnusedVariable")
+  private abstract static class NullableBatch {
+    @JsonSetter(nulls = Nulls.SET)
+    @Nullable MetricsSnapshot snapshot;
+
+    @JsonSetter(nulls = Nulls.SET)
+    Message.@Nullable FinalReport last;
+  }
+
+  /** Encodes survivors as a bit set, since lists for 1,000 drones may not fit in a message. */
+  @SuppressWarnings({"UnusedVariable", "NullAway.Init"})
+  private abstract static class PackedLoss {
+    @JsonSerialize(using = PlacesSerializer.class)
+    @JsonDeserialize(using = PlacesDeserializer.class)
+    List<Integer> survivors;
+  }
+
+  private static ObjectMapper json() {
+    SimpleModule distributions = new SimpleModule();
+    distributions.addSerializer(new DistributionSerializer());
+    distributions.addDeserializer(Distribution.class, new DistributionDeserializer());
+    JsonFactory factory =
+        JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEEPEST).build())
+            .build();
+    return JsonMapper.builder(factory)
+        .addModule(distributions)
+        .addMixIn(Message.class, TypedMessage.class)
+        .addMixIn(JournalEntry.class, TypedEntry.class)
+        .addMixIn(Message.LeaderHeartbeat.class, NullableBeat.class)
+        .addMixIn(Message.Batch.class, NullableBatch.class)
+        .addMixIn(Loss.class, PackedLoss.class)
+        .defaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
+        .visibility(PropertyAccessor.IS_GETTER, Visibility.NONE)
+        .visibility(PropertyAccessor.GETTER, Visibility.NONE)
+        .visibility(PropertyAccessor.FIELD, Visibility.ANY)
+        .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+        .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+        .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+        .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+        .build();
+  }
+
+  /** Returns a message's bytes. */
+  public byte[] encode(Envelope envelope) {
+    return bytes(envelope);
+  }
+
+  /** Returns the bytes of an entry of a journal. */
+  public byte[] encode(JournalEntry entry) {
+    return bytes(entry);
+  }
+
+  private static byte[] bytes(Object written) {
+    try {
+      // writeValueAsBytes rejects unpaired surrogates, which truncated or hostile names may
+      // contain. Here they become question marks.
+      return JSON.writeValueAsString(written).getBytes(StandardCharsets.UTF_8);
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException("a message must be writable, was not: " + written, e);
+    }
+  }
+
+  /**
+   * Reads a message.
+   *
+   * @throws CodecException if the bytes are not a message of a known type and version
+   */
+  public Envelope decode(byte[] bytes) throws CodecException {
+    if (bytes.length > MAX_BYTES) {
+      throw new CodecException(
+          String.format(
+              Locale.ROOT,
+              "a message must have at most %,d bytes, had %,d",
+              MAX_BYTES,
+              bytes.length));
+    }
+    Envelope envelope;
+    try {
+      envelope = JSON.readValue(bytes, Envelope.class);
+    } catch (IOException | RuntimeException e) {
+      throw new CodecException(reason(e), header(bytes, e), e);
+    }
+    if (envelope == null || envelope.header() == null || envelope.message() == null) {
+      throw new CodecException("a message must have a header and a body, had not");
+    }
+    if (envelope.header().version() != Header.VERSION) {
+      throw new CodecException(
+          "a message must be of protocol version %s, was of %s"
+              .formatted(Header.VERSION, envelope.header().version()));
+    }
+    if (!envelope.header().hasPlainIds()) {
+      throw new CodecException(
+          "ids must be short, of letters, digits, dots, underscores and hyphens, were not");
+    }
+    return envelope;
+  }
+
+  /**
+   * Reads an entry of a journal.
+   *
+   * @throws CodecException if the bytes are not an entry of a known type
+   */
+  public JournalEntry decodeEntry(byte[] bytes) throws CodecException {
+    try {
+      return JSON.readValue(bytes, JournalEntry.class);
+    } catch (IOException | RuntimeException e) {
+      throw new CodecException(reason(e), null, e);
+    }
+  }
+
+  /**
+   * Returns the header of an unreadable message, to identify the sender. Returns null for an
+   * unknown type, which a later version may use.
+   */
+  private static @Nullable Header header(byte[] bytes, Exception why) {
+    if (why instanceof InvalidTypeIdException) {
+      return null;
+    }
+    try {
+      return JSON.readerFor(Header.class)
+          .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .at("/header")
+          .readValue(bytes);
+    } catch (IOException | RuntimeException e) {
+      return null;
+    }
+  }
+
+  /** Returns the error as one sanitized line, since it can contain untrusted input. */
+  private static String reason(Throwable thrown) {
+    Throwable cause = thrown;
+    while (cause.getCause() != null) {
+      cause = cause.getCause();
+    }
+    String text =
+        cause instanceof JsonProcessingException json
+            ? "a message must be well-formed, was not: " + json.getOriginalMessage()
+            : String.valueOf(cause.getMessage());
+    return text.substring(0, Math.min(text.length(), MAX_REASON_LENGTH))
+        .replaceAll("\\p{Cntrl}", " ");
+  }
+
+  private static final class DistributionSerializer extends StdSerializer<Distribution> {
+    private static final long serialVersionUID = 1L;
+
+    DistributionSerializer() {
+      super(Distribution.class);
+    }
+
+    @Override
+    public void serialize(Distribution value, JsonGenerator out, SerializerProvider provider)
+        throws IOException {
+      out.writeBinary(value.isEmpty() ? new byte[0] : value.encoded());
+    }
+  }
+
+  private static final class DistributionDeserializer extends StdDeserializer<Distribution> {
+    private static final long serialVersionUID = 1L;
+
+    /** The context key for the running total of a message's distribution memory. */
+    private static final Object UNPACKED = "unpacked";
+
+    DistributionDeserializer() {
+      super(Distribution.class);
+    }
+
+    @Override
+    public Distribution deserialize(JsonParser in, DeserializationContext context)
+        throws IOException {
+      byte[] encoded = in.getBinaryValue();
+      if (encoded.length == 0) {
+        return Distribution.EMPTY;
+      }
+      Distribution read = Distribution.decode(encoded);
+      long before = context.getAttribute(UNPACKED) instanceof Long sum ? sum : 0;
+      if (before + read.unpackedBytes() > MAX_UNPACKED) {
+        throw new IllegalArgumentException(
+            "a message's distributions must take at most %s bytes unpacked, took more"
+                .formatted(MAX_UNPACKED));
+      }
+      context.setAttribute(UNPACKED, before + read.unpackedBytes());
+      return read;
+    }
+  }
+
+  private static final class PlacesSerializer extends StdSerializer<List<Integer>> {
+    private static final long serialVersionUID = 1L;
+
+    PlacesSerializer() {
+      super(List.class, false);
+    }
+
+    @Override
+    public void serialize(List<Integer> places, JsonGenerator out, SerializerProvider provider)
+        throws IOException {
+      BitSet bits = new BitSet();
+      places.forEach(bits::set);
+      out.writeBinary(bits.toByteArray());
+    }
+  }
+
+  private static final class PlacesDeserializer extends StdDeserializer<List<Integer>> {
+    private static final long serialVersionUID = 1L;
+    private static final int MAX_BYTES = Team.MAX_DRONES / Byte.SIZE;
+
+    PlacesDeserializer() {
+      super(List.class);
+    }
+
+    @Override
+    public List<Integer> deserialize(JsonParser in, DeserializationContext context)
+        throws IOException {
+      byte[] bits = in.getBinaryValue();
+      if (bits.length > MAX_BYTES) {
+        throw context.weirdStringException("", List.class, "too many places");
+      }
+      return BitSet.valueOf(bits).stream().boxed().toList();
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package io.orcastrike.core.internal.protocol;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Warms up the codec by encoding and decoding the messages exchanged before the load starts. Call
+ * it on a separate thread while the process does other work.
+ */
+public final class CodecWarmUp {
+  private CodecWarmUp() {}
+
+  /** Runs the warm-up, which benefits all codecs in the process. */
+  public static void run() {
+    beginning().forEach(CodecWarmUp::roundTrip);
+  }
+
+  /** Writes and reads a message. */
+  public static void roundTrip(Message message) {
+    Header header = new Header(Header.VERSION, "", "", "", 0, 0);
+    Codec codec = new Codec();
+    try {
+      codec.decode(codec.encode(new Envelope(header, message)));
+    } catch (CodecException e) {
+      throw new IllegalStateException("what was encoded must be decodable", e);
+    }
+  }
+
+  private static List<Message> beginning() {
+    return List.of(
+        AnnouncementBuilder.builder()
+            .test("")
+            .parameters(Map.of("", ""))
+            .scale(1)
+            .thresholds(List.of(""))
+            .min(1)
+            .max(1)
+            .build(),
+        new Message.Join("", List.of(""), 0),
+        new Message.Acknowledgement(Message.Membership.WELCOME, "", 0, 0, 0),
+        new Message.Start(List.of(new TeamMember("", "", 0)), 0),
+        new Message.Confirm(0),
+        new Message.LeaderHeartbeat(Message.Order.RUN, "", 0L, List.of(), List.of()));
+  }
+}

@@ -1,0 +1,194 @@
+package io.orcastrike.core.internal.protocol;
+
+import static java.util.stream.Collectors.joining;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The drones that a leader has heard of.
+ *
+ * <p>Used by one thread at a time.
+ */
+final class DroneRegistry {
+  /** Gives equal swarms equal teams. Numeric name suffixes sort numerically. */
+  private static final Comparator<RegisteredDrone> BY_NAME =
+      Comparator.comparingInt((RegisteredDrone peer) -> peer.name.length())
+          .thenComparing(peer -> peer.name)
+          .thenComparing(peer -> peer.process);
+
+  /** The maximum number of known drones, ready or not. */
+  private static final int MAX_DRONES = 2 * Team.MAX_DRONES;
+
+  /** The maximum number of drones listed when a run has no quorum. */
+  private static final int MAX_NAMED = 50;
+
+  private final List<String> canonical;
+  private final Duration joinCounts;
+  private final Map<String, RegisteredDrone> peers = new LinkedHashMap<>();
+
+  /** Drones that read or prepare the test, by their processes. */
+  private final Map<String, Preparing> preparing = new LinkedHashMap<>();
+
+  private boolean prepareFailed;
+
+  private record Preparing(String name, long seenAt) {}
+
+  /**
+   * Makes a registry.
+   *
+   * @param canonical the plan, line by line, that every drone must have too
+   * @param joinCounts how long a join stays valid
+   */
+  DroneRegistry(List<String> canonical, Duration joinCounts) {
+    this.canonical = canonical;
+    this.joinCounts = joinCounts;
+  }
+
+  @Nullable RegisteredDrone find(String process) {
+    return peers.get(process);
+  }
+
+  /**
+   * Processes a drone's message and returns its entry, if any.
+   *
+   * @param open whether there is no team yet, so stale drones can be evicted
+   */
+  @Nullable RegisteredDrone hear(Envelope envelope, boolean open, ClockReading now) {
+    String process = envelope.header().sender();
+    if (open && peers.size() >= MAX_DRONES) {
+      peers.values().removeIf(peer -> !isFresh(peer, now));
+    }
+    preparing.remove(process);
+    if (envelope.message() instanceof Message.Preparing said && preparing.size() < MAX_DRONES) {
+      preparing.put(process, new Preparing(said.name(), now.nanos()));
+    } else if (peers.size() < MAX_DRONES) {
+      switch (envelope.message()) {
+        case Message.Join join -> join(process, join, now);
+        case Message.Refuse refuse -> refuse(process, refuse, now);
+        default -> {} // not relevant here
+      }
+    }
+    return find(process);
+  }
+
+  private boolean isFresh(RegisteredDrone peer, ClockReading now) {
+    return isFresh(peer.seenAt, now);
+  }
+
+  private boolean isFresh(long seenAt, ClockReading now) {
+    return now.nanos() - seenAt <= joinCounts.toNanos();
+  }
+
+  /** Registers a ready drone, or refuses it if its plan differs. */
+  void join(String process, Message.Join join, ClockReading now) {
+    if (!peers.containsKey(process)) {
+      String refusal = PlanDigest.refusal(canonical, join.planDigest()).orElse(null);
+      TeamMember member = new TeamMember(process, join.name(), join.maxFactor());
+      peers.put(process, new RegisteredDrone(member, refusal, now.nanos()));
+    }
+  }
+
+  /** Registers a team member read from the journal, for {@code orca report}. */
+  RegisteredDrone restore(TeamMember member, ClockReading now) {
+    return peers.computeIfAbsent(
+        member.process(), process -> new RegisteredDrone(member, null, now.nanos()));
+  }
+
+  /** Notes a drone that will not take part. */
+  void refuse(String process, Message.Refuse refuse, ClockReading now) {
+    prepareFailed |= refuse.prepareFailed();
+    TeamMember member = new TeamMember(process, refuse.name(), 0);
+    peers.putIfAbsent(process, new RegisteredDrone(member, refuse.reason(), now.nanos()));
+  }
+
+  /** Leaves a drone out until it is heard of again. */
+  void leaveOut(RegisteredDrone peer, ClockReading now) {
+    peer.seenAt = now.nanos() - joinCounts.toNanos() - 1;
+  }
+
+  /** Returns the drones that can be chosen for a team, in order. */
+  List<RegisteredDrone> ready(ClockReading now) {
+    return peers.values().stream()
+        .filter(peer -> peer.refusal == null)
+        .filter(peer -> isFresh(peer, now))
+        .sorted(BY_NAME)
+        .toList();
+  }
+
+  /**
+   * Tells whether too many have refused for a quorum.
+   *
+   * @param everyone how many drones exist; 0: unknown
+   */
+  boolean isHopeless(int everyone, int min) {
+    long refused = peers.values().stream().filter(peer -> peer.refusal != null).count();
+    return everyone > 0 && everyone - refused < min;
+  }
+
+  /**
+   * Tells whether a drone would have joined, had the test's {@code prepare} not failed, or taken
+   * too long.
+   */
+  boolean prepareFailed() {
+    return prepareFailed;
+  }
+
+  /**
+   * Describes which drones are ready, which refused and why, and which are still preparing.
+   *
+   * @param missedStarts how often a team was formed and did not confirm its start
+   */
+  String outOfTime(int min, int missedStarts, ClockReading now) {
+    List<String> late =
+        preparing.values().stream()
+            .filter(drone -> isFresh(drone.seenAt, now))
+            .map(Preparing::name)
+            .limit(MAX_NAMED)
+            .toList();
+    prepareFailed |= !late.isEmpty();
+    return (missedStarts == 0 ? describe(min, now) : unconfirmed(missedStarts, now))
+        + (late.isEmpty() ? "" : "; still read or prepare the test: " + String.join(", ", late));
+  }
+
+  private String unconfirmed(int attempts, ClockReading now) {
+    List<RegisteredDrone> silent =
+        peers.values().stream()
+            .filter(peer -> peer.refusal == null && !isFresh(peer, now))
+            .toList();
+    return "enough drones joined, but the start was not confirmed in time (%s %s)"
+            .formatted(attempts, attempts == 1 ? "attempt" : "attempts")
+        + (silent.isEmpty()
+            ? "; a machine or the transport may be overloaded"
+            : named(silent)
+                .map(peer -> peer.name)
+                .collect(joining(", ", "; no response from ", "")))
+        + refusals();
+  }
+
+  /** Says who is ready, who is not, and why. */
+  String describe(int min, ClockReading now) {
+    StringBuilder text = new StringBuilder();
+    List<RegisteredDrone> ready = ready(now);
+    text.append(ready.size()).append(" of ").append(min).append(" drones joined");
+    if (!ready.isEmpty()) {
+      text.append(named(ready).map(peer -> peer.name).collect(joining(", ", " (", ")")));
+    }
+    return text + refusals();
+  }
+
+  private String refusals() {
+    return named(peers.values().stream().filter(peer -> peer.refusal != null).toList())
+        .map(peer -> "; " + peer.name + " refused: " + peer.refusal)
+        .collect(joining());
+  }
+
+  private static Stream<RegisteredDrone> named(List<RegisteredDrone> all) {
+    return all.stream().limit(MAX_NAMED);
+  }
+}

@@ -1,0 +1,472 @@
+package io.orcastrike.core.internal.protocol;
+
+import io.orcastrike.core.config.ProtocolTiming;
+import io.orcastrike.core.internal.load.LoadChange;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.protocol.Message.Order;
+import io.orcastrike.core.internal.protocol.Message.Phase;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * A drone's protocol state for one run, from the announcement until no data is left to send.
+ *
+ * <p>Used by one thread at a time.
+ */
+final class DroneSession {
+  enum State {
+    PREPARING,
+    JOINED,
+    ARMED,
+    RUNNING,
+    /** Its load has ended, its data may still be on the way. */
+    STOPPED,
+    /** The drone is free. */
+    OVER
+  }
+
+  /** A machine that was suspended, or whose clock was set, cannot tell how long it was away. */
+  private static final long MAX_CLOCK_STEP = 5_000_000_000L;
+
+  /** How long after T0 the start skew is measured. After that, clocks have drifted. */
+  private static final long SKEW_WITHIN = 10_000_000_000L;
+
+  /** A drone needs this much notice, in nanoseconds, to apply a change of the load on time. */
+  private static final long IN_TIME = 200_000_000L;
+
+  /** A leader that was silent for this many heartbeats counts as having been unreachable. */
+  private static final int AWAY_BEATS = 3;
+
+  private final String run;
+  private final String name;
+  private final EnvelopeFactory envelopes;
+  private final ProtocolTiming timing;
+  private final Channels channels;
+  private final List<Effect> effects;
+  private final RetransmissionQueue outbox;
+  private final ClockOffset offset = new ClockOffset();
+  private StartSkew skew = new StartSkew(0, 0);
+  private State state = State.PREPARING;
+  private final String leader;
+  private long leaderNumber;
+  private List<String> digest = List.of();
+  private double maxFactor;
+  private Order order = Order.RUN;
+  private int lossesKnown;
+  private int steeringKnown;
+  private int steeringInTime;
+  private int place;
+  private int teamSize;
+  private long t0;
+  private long begunAt;
+  private long repeatAt;
+  private long heartbeatAt;
+  private long answeredAt;
+  private long acknowledgedAt;
+  private long leaseUntil = Long.MIN_VALUE;
+  private long clockGap;
+  private long overAt;
+  private boolean begun;
+  private boolean lapsed;
+  private boolean turnedAway;
+  private boolean needsBundle;
+
+  DroneSession(
+      Header announced,
+      String name,
+      EnvelopeFactory envelopes,
+      ProtocolTiming timing,
+      Channels channels,
+      Codec codec,
+      List<Effect> effects) {
+    this.run = announced.run();
+    this.leader = announced.sender();
+    this.leaderNumber = announced.number();
+    this.name = name;
+    this.envelopes = envelopes;
+    this.timing = timing;
+    this.channels = channels;
+    this.effects = effects;
+    this.outbox = new RetransmissionQueue(codec, timing.heartbeat());
+  }
+
+  String run() {
+    return run;
+  }
+
+  State state() {
+    return state;
+  }
+
+  boolean isOver() {
+    return state == State.OVER;
+  }
+
+  /** Tells whether the drone may leave this run for an older one. */
+  boolean isUncommitted() {
+    return state == State.PREPARING || state == State.JOINED;
+  }
+
+  /** Tells whether the drone must not rejoin, because it already ran or was turned away. */
+  boolean isSpent() {
+    return begun || turnedAway;
+  }
+
+  boolean hasRoom() {
+    return outbox.hasRoom();
+  }
+
+  boolean holdsData() {
+    return !outbox.isEmpty();
+  }
+
+  long offsetNanos() {
+    return offset.nanos();
+  }
+
+  /** Handles the leader's messages in order. Ignores other senders. */
+  void receive(Envelope envelope, ClockReading now) {
+    Header from = envelope.header();
+    if (!from.sender().equals(leader)) {
+      return;
+    }
+    checkClocks(now);
+    switch (envelope.message()) {
+      case Message.Acknowledgement answer -> answered(from, answer, now);
+      case Message.Start start when isNewer(from) -> start(start, now);
+      case Message.LeaderHeartbeat heartbeat when isNewer(from) -> heartbeat(heartbeat, now);
+      default -> {} // stale, or not meant for drones
+    }
+  }
+
+  private boolean isNewer(Header from) {
+    boolean newer = from.number() > leaderNumber;
+    leaderNumber = Math.max(leaderNumber, from.number());
+    return newer;
+  }
+
+  void tick(ClockReading now) {
+    checkClocks(now);
+    switch (state) {
+      case PREPARING -> {
+        if (now.nanos() >= repeatAt) {
+          repeatAt = now.nanos() + timing.heartbeat().toNanos();
+          send(new Message.Preparing(name, needsBundle), now);
+        }
+      }
+      case JOINED -> {
+        if (now.nanos() >= repeatAt) {
+          repeatAt = now.nanos() + timing.heartbeat().toNanos();
+          send(new Message.Join(name, digest, maxFactor), now);
+        }
+        leaveWhenUnanswered(now);
+      }
+      case ARMED -> {
+        if (now.nanos() >= repeatAt) {
+          confirm(now);
+        }
+        if (now.wall() + offset.nanos() > t0 + timing.late().toNanos()) {
+          state = State.JOINED;
+          repeatAt = now.nanos();
+        }
+        leaveWhenUnanswered(now);
+      }
+      case RUNNING -> {
+        sendStatus(now);
+        checkLease(now);
+      }
+      case STOPPED -> {
+        sendStatus(now);
+        leaveWhenUnanswered(now);
+      }
+      case OVER -> {
+        if (holdsData() && now.nanos() - overAt >= timing.keep().toNanos()) {
+          giveUpData(now);
+        } else if (holdsData()) {
+          sendStatus(now);
+        }
+      }
+    }
+  }
+
+  /** Notes whether the leader is to send the test; it is told at once. */
+  void needsBundle(boolean needed, ClockReading now) {
+    if (needed != needsBundle) {
+      needsBundle = needed;
+      repeatAt = now.nanos();
+    }
+  }
+
+  private void sendStatus(ClockReading now) {
+    if (now.nanos() >= heartbeatAt) {
+      heartbeatAt = now.nanos() + timing.heartbeat().toNanos();
+      long elapsed = state == State.RUNNING ? now.nanos() - begunAt : 0;
+      send(
+          new Message.DroneHeartbeat(
+              phase(),
+              outbox.oldest(),
+              outbox.newest(),
+              lossesKnown,
+              steeringKnown,
+              steeringInTime,
+              elapsed),
+          now);
+    }
+    outbox.due(now.nanos()).forEach(message -> send(message, now));
+  }
+
+  private Phase phase() {
+    if (state == State.RUNNING) {
+      return Phase.RUNNING;
+    }
+    return state == State.OVER && !holdsData() ? Phase.RELEASED : Phase.STOPPED;
+  }
+
+  private boolean isClockStepped(ClockReading now) {
+    return Math.abs(now.wall() - now.nanos() - clockGap) > MAX_CLOCK_STEP;
+  }
+
+  /** Discards the clock offset and the lease if the clock has jumped. */
+  private void checkClocks(ClockReading now) {
+    if ((state == State.JOINED || state == State.ARMED) && isClockStepped(now)) {
+      state = State.JOINED;
+      clockGap = now.wall() - now.nanos();
+      leaseUntil = Long.MIN_VALUE;
+      repeatAt = now.nanos();
+      offset.forget();
+    }
+  }
+
+  private void checkLease(ClockReading now) {
+    if (lapsed) {
+      return;
+    }
+    if (outbox.isEmpty()) {
+      acknowledgedAt = now.nanos();
+    }
+    if (now.nanos() >= leaseUntil) {
+      lapse("no answer of the leader for %s s".formatted(timing.lease().toSeconds()));
+    } else if (isClockStepped(now)) {
+      lapse("its machine was suspended or its clock was set");
+    } else if (now.nanos() - acknowledgedAt >= timing.unacknowledged().toNanos()) {
+      lapse(
+          "nothing it sent was acknowledged for %s s"
+              .formatted(timing.unacknowledged().toSeconds()));
+    }
+  }
+
+  /** Aborts the drone's load for the rest of this run. */
+  void lapse(String why) {
+    if (state == State.RUNNING && !lapsed) {
+      lapsed = true;
+      effects.add(new Effect.Abort(why));
+    }
+  }
+
+  void prepared(List<String> canonical, double max, ClockReading now) {
+    if (state == State.PREPARING) {
+      state = State.JOINED;
+      clockGap = now.wall() - now.nanos();
+      digest = PlanDigest.of(canonical);
+      maxFactor = max;
+      repeatAt = now.nanos();
+      answeredAt = now.nanos();
+    }
+  }
+
+  void refused(Message.Refuse refusal, ClockReading now) {
+    send(refusal, now);
+    leave(now);
+  }
+
+  void recorded(MetricsSnapshot snapshot, ClockReading now) {
+    outbox.add(snapshot, null, now.nanos());
+  }
+
+  void ended(MetricsSnapshot snapshot, Message.FinalReport last, ClockReading now) {
+    state = State.STOPPED;
+    heartbeatAt = now.nanos();
+    outbox.add(snapshot, skew.of(last), now.nanos());
+  }
+
+  private void answered(Header from, Message.Acknowledgement answer, ClockReading now) {
+    if (now.nanos() - answeredAt > AWAY_BEATS * timing.heartbeat().toNanos()) {
+      outbox.hurry(now.nanos());
+    }
+    answeredAt = now.nanos();
+    offset.sample(answer.echoedSentAt(), from.sentAt(), now.wall());
+    if (state == State.RUNNING && now.nanos() - begunAt < SKEW_WITHIN) {
+      skew.measured(offset.nanos(), offset.bound(now.wall()));
+    }
+    if (outbox.acknowledge(answer.nextBatch())) {
+      acknowledgedAt = now.nanos();
+    }
+    outbox.missed(answer.nextBatch(), now.nanos() - (now.wall() - answer.echoedSentAt()));
+    switch (answer.view()) {
+      case WELCOME -> renewLease(from, now);
+      case PUT_OUT -> {
+        lapse("the leader gave it up as lost");
+        turnAway(now);
+      }
+      case NOT_NEEDED, REFUSED -> turnAway(now);
+    }
+  }
+
+  private void turnAway(ClockReading now) {
+    if (state == State.JOINED || state == State.ARMED) {
+      turnedAway = true;
+      leave(now);
+    }
+  }
+
+  /** Renews the lease from the time the message was sent, not received. */
+  private void renewLease(Header from, ClockReading now) {
+    long until = now.nanos() + timing.lease().toNanos() - age(from, now);
+    if (until > leaseUntil && !lapsed) {
+      leaseUntil = until;
+      if (state == State.RUNNING) {
+        effects.add(new Effect.Lease(until));
+      }
+    }
+  }
+
+  /** Returns how long ago a message was sent, at most. */
+  private long age(Header from, ClockReading now) {
+    long age = now.wall() + offset.nanos() - from.sentAt() + offset.bound(now.wall());
+    return Math.max(0, age);
+  }
+
+  private void start(Message.Start start, ClockReading now) {
+    boolean waiting = state == State.JOINED || state == State.ARMED;
+    int listed =
+        start.team().stream().map(TeamMember::process).toList().indexOf(envelopes.process());
+    if (!waiting || listed < 0 || !offset.isKnown()) {
+      return; // without the leader's clock nobody can tell when T0 is
+    }
+    if (start.t0() <= now.wall() + offset.nanos()) {
+      // Too late for this start; tell the leader at once that we are ready for the next.
+      state = State.JOINED;
+      repeatAt = now.nanos();
+    } else {
+      state = State.ARMED;
+      place = listed;
+      teamSize = start.team().size();
+      t0 = start.t0();
+      confirm(now);
+    }
+  }
+
+  private void confirm(ClockReading now) {
+    repeatAt = now.nanos() + timing.repeat().toNanos();
+    send(new Message.Confirm(t0), now);
+  }
+
+  private void heartbeat(Message.LeaderHeartbeat heartbeat, ClockReading now) {
+    if (heartbeat.order() == Order.RELEASE) {
+      outbox.clear();
+      if (state == State.RUNNING) {
+        effects.add(new Effect.Abort(""));
+      }
+      leave(now);
+      // Sent last: it means that the drone has cleaned up.
+      sendRelease(now);
+      return;
+    }
+    if (state == State.OVER && !holdsData()) {
+      sendRelease(now);
+    }
+    if (state == State.ARMED && heartbeat.go() != null && heartbeat.go() == t0) {
+      begin(now);
+    }
+    if (state == State.RUNNING) {
+      learn(heartbeat, now);
+      if (heartbeat.order().compareTo(order) > 0) {
+        order = heartbeat.order();
+        effects.add(order == Order.STOP ? new Effect.Stop() : new Effect.Abort(""));
+      }
+    }
+  }
+
+  /** Applies new losses and load changes. The leader's lists are append-only. */
+  private void learn(Message.LeaderHeartbeat heartbeat, ClockReading now) {
+    if (heartbeat.losses().stream().anyMatch(loss -> loss.drone() == place)) {
+      lapse("the leader gave it up as lost");
+      return;
+    }
+    steer(heartbeat.steering(), now); // first, to take over only load a lost drone cannot have run
+    for (; lossesKnown < heartbeat.losses().size(); lossesKnown++) {
+      effects.add(new Effect.TakeOver(heartbeat.losses().get(lossesKnown)));
+    }
+  }
+
+  private void steer(List<LoadChange> announced, ClockReading now) {
+    for (; steeringKnown < announced.size(); steeringKnown++) {
+      LoadChange change = announced.get(steeringKnown);
+      if (steeringInTime == steeringKnown && now.nanos() - begunAt + IN_TIME < change.instant()) {
+        steeringInTime++;
+      }
+      effects.add(new Effect.ChangeLoad(change));
+      if (maxFactor > 0 && change.factor() > maxFactor) {
+        // The leader normally enforces the limit; this guards against one that does not.
+        lapse(
+            String.format(
+                Locale.ROOT,
+                "its load was to go at %s times the plan's rate, its --max-rate permits %.3g times",
+                change.factor(),
+                maxFactor));
+      }
+    }
+  }
+
+  private void sendRelease(ClockReading now) {
+    send(
+        new Message.DroneHeartbeat(
+            Phase.RELEASED, 0, 0, lossesKnown, steeringKnown, steeringInTime, 0),
+        now);
+  }
+
+  private void begin(ClockReading now) {
+    long startsIn = t0 - (now.wall() + offset.nanos());
+    if (startsIn >= -timing.late().toNanos() && now.nanos() < leaseUntil) {
+      state = State.RUNNING;
+      begun = true;
+      heartbeatAt = now.nanos();
+      acknowledgedAt = now.nanos();
+      begunAt = now.nanos() + startsIn;
+      skew = new StartSkew(offset.nanos(), offset.bound(now.wall()));
+      effects.add(new Effect.Begin(place, teamSize, begunAt, leaseUntil));
+    }
+  }
+
+  private void leaveWhenUnanswered(ClockReading now) {
+    if (now.nanos() - answeredAt >= timing.unanswered().toNanos()) {
+      leave(now);
+    }
+  }
+
+  /** Frees the drone; data that is not acknowledged is kept for a while. */
+  void leave(ClockReading now) {
+    if (state != State.OVER) {
+      state = State.OVER;
+      overAt = now.nanos();
+      effects.add(new Effect.Release());
+    }
+  }
+
+  /** Requests that unacknowledged batches be saved to a file. */
+  void giveUpData(ClockReading now) {
+    if (holdsData()) {
+      effects.add(
+          new Effect.SaveUnsent(outbox.held().stream().map(held -> wrap(held, now)).toList()));
+      outbox.clear();
+    }
+  }
+
+  private void send(Message message, ClockReading now) {
+    effects.add(new Effect.Send(channels.leader(run), wrap(message, now)));
+  }
+
+  private Envelope wrap(Message message, ClockReading now) {
+    return envelopes.wrap(message, run, leader, now);
+  }
+}

@@ -1,0 +1,80 @@
+package io.orcastrike.core.internal.protocol;
+
+import io.orcastrike.core.internal.load.LoadChange;
+import java.util.List;
+
+/** An action that a state machine requests. Journal writes are synced before anything is sent. */
+public sealed interface Effect {
+
+  /** What only a leader does. */
+  sealed interface OfLeader extends Effect {}
+
+  /** What only a drone does. */
+  sealed interface OfDrone extends Effect {}
+
+  /** Send to a channel. */
+  record Send(String channel, Envelope envelope) implements Effect {}
+
+  /** Leader: write to the journal. */
+  record Log(Envelope envelope) implements OfLeader {}
+
+  /** Leader: add a batch to the results. */
+  record Merge(int drone, Message.Batch batch) implements OfLeader {}
+
+  /** Leader: the team is complete and starts. */
+  record Go(List<TeamMember> team, long t0) implements OfLeader {}
+
+  /** Leader: a drone of the team is lost. */
+  record Lost(Loss loss, String reason) implements OfLeader {}
+
+  /** Leader: send the test itself to the drones that wait for it. */
+  record SendBundle() implements OfLeader {}
+
+  /** Leader: nothing more is to be done. */
+  record Over() implements OfLeader {}
+
+  /** Drone: load the test and prepare it; then say prepared or refused. */
+  record Prepare(String run, Message.Announcement announce) implements OfDrone {}
+
+  /**
+   * Drone: begin at T0.
+   *
+   * @param t0 in monotonic nanoseconds of the drone
+   * @param leaseUntil when the current lease expires
+   */
+  record Begin(int number, int of, long t0, long leaseUntil) implements OfDrone {}
+
+  /** Drone: start nothing more. */
+  record Stop() implements OfDrone {}
+
+  /**
+   * Drone: stop starting iterations and interrupt running ones.
+   *
+   * @param failure the drone's own reason; empty if the leader ordered the abort
+   */
+  record Abort(String failure) implements OfDrone {}
+
+  /**
+   * Drone: iterations may be started until then.
+   *
+   * @param until in monotonic nanoseconds of the drone
+   */
+  record Lease(long until) implements OfDrone {}
+
+  /** Drone: another drone of the team is lost. */
+  record TakeOver(Loss loss) implements OfDrone {}
+
+  /** Drone: the load changes. */
+  record ChangeLoad(LoadChange change) implements OfDrone {}
+
+  /** Drone: save unacknowledged batches to a file. */
+  record SaveUnsent(List<Envelope> held) implements OfDrone {
+    /** Copies what is held. */
+    public SaveUnsent {
+      held = List.copyOf(held);
+    }
+  }
+
+  /** Drone: clean up where that was not done; the drone is free. */
+  record Release() implements OfDrone {}
+}

@@ -1,0 +1,55 @@
+package io.orcastrike.core.internal.protocol;
+
+import io.orcastrike.core.config.LossPolicy;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.result.Interval;
+import java.util.Map;
+
+/**
+ * What a leader writes into the files of its run. Instants are seconds from T0.
+ *
+ * <p>Immutable.
+ */
+public sealed interface JournalEntry {
+  /** The first entry: the run's settings. */
+  record RunStarted(
+      String run,
+      Map<String, String> tags,
+      String note,
+      long maxLagNanos,
+      LossPolicy losses,
+      Message.Announcement announce)
+      implements JournalEntry {
+    /** Copies the tags. */
+    public RunStarted {
+      tags = Map.copyOf(tags);
+    }
+  }
+
+  /** What the leader decided, or a drone sent. */
+  record LoggedMessage(Envelope envelope) implements JournalEntry {}
+
+  /** A command by which somebody steered the run, or tried to. */
+  record Steered(long second, String command, String by, boolean accepted, String text)
+      implements JournalEntry {}
+
+  /**
+   * What a drone recorded in an interval.
+   *
+   * @param drone its index in the team
+   * @param number of the last batch in it
+   * @param part the snapshot, or a part of it
+   * @param closes whether it is the last part, which has the drone's stats
+   */
+  record DroneMetrics(
+      TeamMember member, int drone, long number, MetricsSnapshot part, boolean closes)
+      implements JournalEntry {}
+
+  /**
+   * What all drones together did in an interval.
+   *
+   * @param team how many drones the team has
+   * @param lost how many of them were lost by then
+   */
+  record SwarmMetrics(Interval interval, int team, int lost) implements JournalEntry {}
+}

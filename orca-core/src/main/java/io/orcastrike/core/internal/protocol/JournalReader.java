@@ -1,0 +1,117 @@
+package io.orcastrike.core.internal.protocol;
+
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.result.DroneInterval;
+import io.orcastrike.result.DroneIntervalBuilder;
+import io.orcastrike.result.RecordedInterval;
+import io.orcastrike.result.SwarmInterval;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the recorded intervals from a run's folder, even while the run is in progress.
+ *
+ * <p>Used by one thread at a time.
+ */
+public final class JournalReader implements AutoCloseable {
+  /** The file's name. */
+  public static final String NAME = "journal-intervals";
+
+  private final Path file;
+  private final FileChannel channel;
+  private final Codec codec = new Codec();
+
+  private JournalReader(Path file, FileChannel channel) {
+    this.file = file;
+    this.channel = channel;
+  }
+
+  /** Tells whether a folder contains an interval journal. */
+  public static boolean isIn(Path folder) {
+    return Files.exists(folder.resolve(NAME));
+  }
+
+  /**
+   * Opens the interval journal in a run's folder, at its beginning.
+   *
+   * @throws IOException if there is none
+   */
+  public static JournalReader open(Path folder) throws IOException {
+    Path file = folder.resolve(NAME);
+    return new JournalReader(file, FileChannel.open(file, StandardOpenOption.READ));
+  }
+
+  /**
+   * Returns the next interval, or null if there is none yet.
+   *
+   * @throws IOException if the entry is unreadable or not an interval
+   */
+  public @Nullable RecordedInterval next() throws IOException {
+    long position = channel.position();
+    byte[] entry = JournalFile.read(channel);
+    if (entry == null) {
+      channel.position(position); // perhaps it is being written
+      return null;
+    }
+    try {
+      return interval(codec.decodeEntry(entry));
+    } catch (CodecException e) {
+      throw new IOException("a record must hold intervals of this version: " + file, e);
+    }
+  }
+
+  /**
+   * Checks that no unread data remains. Call only for a finished run.
+   *
+   * @throws IOException if data remains
+   */
+  public void checkEnd() throws IOException {
+    if (channel.position() < channel.size()) {
+      throw new IOException(
+          String.format(
+              Locale.ROOT,
+              "a run's record must be whole, is damaged after %,d of %,d bytes: %s; take it from a"
+                  + " copy of the run's folder",
+              channel.position(),
+              channel.size(),
+              file));
+    }
+  }
+
+  private RecordedInterval interval(JournalEntry entry) throws CodecException {
+    return switch (entry) {
+      case JournalEntry.DroneMetrics of -> interval(of);
+      case JournalEntry.SwarmMetrics of -> new SwarmInterval(of.interval(), of.team(), of.lost());
+      default -> throw new CodecException("no interval: " + entry.getClass().getSimpleName());
+    };
+  }
+
+  private static DroneInterval interval(JournalEntry.DroneMetrics of) {
+    MetricsSnapshot part = of.part();
+    MetricsSnapshot.DroneStats generator = part.drone();
+    return DroneIntervalBuilder.builder()
+        .drone(of.drone())
+        .name(of.member().name())
+        .process(of.member().process())
+        .number(of.number())
+        .fromSecond(part.from())
+        .toSecond(part.to())
+        .series(part.series())
+        .totals(part.totals())
+        .closes(of.closes())
+        .stats(
+            new DroneInterval.Stats(
+                generator.lag(), generator.probe(), generator.health(), generator.inFlight()))
+        .build();
+  }
+
+  @Override
+  public void close() throws IOException {
+    channel.close();
+  }
+}

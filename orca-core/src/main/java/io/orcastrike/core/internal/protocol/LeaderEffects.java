@@ -1,0 +1,82 @@
+package io.orcastrike.core.internal.protocol;
+
+import io.orcastrike.core.internal.protocol.Message.Membership;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the effects of the leader's state machine.
+ *
+ * <p>Used by one thread at a time.
+ */
+final class LeaderEffects {
+  private final LeaderSettings role;
+  private final EnvelopeFactory envelopes;
+  private final List<Effect> effects = new ArrayList<>();
+
+  LeaderEffects(LeaderSettings role) {
+    this.role = role;
+    this.envelopes = new EnvelopeFactory(role.process());
+  }
+
+  void add(Effect effect) {
+    effects.add(effect);
+  }
+
+  void log(Message message, ClockReading now) {
+    add(new Effect.Log(wrap(message, now)));
+  }
+
+  /** Journals a decision and sends it to the team. */
+  void decide(Message decision, ClockReading now) {
+    log(decision, now);
+    sendToTeam(decision, now);
+  }
+
+  void announce(ClockReading now) {
+    send(role.channels().announce(), role.announce(), now);
+  }
+
+  void sendToTeam(Message message, ClockReading now) {
+    send(role.channels().heartbeat(role.run()), message, now);
+  }
+
+  void sendTo(String process, Message message, ClockReading now) {
+    send(role.channels().drone(role.run(), process), message, now);
+  }
+
+  /**
+   * Answers a drone.
+   *
+   * @param peer its registry entry, or null
+   * @param isOutside whether the team started without it
+   */
+  void answer(Header to, @Nullable RegisteredDrone peer, boolean isOutside, ClockReading now) {
+    Membership view = peer == null ? Membership.WELCOME : peer.view();
+    // A drone is surplus only once the team starts: until then the team may be re-formed.
+    if (view == Membership.WELCOME && isOutside) {
+      view = Membership.NOT_NEEDED;
+    }
+    String why = peer == null ? "" : Objects.requireNonNullElse(peer.refusal, "");
+    long next = peer == null ? 1 : peer.nextBatch;
+    sendTo(
+        to.sender(), new Message.Acknowledgement(view, why, to.number(), to.sentAt(), next), now);
+  }
+
+  private void send(String channel, Message message, ClockReading now) {
+    add(new Effect.Send(channel, wrap(message, now)));
+  }
+
+  private Envelope wrap(Message message, ClockReading now) {
+    return envelopes.wrap(message, role.run(), role.process(), now);
+  }
+
+  /** Returns the collected effects in order and clears them. */
+  List<Effect> taken() {
+    List<Effect> taken = List.copyOf(effects);
+    effects.clear();
+    return taken;
+  }
+}

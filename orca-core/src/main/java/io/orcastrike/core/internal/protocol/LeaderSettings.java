@@ -1,0 +1,35 @@
+package io.orcastrike.core.internal.protocol;
+
+import io.orcastrike.core.config.LossPolicy;
+import io.orcastrike.core.config.ProtocolTiming;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+
+/**
+ * The leader's settings for a run.
+ *
+ * <p>Immutable.
+ *
+ * @param run its id
+ * @param process the leader's process id
+ * @param announce what is announced
+ * @param canonical the plan, line by line
+ * @param everyone how many drones exist, so that the run is given up once too many have refused; 0:
+ *     unknown
+ * @param losses what is done about lost drones
+ */
+@RecordBuilder
+public record LeaderSettings(
+    String run,
+    String process,
+    Message.Announcement announce,
+    List<String> canonical,
+    int everyone,
+    LossPolicy losses,
+    ProtocolTiming timing,
+    Channels channels) {
+  /** Copies the plan. */
+  public LeaderSettings {
+    canonical = List.copyOf(canonical);
+  }
+}

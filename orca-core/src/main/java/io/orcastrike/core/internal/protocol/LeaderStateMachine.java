@@ -1,0 +1,479 @@
+package io.orcastrike.core.internal.protocol;
+
+import io.orcastrike.core.config.ProtocolTiming;
+import io.orcastrike.core.internal.load.LoadChange;
+import io.orcastrike.core.internal.protocol.Message.Order;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The leader's side of the protocol, driven by messages and clock ticks.
+ *
+ * <p>Used by one thread at a time.
+ */
+public final class LeaderStateMachine {
+  /** The state of the run. */
+  public enum State {
+    /** Waiting for a quorum. */
+    ANNOUNCING,
+    /** The team is chosen, not all have confirmed. */
+    STARTING,
+    /** The team is running. */
+    RUNNING,
+    /** All data has arrived or been given up on. */
+    RELEASING,
+    /** Nothing more is to be done. */
+    OVER
+  }
+
+  /** The delay before resending a bundle, which can take seconds to arrive. */
+  private static final long BUNDLE_AGAIN = 5_000_000_000L;
+
+  /** The limit up to which the lead of T0 doubles after each start that was not confirmed. */
+  private static final long MAX_GROWN_LEAD = ProtocolTiming.SWARM.startLead().toNanos();
+
+  private final LeaderSettings role;
+  private final ProtocolTiming timing;
+  private final DroneRegistry registry;
+  private final LeaderEffects effects;
+  private final List<String> failures = new ArrayList<>();
+  private final List<Loss> losses = new ArrayList<>();
+  private final LoadChanges steering;
+  private Team team = Team.NONE;
+  private State state = State.ANNOUNCING;
+  private Order order = Order.RUN;
+  private String reason = "";
+  private boolean going;
+  private long t0;
+  private long startLead;
+  private int missedStarts;
+  private final TransportMonitor ownHeartbeats = new TransportMonitor();
+  private long repeatAt;
+  private long heartbeatAt;
+  private long bundleAt = Long.MAX_VALUE;
+  private long bundleSentAt = Long.MIN_VALUE;
+  private final long quorumBy;
+  private final long clockGap;
+  private long abortedAt;
+  private long releaseBy;
+
+  /** Creates the leader of a run. */
+  public LeaderStateMachine(LeaderSettings role, ClockReading now) {
+    this.role = role;
+    this.timing = role.timing();
+    this.registry = new DroneRegistry(role.canonical(), timing.joinCounts());
+    this.effects = new LeaderEffects(role);
+    this.steering = new LoadChanges(timing.steerAhead());
+    this.startLead = timing.startLead().toNanos();
+    this.clockGap = now.wall() - now.nanos();
+    this.quorumBy = now.nanos() + timing.quorumWithin().toNanos();
+    this.repeatAt = now.nanos();
+    this.heartbeatAt = now.nanos();
+  }
+
+  /** Replays a dead leader's journal entry for {@code orca report}. Call in journal order. */
+  public List<Effect> restore(Envelope entry, ClockReading now) {
+    takeUp(entry, now);
+    return effects.taken();
+  }
+
+  private void takeUp(Envelope entry, ClockReading now) {
+    switch (entry.message()) {
+      case Message.Start start -> {
+        team =
+            new Team(start.team().stream().map(member -> registry.restore(member, now)).toList());
+        t0 = start.t0();
+      }
+      case Message.LeaderHeartbeat heartbeat -> {
+        if (heartbeat.go() != null && !going) {
+          going = true;
+          effects.add(new Effect.Go(team.members(), t0));
+        }
+        order = heartbeat.order();
+        reason = heartbeat.reason();
+        steering.restore(heartbeat.steering());
+        for (int i = losses.size(); i < heartbeat.losses().size(); i++) {
+          Loss loss = heartbeat.losses().get(i);
+          losses.add(loss);
+          RegisteredDrone peer = team.at(loss.drone());
+          peer.lost = true;
+          effects.add(new Effect.Lost(loss, "lost before the leader ended"));
+          if (!role.losses().goesOn(losses.size(), team.size())) {
+            failures.add("drone %s was lost before the leader ended".formatted(peer.name));
+          }
+        }
+      }
+      case Message.Batch batch -> takeBatch(entry, batch, false);
+      default -> {} // nothing else is journalled
+    }
+  }
+
+  /** Returns the state of the run. */
+  public State state() {
+    return state;
+  }
+
+  /** Returns why the run cannot begin or go on, where that is so. */
+  public Optional<String> failure() {
+    return failures.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", failures));
+  }
+
+  /** Returns the drones lost so far, in order. */
+  public List<Loss> losses() {
+    return List.copyOf(losses);
+  }
+
+  /** Tells whether a drone would have joined, had the test's {@code prepare} not failed. */
+  public boolean prepareFailed() {
+    return registry.prepareFailed();
+  }
+
+  /** Tells whether all data of a drone has arrived. */
+  public boolean isContiguous(int drone) {
+    return team.at(drone).finished && !team.at(drone).gap;
+  }
+
+  /** Tells whether a drone's heartbeats arrive. */
+  public boolean isHeard(int drone) {
+    return !team.at(drone).isSuspect(timing);
+  }
+
+  /** Gives the team an order, which it keeps until a later one. */
+  public List<Effect> order(Order given, String why, ClockReading now) {
+    command(given, why, steady(now));
+    return effects.taken();
+  }
+
+  private void command(Order given, String why, ClockReading now) {
+    if (given.compareTo(order) > 0 && state != State.OVER) {
+      order = given;
+      reason = why;
+      if (state == State.RUNNING) {
+        abortedAt = now.nanos();
+        effects.decide(heartbeat(), now);
+      } else {
+        fail(why, now);
+      }
+    }
+  }
+
+  /**
+   * Changes the load of the run.
+   *
+   * @throws IllegalArgumentException if too soon, before another, or more than a drone permits
+   * @throws IllegalStateException if the run is not running, a drone is suspect, or load is being
+   *     handed over
+   */
+  public List<Effect> steer(LoadChange change, ClockReading read) {
+    ClockReading now = steady(read);
+    long elapsed = elapsed(now);
+    boolean goes = state == State.RUNNING && order == Order.RUN;
+    boolean moves = !losses.isEmpty() && losses.getLast().instant() > elapsed;
+    team.requireFactor(change.factor());
+    steering.add(change, elapsed, goes, moves || team.hasSuspects(timing));
+    effects.decide(heartbeat(), now);
+    return effects.taken();
+  }
+
+  /** Returns the first instant at which the load can change, in nanoseconds from T0. */
+  public long steerableFrom(ClockReading read) {
+    return steering.next(elapsed(steady(read)));
+  }
+
+  /** Returns the changes of the load so far, in order. */
+  public List<LoadChange> steering() {
+    return steering.all();
+  }
+
+  /** Returns how long the load has lasted. */
+  private long elapsed(ClockReading now) {
+    return team.elapsed(now.wall() - t0, now);
+  }
+
+  /** Ignores wall clock adjustments, which must not move T0 or the drones' leases. */
+  private ClockReading steady(ClockReading now) {
+    return new ClockReading(now.nanos(), now.nanos() + clockGap);
+  }
+
+  /** Does what is due. */
+  public List<Effect> tick(ClockReading read) {
+    ClockReading now = steady(read);
+    switch (state) {
+      case ANNOUNCING -> announce(now);
+      case STARTING -> start(now);
+      case RUNNING -> {
+        heartbeat(now);
+        giveUpInTheEnd(now);
+      }
+      case RELEASING -> {
+        heartbeat(now);
+        overWhenReleased(now);
+      }
+      case OVER -> {}
+    }
+    return effects.taken();
+  }
+
+  /** Handles a drone's message or an echo of this leader's heartbeat. */
+  public List<Effect> receive(Envelope envelope, ClockReading read) {
+    ClockReading now = steady(read);
+    Header from = envelope.header();
+    boolean isMeant = from.run().equals(role.run()) && state != State.OVER;
+    if (isMeant && envelope.message() instanceof Message.LeaderHeartbeat) {
+      hearOwnHeartbeat(from, now);
+    } else if (isMeant) {
+      hear(envelope, now);
+    }
+    return effects.taken();
+  }
+
+  /** Expels a drone that violated the protocol and ignores its further data. */
+  public List<Effect> putOut(Header from, String why, ClockReading read) {
+    RegisteredDrone peer = from.run().equals(role.run()) ? registry.find(from.sender()) : null;
+    if (peer != null && !peer.isDone()) {
+      peer.bar(why);
+      if (state == State.RUNNING && team.contains(peer)) {
+        lose(peer, why, steady(read));
+        releaseWhenFinished(steady(read));
+      }
+    }
+    return effects.taken();
+  }
+
+  private void hear(Envelope envelope, ClockReading now) {
+    Header from = envelope.header();
+    if (envelope.message() instanceof Message.Preparing said && said.needsBundle()) {
+      sendBundleSoon(now);
+    }
+    RegisteredDrone peer = registry.hear(envelope, state == State.ANNOUNCING, now);
+    if (peer == null) {
+      effects.answer(from, null, going, now);
+      return;
+    }
+    // Batches are ordered separately; one that overtakes a heartbeat must not make it stale.
+    boolean news = !(envelope.message() instanceof Message.Batch) && peer.isNews(from);
+    if (envelope.message() instanceof Message.Batch batch) {
+      takeBatch(envelope, batch, true);
+      loseTheBroken(peer, batch, now);
+    } else if (news && envelope.message() instanceof Message.Confirm confirm) {
+      peer.confirm(confirm.t0());
+    } else if (news && envelope.message() instanceof Message.DroneHeartbeat heartbeat) {
+      takeHeartbeat(peer, heartbeat, now);
+    }
+    if (news && (!going || envelope.message() instanceof Message.DroneHeartbeat)) {
+      peer.seenAt = now.nanos();
+      peer.beatsWithoutSign = 0;
+    }
+    effects.answer(from, peer, going && !team.contains(peer), now);
+    switch (state) {
+      case ANNOUNCING -> {
+        formTeam(now);
+        giveUpWhenHopeless(now);
+      }
+      case STARTING -> goWhenConfirmed(now);
+      case RUNNING -> releaseWhenFinished(now);
+      case RELEASING, OVER -> {}
+    }
+  }
+
+  /** Schedules one send for all drones that ask at about the same time, and throttles repeats. */
+  private void sendBundleSoon(ClockReading now) {
+    long soonest = now.nanos() + timing.repeat().toNanos();
+    long again = bundleSentAt == Long.MIN_VALUE ? soonest : bundleSentAt + BUNDLE_AGAIN;
+    bundleAt = Math.min(bundleAt, Math.max(soonest, again));
+  }
+
+  private void announce(ClockReading now) {
+    if (now.nanos() >= bundleAt) {
+      bundleAt = Long.MAX_VALUE;
+      bundleSentAt = now.nanos();
+      effects.add(new Effect.SendBundle());
+    }
+    if (now.nanos() >= quorumBy) {
+      fail(registry.outOfTime(role.announce().min(), missedStarts, now), now);
+    } else if (now.nanos() >= repeatAt) {
+      repeatAt = now.nanos() + timing.heartbeat().toNanos();
+      effects.announce(now);
+    }
+  }
+
+  private void formTeam(ClockReading now) {
+    List<RegisteredDrone> ready = registry.ready(now);
+    if (ready.size() >= role.announce().min()) {
+      team = new Team(ready.subList(0, Math.min(ready.size(), role.announce().max())));
+      t0 = now.wall() + startLead;
+      state = State.STARTING;
+      repeatAt = now.nanos() + timing.repeat().toNanos();
+      effects.decide(new Message.Start(team.members(), t0), now);
+    }
+  }
+
+  private boolean isLate(ClockReading now) {
+    return now.wall() >= t0 - timing.confirmBy().toNanos();
+  }
+
+  private void start(ClockReading now) {
+    if (isLate(now)) {
+      // Leave out silent drones until they are heard from again, and re-form the team.
+      team.unconfirmed(t0).forEach(peer -> registry.leaveOut(peer, now));
+      missedStarts++;
+      // A slow machine would miss the same short lead every time.
+      startLead = Math.max(startLead, Math.min(2 * startLead, MAX_GROWN_LEAD));
+      team = Team.NONE;
+      state = State.ANNOUNCING;
+      announce(now);
+    } else if (now.nanos() >= repeatAt) {
+      repeatAt = now.nanos() + timing.repeat().toNanos();
+      // Resend only to unconfirmed drones: broadcasting a large team's list is too costly.
+      Message.Start message = new Message.Start(team.members(), t0);
+      team.unconfirmed(t0).forEach(peer -> effects.sendTo(peer.process, message, now));
+    }
+  }
+
+  private void goWhenConfirmed(ClockReading now) {
+    if (!isLate(now) && team.unconfirmed(t0).isEmpty()) {
+      state = State.RUNNING;
+      going = true;
+      ownHeartbeats.begin(now);
+      effects.log(heartbeat(), now);
+      effects.add(new Effect.Go(team.members(), t0));
+      heartbeatAt = now.nanos();
+      heartbeat(now);
+    }
+  }
+
+  private void heartbeat(ClockReading now) {
+    if (now.nanos() >= heartbeatAt) {
+      boolean started = now.wall() >= t0;
+      heartbeatAt = now.nanos() + (started ? timing.heartbeat() : timing.goRepeat()).toNanos();
+      effects.sendToTeam(heartbeat(), now);
+    }
+  }
+
+  private Message.LeaderHeartbeat heartbeat() {
+    return new Message.LeaderHeartbeat(order, reason, going ? t0 : null, losses, steering.all());
+  }
+
+  /**
+   * Measures a drone's silence in echoed leader heartbeats, not seconds, so that a transport outage
+   * does not mark drones as lost.
+   */
+  private void hearOwnHeartbeat(Header from, ClockReading now) {
+    boolean isNew = from.sender().equals(role.process()) && ownHeartbeats.hear(from, now);
+    if (isNew && state == State.RUNNING && from.sentAt() >= t0) {
+      for (RegisteredDrone peer : team.undone()) {
+        if (++peer.beatsWithoutSign > timing.lostAfterHeartbeats()) {
+          lose(peer, "no sign of life for %s s".formatted(seconds(now.nanos() - peer.seenAt)), now);
+        }
+      }
+      releaseWhenFinished(now);
+    }
+  }
+
+  /**
+   * Gives up on the team if the transport is down too long, or if drones do not finish in time
+   * after an abort.
+   */
+  private void giveUpInTheEnd(ClockReading now) {
+    long away = ownHeartbeats.away(now);
+    long limit = timing.unacknowledged().toNanos();
+    if (away >= timing.maxOutage().toNanos()) {
+      giveUpTeam("the transport has been down for %s s".formatted(seconds(away)), now);
+    } else if (order == Order.ABORT && now.nanos() - abortedAt >= limit) {
+      giveUpTeam("it did not end within %s s of the abort".formatted(seconds(limit)), now);
+    }
+  }
+
+  private void giveUpTeam(String why, ClockReading now) {
+    team.undone().forEach(peer -> lose(peer, why, now));
+    releaseWhenFinished(now);
+  }
+
+  private void lose(RegisteredDrone peer, String why, ClockReading now) {
+    // By then the lost drone has surely stopped.
+    long instant = elapsed(now) + timing.lease().plus(timing.late()).toNanos();
+    Loss loss = team.lose(peer, instant, role.losses());
+    losses.add(loss);
+    effects.add(new Effect.Lost(loss, why));
+    if (role.losses().goesOn(losses.size(), team.size())) {
+      effects.decide(heartbeat(), now);
+    } else {
+      failures.add("drone %s was lost: %s".formatted(peer.name, why));
+      if (order.compareTo(Order.ABORT) >= 0) {
+        effects.decide(heartbeat(), now);
+      }
+      command(Order.ABORT, failures.getLast(), now);
+    }
+  }
+
+  private static long seconds(long nanos) {
+    return nanos / 1_000_000_000L;
+  }
+
+  private void giveUpWhenHopeless(ClockReading now) {
+    if (state == State.ANNOUNCING && registry.isHopeless(role.everyone(), role.announce().min())) {
+      fail(registry.describe(role.announce().min(), now), now);
+    }
+  }
+
+  private void takeHeartbeat(
+      RegisteredDrone peer, Message.DroneHeartbeat heartbeat, ClockReading now) {
+    peer.heard(heartbeat, steering.all().size());
+    if (heartbeat.phase() == Message.Phase.RELEASED) {
+      peer.released = true;
+      if (state == State.RUNNING && team.contains(peer) && !peer.isDone()) {
+        lose(peer, "it left the run before all its data had arrived", now);
+      }
+    }
+  }
+
+  private void takeBatch(Envelope envelope, Message.Batch batch, boolean isNew) {
+    Optional<Effect.Merge> merge = team.take(registry.find(envelope.header().sender()), batch);
+    if (isNew && merge.isPresent()) {
+      effects.add(new Effect.Log(envelope));
+    }
+    merge.ifPresent(effects::add);
+  }
+
+  /** Marks a drone as lost if its final report shows that it failed early. */
+  private void loseTheBroken(RegisteredDrone peer, Message.Batch batch, ClockReading now) {
+    Message.FinalReport last = batch.last();
+    boolean goes = state == State.RUNNING && order == Order.RUN;
+    if (last != null && !last.failure().isEmpty() && goes && peer.finished && !peer.lost) {
+      lose(peer, last.failure(), now);
+    }
+  }
+
+  private void releaseWhenFinished(ClockReading now) {
+    if (state == State.RUNNING && team.undone().isEmpty()) {
+      release(now);
+    }
+  }
+
+  /** Releases the team. The order is repeated until all confirm or time runs out. */
+  private void release(ClockReading now) {
+    state = State.RELEASING;
+    order = Order.RELEASE;
+    releaseBy = now.nanos() + timing.releaseWithin().toNanos();
+    effects.log(heartbeat(), now);
+    heartbeatAt = now.nanos();
+    heartbeat(now);
+    overWhenReleased(now);
+  }
+
+  private void overWhenReleased(ClockReading now) {
+    if (now.nanos() >= releaseBy || team.isReleased()) {
+      state = State.OVER;
+      effects.add(new Effect.Over());
+    }
+  }
+
+  /** Fails a run that never started and releases the drones that joined. */
+  private void fail(String why, ClockReading now) {
+    failures.add(why);
+    reason = why;
+    team = new Team(registry.ready(now));
+    release(now);
+  }
+}

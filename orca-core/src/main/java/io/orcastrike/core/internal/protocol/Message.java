@@ -1,0 +1,263 @@
+package io.orcastrike.core.internal.protocol;
+
+import io.orcastrike.core.config.SteadyLoad;
+import io.orcastrike.core.internal.load.LoadChange;
+import io.orcastrike.core.internal.load.PlanOverrides;
+import io.orcastrike.core.internal.load.ThresholdParser;
+import io.orcastrike.core.internal.metrics.MetricsChecksum;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.result.LockedFile;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A message between leader and drones. Instants are nanoseconds on the leader's wall clock.
+ *
+ * <p>Immutable.
+ */
+public sealed interface Message {
+
+  /**
+   * Leader to all: a run wants drones.
+   *
+   * @param maxDurationMillis when every load ends at the latest; 0: when the plan says
+   * @param steadyRate arrivals per second that are kept instead of the plan's curves; 0: as planned
+   * @param settleMillis the time to reach that rate
+   * @param holdMillis the time to hold it
+   * @param thresholds replacements for the plan's thresholds, as text; empty to keep them
+   */
+  @RecordBuilder
+  record Announcement(
+      String test,
+      List<LockedFile> lock,
+      Map<String, String> parameters,
+      Map<String, String> values,
+      long seed,
+      double scale,
+      long maxDurationMillis,
+      double steadyRate,
+      long settleMillis,
+      long holdMillis,
+      List<String> thresholds,
+      int min,
+      int max,
+      long notAfter)
+      implements Message {
+    /** Copies the collections. */
+    public Announcement {
+      lock = List.copyOf(lock);
+      parameters = Map.copyOf(parameters);
+      values = Map.copyOf(values);
+      thresholds = List.copyOf(thresholds);
+    }
+
+    /**
+     * Returns the run's plan overrides.
+     *
+     * @throws IllegalArgumentException if the announced values are invalid
+     */
+    public PlanOverrides shape() {
+      return new PlanOverrides(
+          seed,
+          scale,
+          maxDurationMillis == 0
+              ? Optional.empty()
+              : Optional.of(Duration.ofMillis(maxDurationMillis)),
+          steadyRate == 0
+              ? Optional.empty()
+              : Optional.of(
+                  new SteadyLoad(
+                      steadyRate, Duration.ofMillis(settleMillis), Duration.ofMillis(holdMillis))),
+          thresholds.stream().map(ThresholdParser::parse).toList());
+    }
+  }
+
+  /** Leader to one drone: acknowledges each message and reports the drone's membership. */
+  record Acknowledgement(
+      Membership view, String reason, long echoedNumber, long echoedSentAt, long nextBatch)
+      implements Message {}
+
+  /** A drone's status in a run. */
+  enum Membership {
+    /** Joined, or in the team. */
+    WELCOME,
+    /** The team is complete without it. */
+    NOT_NEEDED,
+    /** It may not take part; the reason says why. */
+    REFUSED,
+    /** It was given up as lost. */
+    PUT_OUT
+  }
+
+  /** Leader to team: get ready for T0. This does not start the load. */
+  record Start(List<TeamMember> team, long t0) implements Message {
+    /** Copies the team. */
+    public Start {
+      team = List.copyOf(team);
+    }
+  }
+
+  /**
+   * Leader to team, periodically: the current order.
+   *
+   * @param go the confirmed T0, or null if there is none yet
+   * @param losses all losses so far, in order
+   * @param steering all changes of the load, in order
+   */
+  record LeaderHeartbeat(
+      Order order, String reason, @Nullable Long go, List<Loss> losses, List<LoadChange> steering)
+      implements Message {
+    /** Copies the lists. */
+    public LeaderHeartbeat {
+      losses = List.copyOf(losses);
+      steering = List.copyOf(steering);
+    }
+  }
+
+  /** What the team is to do. */
+  enum Order {
+    /** Carry on. */
+    RUN,
+    /** Stop starting iterations and let running ones finish. */
+    STOP,
+    /** Stop starting iterations and interrupt running ones. */
+    ABORT,
+    /** All data has arrived; leave the run. */
+    RELEASE
+  }
+
+  /**
+   * Drone to leader: ready, with this plan.
+   *
+   * @param maxFactor the drone's maximum factor for the plan's rate; 0 for no limit
+   */
+  record Join(String name, List<String> planDigest, double maxFactor) implements Message {
+    /** Copies the digest. */
+    public Join {
+      planDigest = List.copyOf(planDigest);
+    }
+  }
+
+  /**
+   * Drone to leader: reads the test, or prepares it, which may take long.
+   *
+   * @param needsBundle whether it waits for the leader to send the test
+   */
+  record Preparing(String name, boolean needsBundle) implements Message {}
+
+  /**
+   * Drone to leader: will not take part.
+   *
+   * @param prepareFailed whether it would have, had the test's {@code prepare} not failed
+   */
+  record Refuse(String name, String reason, boolean prepareFailed) implements Message {}
+
+  /** Drone to leader: armed for T0. */
+  record Confirm(long t0) implements Message {}
+
+  /**
+   * Drone to leader, each second: a sign of life.
+   *
+   * @param lossesKnown how many losses it has received
+   * @param steeringKnown how many load changes it has received
+   * @param steeringInTime how many of those in a row, from the first, arrived in time
+   * @param elapsedNanos since T0, by its own clock; 0 while it does not run
+   */
+  record DroneHeartbeat(
+      Phase phase,
+      long oldestHeld,
+      long newestHeld,
+      int lossesKnown,
+      int steeringKnown,
+      int steeringInTime,
+      long elapsedNanos)
+      implements Message {}
+
+  /** What a drone of a team is doing. */
+  enum Phase {
+    /** Making load. */
+    RUNNING,
+    /** Its load has ended, its data may still be on the way. */
+    STOPPED,
+    /** Done with the run, with nothing held. */
+    RELEASED
+  }
+
+  /**
+   * Drone to leader: results. Immutable, numbered from 1, repeated until acknowledged.
+   *
+   * @param number of the batch
+   * @param oldestHeld the oldest batch that can still be repeated
+   * @param snapshot what was recorded
+   * @param closes whether this is the last batch of the snapshot's seconds
+   * @param last in the final batch: the totals
+   */
+  record Batch(
+      long number,
+      long oldestHeld,
+      @Nullable MetricsSnapshot snapshot,
+      boolean closes,
+      @Nullable FinalReport last)
+      implements Message {
+    /** Returns how much memory its distributions take, in bytes. */
+    public long unpackedBytes() {
+      return snapshot == null ? 0 : snapshot.unpackedBytes();
+    }
+  }
+
+  /**
+   * A drone's report at the end of its load.
+   *
+   * @param failure the failure that ended the load early, or empty
+   * @param sums how much it recorded, for comparison
+   * @param notReached its iterations that were never due, by workload
+   * @param endless its iterations that did not end although interrupted, by workload
+   * @param results free-form results of the test
+   * @param warnings in plain words
+   * @param asked the parameters its code has asked for
+   * @param startSkewMicros how long after T0 its load began, by the leader's clock
+   * @param startSkewBoundMicros the skew's error bound, in either direction
+   * @param stoppedMicros how long after T0 it stopped starting iterations, by workload
+   * @param loadMicros how long after T0 its last iteration ended
+   */
+  @RecordBuilder
+  record FinalReport(
+      String failure,
+      MetricsChecksum sums,
+      Map<String, Long> notReached,
+      Map<String, Long> endless,
+      Map<String, String> results,
+      List<String> warnings,
+      List<String> asked,
+      long startSkewMicros,
+      long startSkewBoundMicros,
+      Map<String, Long> stoppedMicros,
+      long loadMicros) {
+    /** Copies the collections. */
+    public FinalReport {
+      notReached = Map.copyOf(notReached);
+      endless = Map.copyOf(endless);
+      stoppedMicros = Map.copyOf(stoppedMicros);
+      results = Map.copyOf(results);
+      warnings = List.copyOf(warnings);
+      asked = List.copyOf(asked);
+    }
+
+    /**
+     * Returns a copy corrected to the leader's clock.
+     *
+     * @param laterMicros how much later the load began by the leader's clock than by the drone's
+     * @param boundMicros the error bound
+     */
+    FinalReport skewed(long laterMicros, long boundMicros) {
+      return FinalReportBuilder.builder(this)
+          .startSkewMicros(startSkewMicros + laterMicros)
+          .startSkewBoundMicros(boundMicros)
+          .build();
+    }
+  }
+}

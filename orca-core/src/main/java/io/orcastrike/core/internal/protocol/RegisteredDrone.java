@@ -1,0 +1,79 @@
+package io.orcastrike.core.internal.protocol;
+
+import io.orcastrike.core.config.ProtocolTiming;
+import org.jspecify.annotations.Nullable;
+
+/** What the leader knows of a drone. */
+final class RegisteredDrone {
+  final String process;
+  final String name;
+  final double maxFactor;
+  @Nullable String refusal;
+  long seenAt;
+  long lastNumber;
+  long elapsedNanos;
+  long confirmed;
+  long nextBatch = 1;
+  int beatsWithoutSign;
+  int steeringInTime;
+  boolean gap;
+  boolean finished;
+  boolean released;
+  boolean lost;
+
+  RegisteredDrone(TeamMember member, @Nullable String refusal, long seenAt) {
+    this.process = member.process();
+    this.name = member.name();
+    this.maxFactor = member.maxFactor();
+    this.refusal = refusal;
+    this.seenAt = seenAt;
+  }
+
+  TeamMember member() {
+    return new TeamMember(process, name, maxFactor);
+  }
+
+  /** Tells whether a message is newer than all others that came of this drone, and notes it. */
+  boolean isNews(Header from) {
+    boolean news = from.number() > lastNumber;
+    lastNumber = Math.max(lastNumber, from.number());
+    return news;
+  }
+
+  /** Records a heartbeat. */
+  void heard(Message.DroneHeartbeat heartbeat, int steered) {
+    elapsedNanos = heartbeat.elapsedNanos();
+    steeringInTime = Math.min(steered, heartbeat.steeringInTime());
+  }
+
+  /** Bars the drone after a protocol violation. */
+  void bar(String why) {
+    refusal = why;
+    confirmed = 0;
+    gap = true;
+    finished = true;
+  }
+
+  /** Notes that it is ready for a start, unless it may not take part. */
+  void confirm(long t0) {
+    confirmed = refusal == null ? t0 : 0;
+  }
+
+  /** Tells whether it has been silent long enough to be possibly lost. */
+  boolean isSuspect(ProtocolTiming timing) {
+    return beatsWithoutSign >= timing.suspectAfterHeartbeats();
+  }
+
+  /** Returns its membership, regardless of team selection. */
+  Message.Membership view() {
+    if (lost) {
+      return Message.Membership.PUT_OUT;
+    }
+    return refusal == null ? Message.Membership.WELCOME : Message.Membership.REFUSED;
+  }
+
+  /** Tells whether nothing more is expected of it. */
+  boolean isDone() {
+    return finished || lost;
+  }
+}

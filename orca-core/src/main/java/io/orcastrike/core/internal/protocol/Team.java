@@ -1,0 +1,145 @@
+package io.orcastrike.core.internal.protocol;
+
+import io.orcastrike.core.config.LossPolicy;
+import io.orcastrike.core.config.ProtocolTiming;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The drones chosen for a run, in order, and the state of their batches.
+ *
+ * <p>Used by one thread at a time.
+ */
+final class Team {
+  /** The maximum team size. */
+  static final int MAX_DRONES = 1_000;
+
+  /** The empty team. */
+  static final Team NONE = new Team(List.of());
+
+  private final List<RegisteredDrone> peers;
+
+  Team(List<RegisteredDrone> peers) {
+    this.peers = List.copyOf(peers);
+  }
+
+  List<RegisteredDrone> peers() {
+    return peers;
+  }
+
+  RegisteredDrone at(int place) {
+    return peers.get(place);
+  }
+
+  int size() {
+    return peers.size();
+  }
+
+  List<TeamMember> members() {
+    return peers.stream().map(RegisteredDrone::member).toList();
+  }
+
+  boolean contains(@Nullable RegisteredDrone peer) {
+    return peers.contains(peer);
+  }
+
+  int placeOf(@Nullable RegisteredDrone peer) {
+    return peers.indexOf(peer);
+  }
+
+  /** Returns the members that have not confirmed a start. */
+  List<RegisteredDrone> unconfirmed(long t0) {
+    return peers.stream().filter(peer -> peer.confirmed != t0).toList();
+  }
+
+  /** Returns the members that are neither finished nor lost. */
+  List<RegisteredDrone> undone() {
+    return peers.stream().filter(peer -> !peer.isDone()).toList();
+  }
+
+  /** Tells whether an unfinished member may be lost. */
+  boolean hasSuspects(ProtocolTiming timing) {
+    return peers.stream().anyMatch(peer -> !peer.isDone() && peer.isSuspect(timing));
+  }
+
+  /**
+   * Checks that every drone permits this multiple of the plan's rate.
+   *
+   * @throws IllegalArgumentException naming the first that does not
+   */
+  void requireFactor(double factor) {
+    for (RegisteredDrone peer : peers) {
+      if (!peer.lost && peer.maxFactor > 0 && factor > peer.maxFactor) {
+        throw new IllegalArgumentException(
+            String.format(
+                Locale.ROOT,
+                "the rate must be at most %.3g times the plan's on drone %s (its --max-rate), was"
+                    + " to be %s times",
+                peer.maxFactor,
+                peer.name,
+                factor));
+      }
+    }
+  }
+
+  /** Tells whether all members are released or lost. */
+  boolean isReleased() {
+    return peers.stream().allMatch(peer -> peer.released || peer.lost);
+  }
+
+  /**
+   * Marks a drone as lost. If the policy respreads, others take over its load at the given instant.
+   */
+  Loss lose(RegisteredDrone peer, long instant, LossPolicy policy) {
+    peer.lost = true;
+    boolean respreads = policy.kind() == LossPolicy.Kind.RESPREAD;
+    List<Integer> survivors = respreads ? survivors() : List.of();
+    return new Loss(placeOf(peer), instant, peer.steeringInTime, survivors);
+  }
+
+  /** Returns the indexes of the members that can take on load. */
+  private List<Integer> survivors() {
+    List<Integer> survivors = new ArrayList<>();
+    for (int i = 0; i < peers.size(); i++) {
+      if (!peers.get(i).isDone()) {
+        survivors.add(i);
+      }
+    }
+    return survivors;
+  }
+
+  /**
+   * Returns how long the run has lasted. It also uses the drones' clocks, since the leader's
+   * machine may have been suspended.
+   */
+  long elapsed(long byLeader, ClockReading now) {
+    long elapsed = byLeader;
+    for (RegisteredDrone peer : peers) {
+      if (peer.elapsedNanos > 0) {
+        elapsed = Math.max(elapsed, peer.elapsedNanos + now.nanos() - peer.seenAt);
+      }
+    }
+    return elapsed;
+  }
+
+  /** Accepts each drone's batches once each, in order. */
+  Optional<Effect.Merge> take(@Nullable RegisteredDrone peer, Message.Batch batch) {
+    int place = placeOf(peer);
+    if (place < 0 || peer == null || peer.finished) {
+      return Optional.empty();
+    }
+    if (batch.oldestHeld() > peer.nextBatch) {
+      peer.gap = true;
+      peer.nextBatch = batch.oldestHeld();
+    }
+    if (batch.number() != peer.nextBatch) {
+      return Optional.empty();
+    }
+    peer.nextBatch++;
+    peer.finished = batch.last() != null;
+    return Optional.of(new Effect.Merge(place, batch));
+  }
+}

@@ -1,0 +1,181 @@
+package io.orcastrike.core.internal.recorder;
+
+import io.orcastrike.api.RequirementException;
+import io.orcastrike.api.ResponseDetails;
+import io.orcastrike.core.internal.metrics.TextClipper;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.ErrorKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Extracts the details of an exception. It tolerates exceptions whose own methods throw.
+ *
+ * <p>Immutable.
+ */
+public final class ErrorReader {
+  /** The maximum number of characters of a message, and of a response. */
+  static final int MAX_LENGTH = 1_000;
+
+  /** How much text is masked before clipping. A secret cut in half would not be found. */
+  private static final int MAX_SCANNED = 16 * MAX_LENGTH;
+
+  private static final int MAX_CAUSES = 8;
+
+  /**
+   * Finds an error status in a message, for clients that do not expose it: after a word such as
+   * "HTTP", at the start, or in an assertion that expected a 200.
+   */
+  private static final Pattern STATUS =
+      Pattern.compile(
+          "(?:^|http(?:/[0-9.]+)?|status|code|error|failed|returned|got|unexpected|\\)"
+              + "|\\b2[0-9]{2}\\b\\W{1,4}but:?\\s+was)"
+              + "\\W{0,4}\\b(4[0-5][0-9]|5[01][0-9])(?![\\w%]|\\.[0-9])",
+          Pattern.CASE_INSENSITIVE);
+
+  private final AuthorCode author;
+  private final UnaryOperator<String> mask;
+
+  /**
+   * Creates a reader.
+   *
+   * @param testClass the name of the test's class
+   * @param mask takes secrets out of a text
+   */
+  public ErrorReader(String testClass, UnaryOperator<String> mask) {
+    this.author = new AuthorCode(testClass);
+    this.mask = mask;
+  }
+
+  /** Returns the key by which an error is grouped. */
+  public ErrorKey key(String scenario, String step, Throwable error) {
+    List<Throwable> causes = causes(error);
+    String type = causes.getLast().getClass().getName();
+    return new ErrorKey(scenario, step, type, status(causes), author.place(causes));
+  }
+
+  /** Returns the message of an error, with what its causes add to it. */
+  public String message(Throwable error) {
+    StringBuilder text = new StringBuilder();
+    for (Throwable each : causes(error)) {
+      String message = messageOf(each);
+      if (text.isEmpty()) {
+        text.append(isRepeated(message, each) ? "" : named(each, message));
+      } else if (text.indexOf(message.isEmpty() ? nameOf(each) : message) < 0) {
+        text.append(", caused by ").append(named(each, message));
+      }
+    }
+    return clipped(text.toString());
+  }
+
+  /** Returns the beginning of the response that an error was thrown for; empty: none is known. */
+  public String response(Throwable error) {
+    ResponseDetails details = details(causes(error));
+    return details == null ? "" : clipped(asked(details::responseText, ""));
+  }
+
+  /** Returns a group that contains only this error. */
+  public ErrorGroup group(String scenario, String step, Throwable error) {
+    ErrorKey key = key(scenario, step, error);
+    return new ErrorGroup(key, 1, 0, 0, List.of(message(error)), response(error));
+  }
+
+  /** Tells whether {@code error} is {@code other} or was caused by it. */
+  static boolean isBecauseOf(Throwable other, Throwable error) {
+    return causes(error).contains(other);
+  }
+
+  /** Returns the error itself, then its cause, and so on. */
+  private static List<Throwable> causes(Throwable error) {
+    List<Throwable> causes = new ArrayList<>(2);
+    Throwable next = error;
+    while (next != null && causes.size() < MAX_CAUSES) {
+      causes.add(next);
+      next = causeOf(next);
+    }
+    return causes;
+  }
+
+  private static int status(List<Throwable> causes) {
+    ResponseDetails details = details(causes);
+    if (details != null) {
+      return asked(details::status, 0);
+    }
+    for (Throwable each : causes) {
+      String message = messageOf(each);
+      Matcher status = STATUS.matcher(message.substring(0, Math.min(message.length(), MAX_LENGTH)));
+      if (status.find()) {
+        return Integer.parseInt(status.group(1));
+      }
+    }
+    return 0;
+  }
+
+  private static @Nullable ResponseDetails details(List<Throwable> causes) {
+    for (Throwable each : causes) {
+      if (each instanceof ResponseDetails details) {
+        return details;
+      }
+    }
+    return null;
+  }
+
+  /** Tells whether an exception only wraps another, as one made with nothing but a cause. */
+  private static boolean isRepeated(String message, Throwable error) {
+    Throwable cause = causeOf(error);
+    return cause != null && message.equals(asked(cause::toString, ""));
+  }
+
+  /** Prefixes the exception's name, except for self-explanatory requirement and response errors. */
+  private static String named(Throwable error, String message) {
+    boolean isPlain = error instanceof RequirementException || error instanceof ResponseDetails;
+    return message.isEmpty() || !isPlain
+        ? nameOf(error) + (message.isEmpty() ? "" : ": " + message)
+        : message;
+  }
+
+  private static String nameOf(Throwable error) {
+    String name = error.getClass().getSimpleName();
+    return name.isEmpty() ? error.getClass().getName() : name;
+  }
+
+  private static String messageOf(Throwable error) {
+    try {
+      String message = error.getMessage();
+      return message == null ? "" : message;
+    } catch (RuntimeException | Error e) {
+      return "(its message cannot be had: " + e.getClass().getSimpleName() + ")";
+    }
+  }
+
+  private static @Nullable Throwable causeOf(Throwable error) {
+    try {
+      return error.getCause();
+    } catch (RuntimeException | Error e) {
+      return null;
+    }
+  }
+
+  private static <T> T asked(Supplier<T> question, T otherwise) {
+    try {
+      return question.get();
+    } catch (RuntimeException | Error e) {
+      return otherwise;
+    }
+  }
+
+  /** Returns a text with its secrets masked. */
+  public String withoutSecrets(String text) {
+    return mask.apply(text);
+  }
+
+  private String clipped(String text) {
+    String begin = text.length() > MAX_SCANNED ? text.substring(0, MAX_SCANNED) : text;
+    return TextClipper.text(withoutSecrets(begin), MAX_LENGTH);
+  }
+}

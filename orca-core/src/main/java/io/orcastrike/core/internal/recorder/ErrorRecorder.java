@@ -1,0 +1,116 @@
+package io.orcastrike.core.internal.recorder;
+
+import io.orcastrike.core.internal.metrics.ErrorSamples;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.TextClipper;
+import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.SlowIteration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Counts a drone's errors in up to 100 groups per run; the rest go under "other". Each sample and
+ * response appears in only one snapshot.
+ *
+ * <p>Safe for use by many threads.
+ */
+public final class ErrorRecorder {
+  /** The maximum number of groups of a drone, and of a run. */
+  public static final int MAX_GROUPS = 100;
+
+  private final ReentrantLock lock = new ReentrantLock();
+  private final ErrorReader reader;
+  private final Map<ErrorKey, Group> groups = new LinkedHashMap<>();
+  private long others;
+
+  /** An error group, with the details not yet sent in a snapshot. */
+  private static final class Group {
+    private final List<String> samples = new ArrayList<>();
+    private final List<String> newSamples = new ArrayList<>();
+    private String newResponse = "";
+    private long count;
+  }
+
+  ErrorRecorder(ErrorReader reader) {
+    this.reader = reader;
+  }
+
+  /**
+   * Counts an error.
+   *
+   * @param trace the trace id, or an empty string
+   */
+  void add(String scenario, String step, Throwable error, String trace) {
+    ErrorKey key = reader.key(scenario, step, error);
+    String message = reader.message(error);
+    boolean isFirst = count(key, message, trace);
+    // Called once, outside the lock: it is test code and may be slow.
+    String response = isFirst ? reader.response(error) : "";
+    if (!response.isEmpty()) {
+      lock.lock();
+      try {
+        groups.computeIfAbsent(key, unused -> new Group()).newResponse = response;
+      } finally {
+        lock.unlock();
+      }
+    }
+  }
+
+  /** Returns whether the error is the first of a group. */
+  private boolean count(ErrorKey key, String message, String trace) {
+    lock.lock();
+    try {
+      Group group = groups.get(key);
+      boolean isFirst = group == null;
+      if (group == null) {
+        if (groups.size() == MAX_GROUPS) {
+          others++;
+          return false;
+        }
+        group = new Group();
+        groups.put(key, group);
+      }
+      group.count++;
+      if (ErrorSamples.isNew(message, group.samples)) {
+        group.samples.add(message);
+        group.newSamples.add(trace.isEmpty() ? message : traced(message, trace));
+      }
+      return isFirst;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private static String traced(String message, String trace) {
+    return "%s (trace %s)"
+        .formatted(message, TextClipper.text(trace, SlowIteration.MAX_TEXT_LENGTH));
+  }
+
+  List<MetricsSnapshot.Failures> cut() {
+    List<MetricsSnapshot.Failures> failures = new ArrayList<>();
+    lock.lock();
+    try {
+      groups.forEach(
+          (key, group) -> {
+            if (group.count > 0 || !group.newResponse.isEmpty()) {
+              failures.add(
+                  new MetricsSnapshot.Failures(
+                      key, group.count, group.newSamples, group.newResponse));
+            }
+            group.count = 0;
+            group.newSamples.clear();
+            group.newResponse = "";
+          });
+      if (others > 0) {
+        failures.add(new MetricsSnapshot.Failures(ErrorKey.OTHER, others, List.of(), ""));
+        others = 0;
+      }
+    } finally {
+      lock.unlock();
+    }
+    return failures;
+  }
+}

@@ -1,0 +1,304 @@
+package io.orcastrike.core.internal.recorder;
+
+import io.orcastrike.core.internal.metrics.DroneStatsBuilder;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
+import io.orcastrike.core.internal.metrics.NameLimit;
+import io.orcastrike.core.internal.metrics.Shortage;
+import io.orcastrike.core.internal.metrics.StepNameLimit;
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAccumulator;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.UnaryOperator;
+
+/**
+ * Records one drone's metrics for a run and produces snapshots.
+ *
+ * <p>Safe for use by many threads; {@link #cut} by one.
+ */
+public final class MetricsRecorder {
+  /**
+   * A drone's limit on distinct names, separately for steps, checks, counters and distributions.
+   */
+  public static final int MAX_NAMES = 400;
+
+  private static final long SECOND = 1_000_000_000L;
+
+  private final long t0;
+  private final StepNameLimit stepNames;
+  private final NameLimit checkNames;
+  private final NameLimit counterNames;
+  private final NameLimit valueNames;
+  private final Map<SeriesKey, SeriesRecorder> cells = new ConcurrentHashMap<>();
+  private final Map<String, WorkloadRecorder> workloads = new ConcurrentHashMap<>();
+  private final Map<CheckKey, CheckCell> checks = new ConcurrentHashMap<>();
+  private final Map<String, LongAdder> counters = new ConcurrentHashMap<>();
+  private final Map<String, SeriesRecorder> values = new ConcurrentHashMap<>();
+  private final Map<ScenarioKey, SlowIterationRecorder> slow = new ConcurrentHashMap<>();
+  private final Map<ScenarioKey, LongAccumulator> longest = new ConcurrentHashMap<>();
+  private final UnfinishedRecorder unfinished = new UnfinishedRecorder();
+  private final ErrorReader reader;
+  private final ErrorRecorder errors;
+  private final LongAdder excess = new LongAdder();
+  private final Map<Shortage, LongAdder> lacked = new ConcurrentHashMap<>();
+  private final SeriesRecorder lag = ownCell("lag");
+  private final SeriesRecorder probe = ownCell("probe");
+  private int from;
+
+  private record ScenarioKey(String workload, String scenario) {}
+
+  private record CheckKey(String scenario, String name) {}
+
+  private record CheckCell(LongAdder passed, LongAdder failed) {}
+
+  /**
+   * Creates a recorder for code without a test class.
+   *
+   * @param mask masks secrets in error details
+   */
+  public MetricsRecorder(long t0, Set<String> reserved, UnaryOperator<String> mask) {
+    this(t0, reserved, new ErrorReader("", mask));
+  }
+
+  /**
+   * Creates a recorder.
+   *
+   * @param t0 the start of the run, in nanoseconds of its clock
+   * @param reserved names that are always kept: those of thresholds
+   * @param errors reads what the test throws
+   */
+  public MetricsRecorder(long t0, Set<String> reserved, ErrorReader errors) {
+    this.t0 = t0;
+    this.reader = errors;
+    this.errors = new ErrorRecorder(errors);
+    this.stepNames = new StepNameLimit(MAX_NAMES, reserved);
+    this.checkNames = new NameLimit(MAX_NAMES, reserved);
+    this.counterNames = new NameLimit(MAX_NAMES, reserved);
+    this.valueNames = new NameLimit(MAX_NAMES, reserved);
+  }
+
+  /** Returns the second of the run that contains an instant, or 0 before the start. */
+  static int second(long t0, long nanos) {
+    return (int) Math.max(0, (nanos - t0) / SECOND);
+  }
+
+  int second(long nanos) {
+    return second(t0, nanos);
+  }
+
+  /** Returns the recorder for a workload. */
+  public WorkloadRecorder workload(String name) {
+    return workloads.computeIfAbsent(name, key -> new WorkloadRecorder(key, t0));
+  }
+
+  /** Returns a recorder for a scenario. Callers should cache it. */
+  public ScenarioRecorder scenario(String workload, String scenario) {
+    ScenarioKey key = new ScenarioKey(workload, scenario);
+    return new ScenarioRecorder(
+        this,
+        workload,
+        scenario,
+        slow.computeIfAbsent(key, unused -> new SlowIterationRecorder()),
+        longest.computeIfAbsent(key, unused -> new LongAccumulator(Math::max, -1)));
+  }
+
+  /** Records the start delay caused by the drone. */
+  public void lag(long startNanos, long lagNanos) {
+    lag.record(second(startNanos), 0, lagNanos / 1_000, 0);
+  }
+
+  /** Records by how much the probe woke late, in the second in which it was due. */
+  public void probe(long dueNanos, long lateNanos) {
+    probe.record(second(dueNanos), 0, lateNanos / 1_000, 0);
+  }
+
+  /** Counts iterations that started early because a load change arrived late. */
+  public void excess(long amount) {
+    excess.add(amount);
+  }
+
+  /** Records an iteration that failed because of a resource shortage on this drone. */
+  public void lacked(Shortage shortage) {
+    lacked.computeIfAbsent(shortage, key -> new LongAdder()).increment();
+  }
+
+  /** Adds to a custom counter. */
+  public void count(String name, long amount) {
+    LongAdder counter = counters.get(name);
+    if (counter == null) {
+      counter = counters.computeIfAbsent(counterNames.admit(name), key -> new LongAdder());
+    }
+    counter.add(amount);
+  }
+
+  /** Records a value in a custom distribution. */
+  public void value(String name, long nowNanos, long value) {
+    SeriesRecorder cell = values.get(name);
+    if (cell == null) {
+      cell = values.computeIfAbsent(valueNames.admit(name), MetricsRecorder::ownCell);
+    }
+    cell.record(second(nowNanos), 0, value, 0);
+  }
+
+  /**
+   * Takes what was recorded since the last cut.
+   *
+   * @param to the second after the last of the snapshot
+   */
+  public MetricsSnapshot cut(int to, DroneHealth health, long inFlight, long oldestMicros) {
+    return cut(to, false, health, inFlight, oldestMicros);
+  }
+
+  /** Takes everything that is left, whatever its second: the last snapshot. */
+  public MetricsSnapshot cutAll(int to, DroneHealth health) {
+    return cut(to, true, health, 0, 0);
+  }
+
+  private MetricsSnapshot cut(
+      int to, boolean all, DroneHealth health, long inFlight, long oldestMicros) {
+    int second = all ? Integer.MAX_VALUE : to;
+    List<MetricsSnapshot.WorkloadCounts> loads = new ArrayList<>();
+    for (WorkloadRecorder workload : workloads.values()) {
+      loads.add(workload.cut(false, to, all));
+      loads.add(workload.cut(true, to, all));
+    }
+    List<SeriesStats> series = new ArrayList<>();
+    for (SeriesRecorder cell : cells.values()) {
+      SeriesStats part = cell.cut(second);
+      if (part.count() > 0) {
+        series.add(part);
+      }
+    }
+    MetricsSnapshot snapshot =
+        MetricsSnapshotBuilder.builder()
+            .from(from)
+            .to(to)
+            .workloads(loads)
+            .series(series)
+            .longest(cutLongest())
+            .unfinished(unfinished.cut())
+            .checks(cutChecks())
+            .counters(cutCounters())
+            .distributions(cutValues(second))
+            .errors(errors.cut())
+            .slowest(slow.values().stream().flatMap(log -> log.cut().stream()).toList())
+            .drone(
+                DroneStatsBuilder.builder()
+                    .lag(lag.cut(second).service())
+                    .probe(probe.cut(second).service())
+                    .health(health)
+                    .inFlight(inFlight)
+                    .oldestMicros(oldestMicros)
+                    .excess(excess.sum())
+                    .shortages(shortages())
+                    .namesOverflowed(stepNames.overflowed())
+                    .build())
+            .build();
+    from = to;
+    return snapshot;
+  }
+
+  private List<MetricsSnapshot.LongestSuccess> cutLongest() {
+    List<MetricsSnapshot.LongestSuccess> result = new ArrayList<>();
+    longest.forEach(
+        (key, max) -> {
+          long micros = max.getThenReset();
+          if (micros >= 0) {
+            result.add(new MetricsSnapshot.LongestSuccess(key.workload, key.scenario, micros));
+          }
+        });
+    return result;
+  }
+
+  UnfinishedRecorder unfinished() {
+    return unfinished;
+  }
+
+  private Map<Shortage, Long> shortages() {
+    Map<Shortage, Long> shortages = new EnumMap<>(Shortage.class);
+    lacked.forEach((shortage, times) -> shortages.put(shortage, times.sum()));
+    return shortages;
+  }
+
+  SeriesRecorder cell(SeriesKey key) {
+    return cells.computeIfAbsent(key, SeriesRecorder::new);
+  }
+
+  StepNameLimit stepNames() {
+    return stepNames;
+  }
+
+  void check(String scenario, String name, boolean passed) {
+    CheckCell cell =
+        checks.computeIfAbsent(
+            new CheckKey(scenario, checkNames.admit(name)),
+            key -> new CheckCell(new LongAdder(), new LongAdder()));
+    (passed ? cell.passed : cell.failed).increment();
+  }
+
+  /** Returns the microseconds from the start of the run to an instant. */
+  long micros(long nanos) {
+    return Math.max(0, (nanos - t0) / 1_000);
+  }
+
+  void error(String scenario, String step, Throwable error, String trace) {
+    errors.add(scenario, step.isEmpty() ? "" : stepNames.admit(step), error, trace);
+  }
+
+  String withoutSecrets(String text) {
+    return reader.withoutSecrets(text);
+  }
+
+  private List<CheckResult> cutChecks() {
+    List<CheckResult> result = new ArrayList<>();
+    checks.forEach(
+        (key, cell) -> {
+          long passed = cell.passed.sumThenReset();
+          long failed = cell.failed.sumThenReset();
+          if (passed + failed > 0) {
+            result.add(new CheckResult(key.scenario, key.name, passed, failed));
+          }
+        });
+    return result;
+  }
+
+  private List<MetricsSnapshot.Counter> cutCounters() {
+    List<MetricsSnapshot.Counter> result = new ArrayList<>();
+    counters.forEach(
+        (name, adder) -> {
+          long amount = adder.sumThenReset();
+          if (amount != 0) {
+            result.add(new MetricsSnapshot.Counter(name, amount));
+          }
+        });
+    return result;
+  }
+
+  private List<MetricsSnapshot.CustomDistribution> cutValues(int second) {
+    List<MetricsSnapshot.CustomDistribution> result = new ArrayList<>();
+    values.forEach(
+        (name, cell) -> {
+          Distribution distribution = cell.cut(second).service();
+          if (!distribution.isEmpty()) {
+            result.add(new MetricsSnapshot.CustomDistribution(name, distribution));
+          }
+        });
+    return result;
+  }
+
+  /** Creates a recorder for values that are not a series of the test. */
+  private static SeriesRecorder ownCell(String name) {
+    return new SeriesRecorder(
+        new SeriesKey("", "", name, io.orcastrike.result.Outcome.SUCCEEDED, false));
+  }
+}

@@ -1,0 +1,56 @@
+package io.orcastrike.core.internal.recorder;
+
+import io.orcastrike.result.SlowIteration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Keeps a scenario's slowest iterations on one drone. Most iterations cost only one read of the
+ * cutoff response time.
+ *
+ * <p>Safe for use by many threads.
+ */
+final class SlowIterationRecorder {
+  private final ReentrantLock lock = new ReentrantLock();
+  private final TreeSet<SlowIteration> slowest = new TreeSet<>(SlowIteration.ORDER);
+  private final List<SlowIteration> fresh = new ArrayList<>();
+  private volatile long floorMicros = -1;
+
+  /** Tells whether an iteration is among the slowest. */
+  boolean admits(long responseMicros) {
+    return responseMicros > floorMicros;
+  }
+
+  void add(SlowIteration iteration) {
+    lock.lock();
+    try {
+      if (!admits(iteration.responseMicros())) {
+        return; // slower iterations were recorded meanwhile
+      }
+      slowest.add(iteration);
+      fresh.add(iteration);
+      if (slowest.size() > SlowIteration.MAX_OF_A_SCENARIO) {
+        fresh.remove(slowest.pollLast());
+      }
+      if (slowest.size() == SlowIteration.MAX_OF_A_SCENARIO) {
+        floorMicros = slowest.last().responseMicros();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Returns the slowest iterations added since the last call. */
+  List<SlowIteration> cut() {
+    lock.lock();
+    try {
+      List<SlowIteration> cut = List.copyOf(fresh);
+      fresh.clear();
+      return cut;
+    } finally {
+      lock.unlock();
+    }
+  }
+}

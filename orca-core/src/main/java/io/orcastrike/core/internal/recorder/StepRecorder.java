@@ -1,0 +1,280 @@
+package io.orcastrike.core.internal.recorder;
+
+import io.orcastrike.core.internal.metrics.TextClipper;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.SlowIteration;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records an iteration's steps in case it turns out to be slow. If there are many, it keeps the
+ * longest.
+ *
+ * <p>Written by the iteration's thread without a lock, since nearly all of it is discarded. Steps
+ * of other threads are stored separately. A thread that cuts off the iteration reads concurrently,
+ * and sees at least what was there when the last step began or ended.
+ */
+public final class StepRecorder {
+  private static final int FEW = 4;
+  private static final VarHandle OPEN;
+
+  static {
+    try {
+      OPEN = MethodHandles.lookup().findVarHandle(StepRecorder.class, "open", Mark.class);
+    } catch (ReflectiveOperationException e) {
+      throw new ExceptionInInitializerError(e);
+    }
+  }
+
+  /** The last step that has not ended; written last, so that it publishes all else. */
+  @SuppressWarnings("unused") // via OPEN
+  private @Nullable Mark open;
+
+  private final SlowestSteps own = new SlowestSteps();
+  private @Nullable Thread owner;
+  private volatile @Nullable ConcurrentSteps others;
+  private String trace = "";
+
+  /** A step that began. */
+  public static final class Mark {
+    private final String name;
+    private final @Nullable Mark around;
+    private final long begin;
+    private long tookNanos;
+    private Outcome outcome = Outcome.INTERRUPTED;
+    private String trace = "";
+
+    private Mark(String name, @Nullable Mark around, long begin) {
+      this.name = name;
+      this.around = around;
+      this.begin = begin;
+    }
+
+    /** Returns the step's name. */
+    public String name() {
+      return name;
+    }
+
+    /** Returns when the step began, in nanoseconds of the run's clock. */
+    public long begin() {
+      return begin;
+    }
+
+    private static Mark timed(String name, long endNanos, long tookNanos) {
+      Mark mark = new Mark(name, null, endNanos - tookNanos);
+      mark.tookNanos = tookNanos;
+      mark.outcome = Outcome.SUCCEEDED;
+      return mark;
+    }
+  }
+
+  /** Keeps the longest steps. */
+  private static final class SlowestSteps {
+    private @Nullable Mark[] marks = new Mark[FEW];
+    private int kept;
+    private long all;
+
+    /** A lower bound on the kept durations, which lets most steps skip the comparison. */
+    private long floorNanos = -1;
+
+    void add(Mark mark) {
+      all++;
+      if (kept == SlowIteration.MAX_STEPS) {
+        addInstead(mark);
+        return;
+      }
+      if (kept == marks.length) {
+        marks = Arrays.copyOf(marks, SlowIteration.MAX_STEPS);
+      }
+      marks[kept++] = mark;
+    }
+
+    /** Replaces the shortest step if the new one is longer. */
+    private void addInstead(Mark mark) {
+      if (mark.tookNanos <= floorNanos) {
+        return;
+      }
+      int shortest = 0;
+      for (int i = 1; i < kept; i++) {
+        shortest = took(i) < took(shortest) ? i : shortest;
+      }
+      floorNanos = took(shortest);
+      if (mark.tookNanos > floorNanos) {
+        marks[shortest] = mark;
+      }
+    }
+
+    private long took(int place) {
+      Mark mark = marks[place];
+      return mark == null ? 0 : mark.tookNanos;
+    }
+
+    Stream<Mark> stream() {
+      return Arrays.stream(marks).filter(Objects::nonNull);
+    }
+  }
+
+  /** The steps that other threads run for the iteration. */
+  private static final class ConcurrentSteps {
+    /** Each thread's innermost open step. */
+    private final Map<Thread, Mark> open = new HashMap<>();
+
+    private final SlowestSteps ended = new SlowestSteps();
+
+    synchronized @Nullable Mark open() {
+      return open.get(Thread.currentThread());
+    }
+
+    synchronized void open(@Nullable Mark mark) {
+      open.compute(Thread.currentThread(), (thread, before) -> mark);
+    }
+
+    synchronized void add(Mark mark) {
+      ended.add(mark);
+    }
+  }
+
+  /** Marks the calling thread as the iteration's own. */
+  public void own() {
+    owner = Thread.currentThread();
+  }
+
+  /** Notes that a step begins, within the one that the thread has open. */
+  public Mark begin(String name, long nanos) {
+    Mark mark = new Mark(name, open(), nanos);
+    open(mark);
+    return mark;
+  }
+
+  /**
+   * Notes that a step ends, the one that the thread began last.
+   *
+   * @return the id of its trace, or an empty string
+   */
+  public String end(Mark mark, Outcome outcome, long nanos) {
+    mark.tookNanos = nanos - mark.begin;
+    mark.outcome = outcome;
+    add(mark);
+    open(mark.around);
+    return mark.trace;
+  }
+
+  /** Notes a step that was timed elsewhere. */
+  public void timed(String name, long endNanos, long tookNanos) {
+    add(Mark.timed(name, endNanos, tookNanos));
+  }
+
+  private @Nullable Mark open() {
+    return isOwner() ? open : others().open();
+  }
+
+  private void open(@Nullable Mark mark) {
+    if (isOwner()) {
+      OPEN.setRelease(this, mark);
+    } else {
+      others().open(mark);
+    }
+  }
+
+  private void add(Mark mark) {
+    if (isOwner()) {
+      own.add(mark);
+    } else {
+      others().add(mark);
+    }
+  }
+
+  private boolean isOwner() {
+    return Thread.currentThread().equals(owner);
+  }
+
+  private ConcurrentSteps others() {
+    ConcurrentSteps known = others;
+    return known == null ? firstOthers() : known;
+  }
+
+  private synchronized ConcurrentSteps firstOthers() {
+    others = others == null ? new ConcurrentSteps() : others;
+    return others;
+  }
+
+  /** Sets the trace id of the thread's open step, or else of the iteration. */
+  public void trace(String id) {
+    Mark mark = open();
+    if (mark == null) {
+      trace = id;
+    } else {
+      mark.trace = id;
+    }
+  }
+
+  /** Returns the current trace id, or an empty string. */
+  public String trace() {
+    Mark mark = (Mark) OPEN.getAcquire(this);
+    return mark == null ? trace : mark.trace;
+  }
+
+  /** Returns the innermost open step of the iteration's own thread. */
+  public Optional<Mark> current() {
+    return Optional.ofNullable((Mark) OPEN.getAcquire(this));
+  }
+
+  /** Returns the iteration's steps. Open steps are timed up to now. */
+  RecordedSteps recorded(Outcome outcome, long start, long now) {
+    List<Mark> running = new ArrayList<>();
+    for (Mark mark = (Mark) OPEN.getAcquire(this); mark != null; mark = mark.around) {
+      running.add(mark);
+    }
+    ConcurrentSteps beside = others();
+    synchronized (beside) {
+      for (Mark last : beside.open.values()) {
+        for (Mark mark = last; mark != null; mark = mark.around) {
+          running.add(mark);
+        }
+      }
+      List<SlowIteration.Step> longest =
+          Stream.concat(
+                  running.stream().map(mark -> step(mark, outcome, now - mark.begin, start)),
+                  Stream.concat(own.stream(), beside.ended.stream())
+                      .filter(mark -> !running.contains(mark)) // may just have ended
+                      .map(mark -> step(mark, mark.outcome, mark.tookNanos, start)))
+              .sorted(Comparator.comparingLong(SlowIteration.Step::tookMicros).reversed())
+              .limit(SlowIteration.MAX_STEPS)
+              .sorted(Comparator.comparingLong(SlowIteration.Step::beganMicros))
+              .toList();
+      long all = running.size() + own.all + beside.ended.all;
+      return new RecordedSteps(clipped(trace), longest, Math.max(0, all - longest.size()));
+    }
+  }
+
+  /**
+   * What an iteration did.
+   *
+   * @param trace of the iteration, outside of steps
+   * @param more how many steps were omitted
+   */
+  record RecordedSteps(String trace, List<SlowIteration.Step> steps, long more) {}
+
+  private static SlowIteration.Step step(Mark mark, Outcome outcome, long tookNanos, long start) {
+    return new SlowIteration.Step(
+        clipped(mark.name),
+        outcome,
+        (mark.begin - start) / 1_000,
+        Math.max(0, tookNanos / 1_000),
+        clipped(mark.trace));
+  }
+
+  private static String clipped(String text) {
+    return TextClipper.text(text, SlowIteration.MAX_TEXT_LENGTH);
+  }
+}

@@ -1,7 +1,0 @@
-/**
- * The leader of a run: forms a team, merges what it sends, reaches the verdict and feeds the sinks.
- */
-@NullMarked
-package io.orcastrike.core.leader;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The drones' metric snapshots, and their aggregation at the leader. */
-@NullMarked
-package io.orcastrike.core.metrics;
-
-import org.jspecify.annotations.NullMarked;

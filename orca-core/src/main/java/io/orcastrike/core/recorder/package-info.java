@@ -1,5 +1,0 @@
-/** Records what iterations measure, on the drone. */
-@NullMarked
-package io.orcastrike.core.recorder;
-
-import org.jspecify.annotations.NullMarked;

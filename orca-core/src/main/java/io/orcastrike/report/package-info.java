@@ -1,5 +1,0 @@
-/** The results of a run as plain immutable data, for sinks and embedding programs. */
-@NullMarked
-package io.orcastrike.report;
-
-import org.jspecify.annotations.NullMarked;

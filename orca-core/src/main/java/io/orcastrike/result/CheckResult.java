@@ -1,0 +1,13 @@
+package io.orcastrike.result;
+
+/**
+ * The pass and fail counts of a check, excluding warm-up.
+ *
+ * <p>Immutable.
+ *
+ * @param scenario the scenario that contains the check
+ * @param name the check's name
+ * @param passed how often it passed
+ * @param failed how often it did not
+ */
+public record CheckResult(String scenario, String name, long passed, long failed) {}

@@ -1,0 +1,171 @@
+package io.orcastrike.result;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.HistogramIterationValue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A distribution of non-negative integers, such as microseconds, with three significant digits. All
+ * latencies use this type. Adding two distributions is exact: the result is identical to recording
+ * all values in one.
+ *
+ * <p>Immutable.
+ */
+public final class Distribution {
+  /** No values. */
+  public static final Distribution EMPTY = new Distribution(DistributionBuilder.histogram());
+
+  private static final int MIN_BYTES = 64 << 10;
+
+  private final long count;
+  private final @Nullable Histogram histogram;
+  private final byte @Nullable [] packed;
+
+  /** The histogram must not change afterwards. */
+  Distribution(Histogram histogram) {
+    this.count = histogram.getTotalCount();
+    this.histogram = histogram;
+    this.packed = null;
+  }
+
+  private Distribution(long count, byte[] packed) {
+    this.count = count;
+    this.histogram = null;
+    this.packed = packed;
+  }
+
+  /**
+   * Decodes the output of {@link #encoded()}. Safe on hostile input: all sizes are checked first.
+   *
+   * @throws IllegalArgumentException if the bytes are not a valid distribution
+   */
+  public static Distribution decode(byte[] encoded) {
+    return new Distribution(DistributionCodec.decode(encoded));
+  }
+
+  /** Returns how many values there are. */
+  public long count() {
+    return count;
+  }
+
+  /** Tells whether there are no values. */
+  public boolean isEmpty() {
+    return count() == 0;
+  }
+
+  /**
+   * Returns the value at a percentile, to three significant digits; 0 when empty.
+   *
+   * @param percent above 0, at most 100
+   */
+  public long percentile(double percent) {
+    return isEmpty() ? 0 : histogram().getValueAtPercentile(percent);
+  }
+
+  /** Returns the fraction of values, 0 to 1, at or below the given value; 0 when empty. */
+  public double shareAtOrBelow(long value) {
+    return isEmpty() ? 0 : histogram().getPercentileAtOrBelowValue(value) / 100;
+  }
+
+  /** Returns the smallest value, exact to three digits; 0 when empty. */
+  public long min() {
+    return isEmpty() ? 0 : histogram().getMinValue();
+  }
+
+  /** Returns the largest value, exact to three digits; 0 when empty. */
+  public long max() {
+    return isEmpty() ? 0 : histogram().getMaxValue();
+  }
+
+  /** Returns the mean; 0 when empty. */
+  public double mean() {
+    double sum = 0;
+    Histogram values = histogram();
+    // Avoid the library's mean: it uses an iterator shared by all callers.
+    for (HistogramIterationValue value : values.recordedValues()) {
+      sum +=
+          (double) values.medianEquivalentValue(value.getValueIteratedTo())
+              * value.getCountAtValueIteratedTo();
+    }
+    return isEmpty() ? 0 : sum / count();
+  }
+
+  /** Returns how many values are at least as large as the given one, to three digits. */
+  public long countFrom(long value) {
+    long lowest = value <= 0 ? 0 : histogram().lowestEquivalentValue(value);
+    return lowest == 0 ? count : count - Math.round(shareAtOrBelow(lowest - 1) * count);
+  }
+
+  /** Returns the distribution of the values of both. */
+  public Distribution plus(Distribution other) {
+    if (isEmpty()) {
+      return other;
+    }
+    return other.isEmpty() ? this : new DistributionBuilder().add(this).add(other).build();
+  }
+
+  /** Returns the buckets that hold values, in rising order. */
+  public List<Bucket> buckets() {
+    List<Bucket> buckets = new ArrayList<>();
+    histogram()
+        .recordedValues()
+        .forEach(
+            value ->
+                buckets.add(
+                    new Bucket(value.getValueIteratedTo(), value.getCountAtValueIteratedTo())));
+    return buckets;
+  }
+
+  /** Returns this as bytes, in HdrHistogram's compressed V2 format. */
+  public byte[] encoded() {
+    return packed == null ? DistributionCodec.encode(histogram()) : packed.clone();
+  }
+
+  /**
+   * Returns a compact copy, which takes hundreds of bytes instead of tens of thousands. It is
+   * decoded on every access, except for its count.
+   */
+  public Distribution packed() {
+    return packed != null || isEmpty() ? this : new Distribution(count, encoded());
+  }
+
+  /**
+   * Returns the unpacked size in bytes. The minimum is the size needed for latencies of a few
+   * seconds, in microseconds, because merged distributions soon grow that large.
+   */
+  public int unpackedBytes() {
+    return Math.max(MIN_BYTES, histogram().getEstimatedFootprintInBytes());
+  }
+
+  Histogram histogram() {
+    return histogram == null ? DistributionCodec.decode(requireNonNull(packed)) : histogram;
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Distribution that && histogram().equals(that.histogram());
+  }
+
+  @Override
+  public int hashCode() {
+    return histogram().hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return "%s values, p50 %s, p99 %s, max %s"
+        .formatted(count(), percentile(50), percentile(99), max());
+  }
+
+  /**
+   * Values that are equal to three digits.
+   *
+   * @param upTo the largest value of the bucket
+   * @param count how many values it holds
+   */
+  public record Bucket(long upTo, long count) {}
+}

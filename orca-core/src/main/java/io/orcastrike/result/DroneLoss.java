@@ -1,0 +1,12 @@
+package io.orcastrike.result;
+
+/**
+ * A drone that was lost during a run.
+ *
+ * <p>Immutable.
+ *
+ * @param drone its name
+ * @param second the second of the run from which its load was taken over or abandoned
+ * @param reason in plain words
+ */
+public record DroneLoss(String drone, long second, String reason) {}

@@ -1,0 +1,11 @@
+package io.orcastrike.result;
+
+/** How an iteration or a step ended. */
+public enum Outcome {
+  /** Its code returned. */
+  SUCCEEDED,
+  /** Its code threw, a requirement failed, or it was stuck when the grace period ended. */
+  FAILED,
+  /** It was still making progress when the grace period ended, or the load was aborted. */
+  INTERRUPTED
+}

@@ -1,0 +1,48 @@
+package io.orcastrike.result;
+
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The counts and distributions of a series.
+ *
+ * <p>Immutable.
+ *
+ * @param key which series
+ * @param response microseconds from due to end, pauses taken out; empty for steps
+ * @param service microseconds from actual start to end, pauses taken out
+ * @param pausedMicros the time spent in pauses, summed over all
+ */
+public record SeriesStats(
+    SeriesKey key, Distribution response, Distribution service, long pausedMicros) {
+
+  /**
+   * Returns the successful steps with the highest 99th percentile, slowest first. Returns scenarios
+   * if there are no steps. Sub-steps and warm-up are excluded.
+   *
+   * @param max how many at most
+   */
+  public static List<SeriesStats> slowest(List<SeriesStats> all, int max) {
+    List<SeriesStats> succeeded =
+        all.stream()
+            .filter(series -> series.key.outcome() == Outcome.SUCCEEDED && !series.key.warmUp())
+            .filter(series -> series.count() > 0 && !series.key.isPart())
+            .toList();
+    boolean steps = succeeded.stream().anyMatch(series -> !series.key.isIteration());
+    return succeeded.stream()
+        .filter(series -> series.key.isIteration() != steps)
+        .sorted(Comparator.comparingLong((SeriesStats series) -> -series.judged().percentile(99)))
+        .limit(max)
+        .toList();
+  }
+
+  /** Returns how many ended. */
+  public long count() {
+    return service.count();
+  }
+
+  /** Returns the times that latency thresholds use: response for iterations, service for steps. */
+  public Distribution judged() {
+    return key.isIteration() ? response : service;
+  }
+}

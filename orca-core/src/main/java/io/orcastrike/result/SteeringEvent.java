@@ -1,0 +1,15 @@
+package io.orcastrike.result;
+
+/**
+ * A steering command that a run accepted or refused.
+ *
+ * <p>Immutable.
+ *
+ * @param second of the run at which it came
+ * @param command the command, such as {@code pause} or {@code rate 1.5}
+ * @param by its sender, such as {@code terminal} or {@code live page}
+ * @param accepted whether the run accepted it
+ * @param text when it takes effect, or why it was refused
+ */
+public record SteeringEvent(
+    long second, String command, String by, boolean accepted, String text) {}

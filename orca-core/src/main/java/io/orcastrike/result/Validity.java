@@ -1,0 +1,63 @@
+package io.orcastrike.result;
+
+/** How closely the drones generated the planned load. All reports use this wording. */
+public enum Validity {
+  /** All load was generated on time. */
+  AS_PLANNED("load made as planned"),
+  /**
+   * All load was generated, but some timings include drone delays. The report's warnings list them.
+   */
+  LATE("load made, partly late"),
+  /** All load was generated, but too late to decide a threshold. */
+  UNDECIDED("too late to decide"),
+  /** The load was lower or higher than planned. */
+  NOT_AS_PLANNED("load not made as planned"),
+  /** Not all data of the drones has arrived. */
+  INCOMPLETE("data is missing"),
+  /** The run ended early. */
+  PARTIAL("only a part of the run"),
+  /** No load was generated. */
+  NO_LOAD("no load");
+
+  private final String text;
+
+  Validity(String text) {
+    this.text = text;
+  }
+
+  /** Returns the validity of a run. */
+  public static Validity of(RunReport report) {
+    return switch (report.verdict()) {
+      case USAGE, NO_QUORUM, NOT_PREPARED -> NO_LOAD;
+      case INTERNAL_ERROR, NOT_COMPLETED, INTERRUPTED, TERMINATED ->
+          report.series().isEmpty() ? NO_LOAD : PARTIAL;
+      case INVALID -> report.invalid().isEmpty() && !isDecided(report) ? UNDECIDED : NOT_AS_PLANNED;
+      case PASSED, FAILED, INCONCLUSIVE -> {
+        if (!report.invalid().isEmpty()) {
+          yield NOT_AS_PLANNED;
+        }
+        if (!isComplete(report)) {
+          yield INCOMPLETE;
+        }
+        GeneratorDelay delay = GeneratorDelay.of(report.drones());
+        yield delay.warnings(report.series(), report.info().maxLag()).isEmpty() ? AS_PLANNED : LATE;
+      }
+    };
+  }
+
+  private static boolean isComplete(RunReport report) {
+    return report.complete()
+        && report.drones().stream().allMatch(it -> it.state() == DroneResult.State.COMPLETE);
+  }
+
+  private static boolean isDecided(RunReport report) {
+    return report.thresholds().stream()
+        .noneMatch(threshold -> threshold.state() == ThresholdResult.State.UNDECIDED);
+  }
+
+  /** Returns a short description. */
+  @Override
+  public String toString() {
+    return text;
+  }
+}

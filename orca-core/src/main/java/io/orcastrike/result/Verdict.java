@@ -1,0 +1,38 @@
+package io.orcastrike.result;
+
+/** The overall outcome of a run or command, with its process exit code. */
+public enum Verdict {
+  /** The run completed and met every threshold. */
+  PASSED(0),
+  /** Orca itself failed. */
+  INTERNAL_ERROR(1),
+  /** The command, the plan or a parameter was wrong; nothing was run. */
+  USAGE(2),
+  /** No quorum of drones, or a server that is needed was out of reach. */
+  NO_QUORUM(3),
+  /** {@code setUp} or {@code prepare} of the test failed; there was no load. */
+  NOT_PREPARED(4),
+  /** The run ended early: lost drones, a manual abort, endless iterations or System.exit. */
+  NOT_COMPLETED(5),
+  /** The drones did not generate the planned load, or may have affected a threshold's result. */
+  INVALID(98),
+  /** Lost data could change a threshold's result. */
+  INCONCLUSIVE(98),
+  /** A threshold was broken, had no data, or aborted the run; or nothing was measured. */
+  FAILED(99),
+  /** Stopped by an interrupt, with the full result up to then. */
+  INTERRUPTED(130),
+  /** Stopped by a termination signal, with the full result up to then. */
+  TERMINATED(143);
+
+  private final int exitCode;
+
+  Verdict(int exitCode) {
+    this.exitCode = exitCode;
+  }
+
+  /** Returns the exit code of a process that ends with this verdict. */
+  public int exitCode() {
+    return exitCode;
+  }
+}

@@ -1,0 +1,39 @@
+package io.orcastrike.core.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SteeringCommandTest {
+  @Test
+  void readsWhatItWrites() {
+    List<SteeringCommand> all =
+        List.of(
+            new SteeringCommand.Pause(),
+            new SteeringCommand.Resume(),
+            new SteeringCommand.Rate(1.5),
+            new SteeringCommand.Stop(),
+            new SteeringCommand.Abort());
+    for (SteeringCommand command : all) {
+      assertThat(SteeringCommand.parse(command.text())).isEqualTo(command);
+    }
+    assertThat(SteeringCommand.parse("  rate x0.5 ")).isEqualTo(new SteeringCommand.Rate(0.5));
+  }
+
+  @Test
+  void saysWhatACommandIs() {
+    for (String wrong : List.of("", "faster", "pause now", "rate", "rate 1 2")) {
+      assertThatThrownBy(() -> SteeringCommand.parse(wrong))
+          .hasMessageContaining(
+              "must be pause, resume, rate FACTOR, stop or abort, was \"" + wrong);
+    }
+    assertThatThrownBy(() -> SteeringCommand.parse("rate much"))
+        .hasMessageContaining("a number such as 1.5, times the plan's, was \"much\"");
+    for (String wrong : List.of("0", "-1", "101", "NaN", "Infinity")) {
+      assertThatThrownBy(() -> SteeringCommand.parse("rate " + wrong))
+          .hasMessageContaining("from 0.01 to 100 times the plan's, was ");
+    }
+  }
+}

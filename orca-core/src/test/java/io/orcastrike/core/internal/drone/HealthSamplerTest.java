@@ -1,0 +1,27 @@
+package io.orcastrike.core.internal.drone;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.result.DroneHealth;
+import org.junit.jupiter.api.Test;
+
+class HealthSamplerTest {
+
+  @Test
+  void givesSharesOfATimeAlsoWhereNonePassed() {
+    long now = System.nanoTime();
+    HealthSampler health = new HealthSampler(now);
+    for (DroneHealth sample :
+        new DroneHealth[] {health.sample(now), health.sample(now + 1_000_000)}) {
+      assertThat(sample.cpuShare()).isBetween(0.0, 1.0);
+      assertThat(sample.gcShare()).isBetween(0.0, 1.0);
+      assertThat(sample.heapMegabytes()).isPositive();
+    }
+  }
+
+  @Test
+  void isTheWorstOfItsSecondsFigureByFigure() {
+    assertThat(new DroneHealth(0.9, 0.1, 5).worst(new DroneHealth(0.2, 0.3, 7)))
+        .isEqualTo(new DroneHealth(0.9, 0.3, 7));
+  }
+}

@@ -1,0 +1,260 @@
+package io.orcastrike.core.internal.leader;
+
+import static io.orcastrike.api.LoadProfile.users;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.LoadTest;
+import io.orcastrike.api.Parameters;
+import io.orcastrike.api.Plan;
+import io.orcastrike.core.Script;
+import io.orcastrike.core.config.DroneLimits;
+import io.orcastrike.core.config.LossPolicy;
+import io.orcastrike.core.config.ProtocolTiming;
+import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.bundle.ClassPathLoader;
+import io.orcastrike.core.internal.drone.Drone;
+import io.orcastrike.core.internal.drone.DroneSettings;
+import io.orcastrike.core.internal.drone.DroneSettingsBuilder;
+import io.orcastrike.core.internal.drone.DroneWarmUp;
+import io.orcastrike.core.internal.drone.UnsentBatches;
+import io.orcastrike.core.internal.load.PlanOverrides;
+import io.orcastrike.core.internal.protocol.Codec;
+import io.orcastrike.core.internal.protocol.CodecException;
+import io.orcastrike.core.internal.protocol.JournalEntry;
+import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.transport.InProcessTransport;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.Clock;
+import io.orcastrike.spi.Transport;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What the leader says is in its journal, and synced, before it says so. */
+@Timeout(60)
+class LeaderJournalTest {
+  private static final String NAMESPACE = "journalled";
+  private static final int DRONES = 2;
+
+  private final Codec codec = new Codec();
+  private final InProcessTransport transport = new InProcessTransport();
+  private final List<Event> events = new ArrayList<>();
+  private Predicate<Message> syncFails = message -> false;
+
+  private enum What {
+    WRITTEN,
+    SYNCED,
+    SENT
+  }
+
+  private record Event(What what, String sender, Message message) {}
+
+  private final class NotingLog extends JournalWriter {
+    private Message last;
+
+    NotingLog() {
+      super(null, null);
+    }
+
+    @Override
+    void append(JournalEntry entry) {
+      switch (entry) {
+        case JournalEntry.RunStarted started -> note("leader", started.announce());
+        case JournalEntry.LoggedMessage said ->
+            note(said.envelope().header().sender(), said.envelope().message());
+        default -> throw new IllegalArgumentException("nobody steers: " + entry);
+      }
+    }
+
+    private void note(String sender, Message message) {
+      last = message;
+      events.add(new Event(What.WRITTEN, sender, message));
+    }
+
+    @Override
+    void sync() throws IOException {
+      if (syncFails.test(last)) {
+        throw new FileSystemException("/runs/1", null, "no space left on device");
+      }
+      events.add(new Event(What.SYNCED, "", null));
+    }
+  }
+
+  /** The leader's own; drones use the one below it. */
+  private final class NotingTransport implements Transport {
+    @Override
+    public void publish(String channel, byte[] message) throws IOException {
+      noteSent(message);
+      transport.publish(channel, message);
+    }
+
+    @Override
+    public Subscription subscribe(String... channels) throws IOException {
+      return transport.subscribe(channels);
+    }
+
+    @Override
+    public void close() {
+      transport.close();
+    }
+  }
+
+  private void noteSent(byte[] bytes) throws IOException {
+    try {
+      events.add(new Event(What.SENT, "leader", codec.decode(bytes).message()));
+    } catch (CodecException e) {
+      throw new IOException(e);
+    }
+  }
+
+  private static final class Tiny implements LoadTest {
+    @Override
+    public Plan plan(Parameters parameters) {
+      return Script.plan(
+          users(2).hold(Duration.ofMillis(1_200)), it -> it.pause(Duration.ofMillis(10)));
+    }
+  }
+
+  private RunReport lead() throws Exception {
+    ClassPathLoader loader = new ClassPathLoader(Tiny::new);
+    RunSettings options =
+        RunSettingsBuilder.builder()
+            .test(loader.name())
+            .parameters(Map.of("rate", "5"))
+            .shape(new PlanOverrides(7, 1, Optional.empty()))
+            .note("")
+            .maxLag(Duration.ofHours(1))
+            .losses(LossPolicy.STOP)
+            .min(DRONES)
+            .max(DRONES)
+            .build();
+    TestLifecycle test =
+        new TestLifecycle(loader.load(loader.name()), options, Parameters.of(options.parameters()));
+    Leader leader =
+        new Leader(
+            test,
+            new ReportAssembler("run", test, options, Instant.EPOCH),
+            new Swarm(new NotingTransport(), NAMESPACE, ProtocolTiming.IN_PROCESS),
+            Clock.system(),
+            new NotingLog(),
+            Optional.empty(),
+            new RunSinks(List.of(), Optional.empty()),
+            DRONES);
+    List<Drone> drones = new ArrayList<>();
+    List<Thread> threads = new ArrayList<>();
+    for (int i = 0; i < DRONES; i++) {
+      Drone drone = new Drone(settings(loader, "drone-" + i), "process-" + i);
+      drones.add(drone);
+      threads.add(Thread.ofPlatform().start(drone));
+    }
+    RunReport report = leader.lead();
+    drones.forEach(Drone::close);
+    for (Thread thread : threads) {
+      thread.join();
+    }
+    return report;
+  }
+
+  private DroneSettings settings(ClassPathLoader loader, String name) {
+    Clock clock = Clock.system();
+    return DroneSettingsBuilder.builder()
+        .name(name)
+        .namespace(NAMESPACE)
+        .transport(transport)
+        .loader(loader)
+        .clock(clock)
+        .timing(ProtocolTiming.IN_PROCESS)
+        .secrets(secret -> Optional.empty())
+        .warmUp(new DroneWarmUp(clock))
+        .unsent(new UnsentBatches(Optional.empty()))
+        .limits(DroneLimits.NONE)
+        .build();
+  }
+
+  @Test
+  void everythingIsWrittenAndSyncedBeforeItIsSaid() throws Exception {
+    RunReport report = lead();
+    assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
+    Set<Message> written = new HashSet<>();
+    Set<Message> safe = new HashSet<>();
+    Map<String, Long> batches = new HashMap<>();
+    Map<String, Long> safeBatches = new HashMap<>();
+    Set<Class<?>> said = new HashSet<>();
+    for (Event event : events) {
+      switch (event.what()) {
+        case SYNCED -> {
+          safe.addAll(written);
+          safeBatches.putAll(batches);
+        }
+        case WRITTEN -> {
+          if (event.message() instanceof Message.Batch batch) {
+            batches.put(event.sender(), batch.number());
+          }
+          written.add(event.message());
+        }
+        case SENT -> {
+          Message message = event.message();
+          said.add(message.getClass());
+          if (message instanceof Message.Acknowledgement answer) {
+            long acknowledged = answer.nextBatch() - 1;
+            assertThat(acknowledged)
+                .isLessThanOrEqualTo(safeBatches.values().stream().reduce(0L, Math::max));
+          } else {
+            assertThat(safe).contains(message);
+          }
+        }
+      }
+    }
+    assertThat(said)
+        .contains(
+            Message.Announcement.class,
+            Message.Start.class,
+            Message.LeaderHeartbeat.class,
+            Message.Acknowledgement.class);
+    assertThat(batches).hasSize(DRONES);
+    // Each batch stands in the journal once.
+    List<Object> all =
+        events.stream()
+            .filter(event -> event.what() == What.WRITTEN)
+            .filter(event -> event.message() instanceof Message.Batch)
+            .map(
+                event ->
+                    (Object) List.of(event.sender(), ((Message.Batch) event.message()).number()))
+            .toList();
+    assertThat(all).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void afterAFailedSyncNothingIsAcknowledgedAndTheDronesAreFreed() throws Exception {
+    syncFails = message -> message instanceof Message.Batch;
+    RunReport report = lead();
+    assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
+    assertThat(report.reasons().getFirst())
+        .contains("the load was ended", "written to /runs/1: no space left on device");
+    assertThat(report.complete()).isFalse();
+    List<Message> sent =
+        events.stream()
+            .filter(event -> event.what() == What.SENT)
+            .map(event -> event.message())
+            .toList();
+    assertThat(sent)
+        .filteredOn(Message.Acknowledgement.class::isInstance)
+        .allMatch(answer -> ((Message.Acknowledgement) answer).nextBatch() == 1);
+    assertThat(sent.getLast())
+        .isInstanceOfSatisfying(
+            Message.LeaderHeartbeat.class,
+            heartbeat -> assertThat(heartbeat.order()).isEqualTo(Message.Order.RELEASE));
+  }
+}

@@ -1,0 +1,65 @@
+package io.orcastrike.core.internal.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.Unfinished;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.Totals;
+
+/** What a drone has counted, warm-up too. */
+public record Counts(
+    long planned,
+    long started,
+    long succeeded,
+    long failed,
+    long interrupted,
+    long unfinished,
+    Totals.Dropped dropped,
+    long notReached) {
+
+  public static Counts of(MetricsSnapshot snapshot, long notReached) {
+    long planned = 0;
+    long started = 0;
+    Totals.Dropped dropped = Totals.Dropped.ZERO;
+    for (MetricsSnapshot.WorkloadCounts load : snapshot.workloads()) {
+      planned += load.planned();
+      started += load.started();
+      dropped = dropped.plus(load.dropped());
+    }
+    return new Counts(
+        planned + notReached,
+        started,
+        ended(snapshot, Outcome.SUCCEEDED),
+        ended(snapshot, Outcome.FAILED),
+        ended(snapshot, Outcome.INTERRUPTED),
+        snapshot.unfinished().stream().mapToLong(Unfinished::count).sum(),
+        dropped,
+        notReached);
+  }
+
+  private static long ended(MetricsSnapshot snapshot, Outcome outcome) {
+    return snapshot.series().stream()
+        .filter(series -> series.key().isIteration() && series.key().outcome() == outcome)
+        .mapToLong(series -> series.count())
+        .sum();
+  }
+
+  Counts plus(Counts other) {
+    return new Counts(
+        planned + other.planned,
+        started + other.started,
+        succeeded + other.succeeded,
+        failed + other.failed,
+        interrupted + other.interrupted,
+        unfinished + other.unfinished,
+        dropped.plus(other.dropped),
+        notReached + other.notReached);
+  }
+
+  public Counts checkBalance() {
+    assertThat(started).as("%s", this).isEqualTo(succeeded + failed + interrupted + unfinished);
+    assertThat(planned).as("%s", this).isEqualTo(started + dropped.total() + notReached);
+    return this;
+  }
+}

@@ -1,0 +1,187 @@
+package io.orcastrike.core.internal.load;
+
+import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.LoadProfile.iterations;
+import static io.orcastrike.api.LoadProfile.users;
+import static io.orcastrike.api.Rate.perSecond;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.Feeder;
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Plan;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class FeedersTest {
+  private static final LoadProfile HUNDRED =
+      arrivalRate(perSecond(100)).hold(Duration.ofSeconds(1));
+
+  @Test
+  void giveRowsOutInOrderAndFromTheStartAgain() {
+    Feeder<Integer> feeder = rows(30);
+    Schedule schedule = schedule(HUNDRED, feeder);
+
+    assertThat(given(schedule, feeder))
+        .isEqualTo(IntStream.range(0, 100).mapToObj(n -> n % 30).toList());
+  }
+
+  @Test
+  void giveOnlyToScenariosThatDeclareThem() {
+    Feeder<Integer> feeder = rows(1_000);
+    Schedule schedule = mixed(HUNDRED, feeder);
+
+    // Weight 3 of 4: 75 of 100 numbers, none of which the other scenario takes.
+    assertThat(given(schedule, feeder)).isEqualTo(IntStream.range(0, 75).boxed().toList());
+  }
+
+  @Test
+  void neverCollideAcrossDrones() {
+    Feeder<Integer> feeder = rows(1_000);
+    for (int drones = 1; drones <= 17; drones++) {
+      List<Object> all = new ArrayList<>();
+      for (int drone = 0; drone < drones; drone++) {
+        Schedule schedule = mixed(HUNDRED, feeder);
+        for (long n = drone; n < schedule.numbers(); n += drones) {
+          if (schedule.scenario(schedule.scenarioOf(n)).feeders().contains(feeder)) {
+            all.add(schedule.row(feeder, n));
+          }
+        }
+      }
+      assertThat(new HashSet<>(all)).as("%d drones", drones).hasSameSizeAs(all).hasSize(75);
+    }
+  }
+
+  @Test
+  void endTheLoadWhenTheyAreUsedUpWhereThatIsMeant() {
+    Feeder<Integer> feeder = rows(40).untilUsedUp();
+    Schedule schedule = mixed(HUNDRED, feeder);
+
+    assertThat(given(schedule, feeder)).isEqualTo(IntStream.range(0, 40).boxed().toList());
+    assertThat(schedule.numbers()).isBetween(53L, 54L);
+    assertThat(schedule.planned()).hasValue(schedule.numbers());
+    assertThat(schedule.tooFewRows(true)).isEmpty();
+    assertThat(schedule(HUNDRED, rows(100).untilUsedUp()).planned()).hasValue(100);
+    assertThat(schedule(HUNDRED, rows(99).untilUsedUp()).planned()).hasValue(99);
+    assertThat(schedule(iterations(10), rows(7).untilUsedUp()).planned()).hasValue(7);
+  }
+
+  @Test
+  void mustBeEnoughForWhatIsPlannedWhenGivenOutOnce() {
+    assertThat(schedule(HUNDRED, rows(99).once()).planned()).hasValue(100);
+    assertThat(schedule(HUNDRED, rows(99).once()).tooFewRows(false))
+        .singleElement()
+        .asString()
+        .startsWith(
+            "load \"load\" takes 100 rows of feeder \"rows\": its 99 rows last 0.99 s of 1 s;");
+    assertThat(mixed(HUNDRED, rows(74).once()).tooFewRows(false))
+        .singleElement()
+        .asString()
+        .contains(" takes 75 rows ");
+    assertThat(schedule(iterations(10), rows(7).once()).tooFewRows(false))
+        .singleElement()
+        .asString()
+        .contains(" takes 10 rows of feeder \"rows\", which has 7;");
+    assertThat(schedule(HUNDRED, rows(100).once()).tooFewRows(false)).isEmpty();
+    assertThat(mixed(HUNDRED, rows(75).once()).tooFewRows(false)).isEmpty();
+    assertThat(schedule(HUNDRED, rows(1)).tooFewRows(false)).isEmpty();
+  }
+
+  @Test
+  void needOnlyLastAsLongAsTheLoadThatEndsWithAnother() {
+    Feeder<Integer> orders = rows(40).untilUsedUp();
+    Feeder<Integer> enough = rows(40).once();
+    Feeder<Integer> tooFew = rows(39).once();
+    Plan plan =
+        Plan.named("plan")
+            .load("load", HUNDRED)
+            .scenario("fed", it -> {})
+            .feed(orders)
+            .feed(enough)
+            .feed(tooFew)
+            .build();
+
+    assertThat(Plans.runPlan(plan).schedules().get(0).tooFewRows(false))
+        .singleElement()
+        .asString()
+        .contains(" takes 40 rows of feeder \"rows\": its 39 rows ");
+  }
+
+  @Test
+  void areKnownToHaveBeenTooFewForUsersOnlyOnceTheyRanOut() {
+    Schedule schedule = schedule(users(3).hold(Duration.ofMinutes(10)), rows(10).once());
+
+    assertThat(schedule.tooFewRows(false)).isEmpty();
+    assertThat(schedule.tooFewRows(true))
+        .singleElement()
+        .asString()
+        .startsWith(
+            "load \"load\" takes more rows of feeder \"rows\": its 10 rows did not last for 600"
+                + " s;");
+  }
+
+  @Test
+  void giveAnyRowWhenRandomTheSameForTheSameNumber() {
+    Feeder<Integer> feeder = rows(10).random();
+    LoadProfile many = arrivalRate(perSecond(10_000)).hold(Duration.ofSeconds(1));
+    List<Object> given = given(schedule(many, feeder), feeder);
+
+    Map<Object, Integer> counts = new TreeMap<>();
+    given.forEach(row -> counts.merge(row, 1, Integer::sum));
+    assertThat(counts)
+        .hasSize(10)
+        .allSatisfy((row, count) -> assertThat(count).isBetween(850, 1_150));
+    assertThat(given(schedule(many, feeder), feeder)).isEqualTo(given);
+  }
+
+  @Test
+  void giveEveryDroneTheSameRowsWhenAsked() {
+    Feeder<Integer> feeder = rows(4).sameOnEveryDrone();
+    for (int drone = 0; drone < 3; drone++) {
+      Schedule schedule = schedule(HUNDRED, feeder);
+      List<Object> given = new ArrayList<>();
+      for (long n = drone; n < 15; n += 3) {
+        given.add(schedule.row(feeder, n));
+      }
+      assertThat(given).isEqualTo(List.of(0, 1, 2, 3, 0));
+    }
+  }
+
+  private static List<Object> given(Schedule schedule, Feeder<?> feeder) {
+    List<Object> given = new ArrayList<>();
+    for (long n = 0; n < schedule.numbers(); n++) {
+      if (schedule.scenario(schedule.scenarioOf(n)).feeders().contains(feeder)) {
+        given.add(schedule.row(feeder, n));
+      }
+    }
+    return given;
+  }
+
+  private static Feeder<Integer> rows(int count) {
+    return Feeder.of("rows", IntStream.range(0, count).boxed().toList());
+  }
+
+  private static Schedule schedule(LoadProfile profile, Feeder<?> feeder) {
+    Plan plan =
+        Plan.named("plan").load("load", profile).scenario("fed", it -> {}).feed(feeder).build();
+    return Plans.runPlan(plan).schedules().get(0);
+  }
+
+  private static Schedule mixed(LoadProfile profile, Feeder<?> feeder) {
+    Plan plan =
+        Plan.named("plan")
+            .load("load", profile)
+            .scenario("fed", 2, it -> {})
+            .feed(feeder)
+            .scenario("fed too", it -> {})
+            .feed(feeder)
+            .scenario("other", it -> {})
+            .build();
+    return Plans.runPlan(plan).schedules().get(0);
+  }
+}

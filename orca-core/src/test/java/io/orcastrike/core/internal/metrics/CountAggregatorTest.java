@@ -1,0 +1,95 @@
+package io.orcastrike.core.internal.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.result.Totals;
+import io.orcastrike.result.Totals.Dropped;
+import io.orcastrike.result.TotalsBuilder;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+class CountAggregatorTest {
+  private final CountAggregator sums = new CountAggregator();
+
+  @Test
+  void whatWasToldAsDueAndNotAsBegunIsUndelivered() {
+    sums.add(Slices.second(0).load(10, 7, 1).succeeded(7, 5).build());
+    assertThat(settled(30, 4))
+        .isEqualTo(
+            TotalsBuilder.builder()
+                .planned(30)
+                .started(7)
+                .succeeded(7)
+                .dropped(new Dropped(1, 0, 0))
+                .notReached(4)
+                .undelivered(18)
+                .build());
+  }
+
+  @Test
+  void whatBeganWithoutWordOfItsEndIsInterrupted() {
+    sums.add(Slices.second(0).load(10, 10, 0).succeeded(6, 5).failed(1, 5).build());
+    assertThat(settled(10, 0))
+        .isEqualTo(
+            TotalsBuilder.builder()
+                .planned(10)
+                .started(10)
+                .succeeded(6)
+                .failed(1)
+                .interrupted(3)
+                .dropped(Dropped.ZERO)
+                .build());
+  }
+
+  @Test
+  void whatEndedHadBegunAlthoughThatNeverArrived() {
+    sums.add(Slices.second(1).load(2, 2, 0).succeeded(5, 5).build());
+    assertThat(settled(10, 0))
+        .isEqualTo(
+            TotalsBuilder.builder()
+                .planned(10)
+                .started(5)
+                .succeeded(5)
+                .dropped(Dropped.ZERO)
+                .undelivered(5)
+                .build());
+  }
+
+  @Test
+  void moreThanIsPlannedNowWasPlannedWhenItBegan() {
+    sums.add(Slices.second(0).load(10, 10, 0).succeeded(10, 5).build());
+    assertThat(settled(8, 0))
+        .isEqualTo(
+            TotalsBuilder.builder()
+                .planned(10)
+                .started(10)
+                .succeeded(10)
+                .dropped(Dropped.ZERO)
+                .build());
+  }
+
+  @Test
+  void ofUsersNothingIsUndelivered() {
+    sums.add(Slices.second(0).load(10, 9, 0).succeeded(9, 5).build());
+    assertThat(sums.settled("load", OptionalLong.empty(), 0, false))
+        .isEqualTo(
+            TotalsBuilder.builder()
+                .planned(9)
+                .started(9)
+                .succeeded(9)
+                .dropped(Dropped.ZERO)
+                .build());
+  }
+
+  @Test
+  void aMistakeInWhatHasAllArrivedShows() {
+    sums.add(Slices.second(0).load(10, 10, 0).succeeded(9, 5).build());
+    assertThat(sums.settled("load", OptionalLong.of(10), 0, true).balanced()).isFalse();
+  }
+
+  private Totals settled(long planned, long notReached) {
+    Totals totals = sums.settled("load", OptionalLong.of(planned), notReached, false);
+    assertThat(totals.balanced()).isTrue();
+    return totals;
+  }
+}

@@ -1,0 +1,256 @@
+package io.orcastrike.core.internal.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Plan;
+import io.orcastrike.core.internal.load.Plans;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.Interval;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+class RunAggregatorTest {
+
+  @Test
+  void addsExactlyWhateverTheOrder() {
+    MetricsSnapshot one =
+        Slices.second(0).load(5, 5, 0).succeeded(3, 10).check("a", "ok", 1, 2).build();
+    MetricsSnapshot two =
+        Slices.second(1).load(7, 6, 1).succeeded(4, 20).counter("n", 3).value("v", 5).build();
+    MetricsAggregator forward = new MetricsAggregator();
+    forward.add(one);
+    forward.add(two);
+    MetricsAggregator backward = new MetricsAggregator();
+    backward.add(two);
+    backward.add(one);
+
+    assertThat(forward.series(key -> true)).isEqualTo(backward.series(key -> true));
+    assertThat(forward.totals(load -> true, true)).isEqualTo(backward.totals(load -> true, true));
+    assertThat(forward.checks()).isEqualTo(backward.checks());
+    assertThat(forward.counters()).isEqualTo(backward.counters());
+    assertThat(forward.distributions()).isEqualTo(backward.distributions());
+    assertThat(forward.series(key -> true)).extracting(SeriesStats::count).containsExactly(7L);
+    assertThat(forward.totals(load -> true, true).planned()).isEqualTo(12);
+    assertThat(forward.check("ok").failed()).isEqualTo(2);
+  }
+
+  @Test
+  void ofManyDronesIsBitForBitTheHistogramOfOne() {
+    List<List<MetricsSnapshot>> sent = sent(7, 3);
+    RunAggregator many = new RunAggregator(7);
+    RunAggregator one = new RunAggregator(1);
+    for (int second = 0; second < 10; second++) {
+      for (int drone = 0; drone < 7; drone++) {
+        many.add(drone, sent.get(drone).get(second), true);
+        one.add(0, sent.get(drone).get(second), drone == 6);
+      }
+    }
+
+    assertThat(many.series()).extracting(part -> part.response().encoded()).isNotEmpty();
+    for (int i = 0; i < many.series().size(); i++) {
+      assertThat(many.series().get(i).response().encoded())
+          .isEqualTo(one.series().get(i).response().encoded());
+      assertThat(many.series().get(i).service().encoded())
+          .isEqualTo(one.series().get(i).service().encoded());
+    }
+  }
+
+  @Test
+  void waitsForTheResultsOfADroneNoLongerThanAMinuteAndAHalf() {
+    RunAggregator aggregation = new RunAggregator(2);
+    for (int second = 0; second < 100; second++) {
+      aggregation.add(0, Slices.second(second).load(3, 3, 0).build(), true);
+    }
+    assertThat(aggregation.covered()).isEqualTo(10);
+    aggregation.add(1, Slices.second(0).load(3, 3, 0).build(), true);
+    assertThat(aggregation.whole().totals(workload -> true, true).started()).isEqualTo(303);
+  }
+
+  @Test
+  void noDroneUsesUpTheRoomForNames() {
+    RunAggregator aggregation = new RunAggregator(2);
+    for (int i = 0; i < 1_000; i++) {
+      aggregation.add(0, Slices.second(0).series(step("hostile " + i), 1, 1).build(), false);
+    }
+    for (int i = 0; i < 50; i++) {
+      aggregation.add(1, Slices.second(0).series(step("honest " + i), 1, 1).build(), false);
+    }
+    assertThat(aggregation.series())
+        .filteredOn(part -> part.key().step().startsWith("honest"))
+        .hasSize(50);
+    assertThat(aggregation.series()).hasSize(201);
+    assertThat(aggregation.namesOverflowed()).isTrue();
+  }
+
+  private static SeriesKey step(String name) {
+    return Slices.key("browse", name, Outcome.SUCCEEDED);
+  }
+
+  @Test
+  void coversASecondWhenEveryDroneHas() {
+    RunAggregator aggregation = new RunAggregator(2);
+    aggregation.add(0, Slices.second(0).load(3, 3, 0).build(), true);
+    aggregation.add(0, Slices.second(1).load(3, 3, 0).build(), true);
+    assertThat(aggregation.covered()).isZero();
+    assertThat(aggregation.intervals()).isEmpty();
+
+    aggregation.add(1, Slices.second(0).load(4, 4, 0).build(), true);
+    assertThat(aggregation.covered()).isEqualTo(1);
+    assertThat(aggregation.intervals()).extracting(Interval::started).containsExactly(7L);
+  }
+
+  @Test
+  void coversASecondOnlyWithItsLastPart() {
+    RunAggregator aggregation = new RunAggregator(1);
+    aggregation.add(0, Slices.second(0).succeeded(5, 1).build(), false);
+    assertThat(aggregation.covered()).isZero();
+    aggregation.add(0, Slices.second(0).succeeded(6, 1).build(), true);
+
+    assertThat(aggregation.covered()).isEqualTo(1);
+    assertThat(aggregation.intervals()).extracting(Interval::succeeded).containsExactly(11L);
+  }
+
+  @Test
+  void waitsNoMoreForADroneThatHasFinished() {
+    RunAggregator aggregation = new RunAggregator(3);
+    for (int second = 0; second < 5; second++) {
+      aggregation.add(0, Slices.second(second).build(), true);
+    }
+    aggregation.add(1, Slices.second(0).build(), true);
+    assertThat(aggregation.covered()).isZero();
+    aggregation.finish(2);
+    assertThat(aggregation.covered()).isEqualTo(1);
+    aggregation.finish(1);
+    assertThat(aggregation.covered()).isEqualTo(5);
+  }
+
+  @Test
+  void coversAtTheEndWhatAnyDroneHasCovered() {
+    RunAggregator aggregation = new RunAggregator(2);
+    aggregation.add(0, Slices.of(0, 3).load(1, 1, 0).build(), true);
+    aggregation.finish(0);
+    aggregation.finish(1);
+
+    assertThat(aggregation.covered()).isEqualTo(3);
+    assertThat(aggregation.intervals()).hasSize(3);
+  }
+
+  @Test
+  void keepsWhatComesLateInItsTotals() {
+    RunAggregator aggregation = new RunAggregator(2);
+    aggregation.finish(1);
+    aggregation.add(0, Slices.second(0).succeeded(1, 1).build(), true);
+    aggregation.add(0, Slices.second(1).succeeded(1, 1).build(), true);
+    aggregation.add(1, Slices.second(0).succeeded(5, 1).build(), true);
+    aggregation.add(0, Slices.second(2).succeeded(1, 1).build(), true);
+
+    assertThat(aggregation.series().get(0).count()).isEqualTo(8);
+    assertThat(aggregation.intervals()).extracting(Interval::succeeded).containsExactly(1L, 1L, 6L);
+  }
+
+  @Test
+  void keepsTwoHundredNamesAndThoseOfThresholds() {
+    Plan plan = Slices.plan(Metric.p95("a").step("judged").below(Duration.ofMillis(10)));
+    RunAggregator aggregation =
+        new RunAggregator(1, Plans.runPlan(plan).thresholdNames(), new RunAggregator.Listener() {});
+    Slices snapshots = Slices.second(0);
+    for (int i = 0; i < 500; i++) {
+      snapshots.series(Slices.key("a", "step " + i, Outcome.SUCCEEDED), 1, 1);
+    }
+    snapshots.series(Slices.key("a", "judged", Outcome.SUCCEEDED), 1, 1).succeeded(1, 1);
+    aggregation.add(0, snapshots.build(), true);
+
+    assertThat(aggregation.namesOverflowed()).isTrue();
+    assertThat(aggregation.series()).hasSize(200 + 3);
+    assertThat(aggregation.series())
+        .filteredOn(part -> part.key().step().equals(SeriesKey.OTHER))
+        .extracting(SeriesStats::count)
+        .containsExactly(300L);
+    assertThat(aggregation.series())
+        .extracting(part -> part.key().step())
+        .contains("judged", "step 0", "");
+  }
+
+  @Test
+  void agreesWithWhatADroneSaysItRecorded() {
+    RunAggregator aggregation = new RunAggregator(1);
+    CountAggregator sums = new CountAggregator();
+    for (MetricsSnapshot snapshot : sent(1, 5).get(0)) {
+      sums.add(snapshot);
+      aggregation.add(0, snapshot, true);
+    }
+    assertThat(aggregation.drones().getFirst().agrees(sums.build())).isTrue();
+    sums.add(Slices.second(10).succeeded(1, 1).build());
+    assertThat(aggregation.drones().getFirst().agrees(sums.build())).isFalse();
+  }
+
+  @Test
+  void agreesThoughTheLeaderPutsNamesTogether() {
+    RunAggregator aggregation = new RunAggregator(1);
+    Slices snapshots = Slices.second(0);
+    for (int i = 0; i < 400; i++) {
+      snapshots.series(Slices.key("a", "step " + i, Outcome.SUCCEEDED), 1, 1);
+    }
+    CountAggregator sums = new CountAggregator();
+    sums.add(snapshots.build());
+    aggregation.add(0, snapshots.build(), true);
+
+    assertThat(aggregation.drones().getFirst().agrees(sums.build())).isTrue();
+  }
+
+  @Test
+  void showsWhatRunsAtTheEndOfASecond() {
+    RunAggregator aggregation = new RunAggregator(2);
+    for (int drone = 0; drone < 2; drone++) {
+      aggregation.add(
+          drone,
+          Slices.second(0)
+              .load(20, 18, 1)
+              .succeeded(10, 5)
+              .failed(2, 5)
+              .series(Slices.key("a", "", Outcome.INTERRUPTED), 1, 5)
+              .generator(Distribution.EMPTY, Distribution.EMPTY, DroneHealth.UNKNOWN, false)
+              .build(),
+          true);
+    }
+    Interval second = aggregation.intervals().get(0);
+
+    assertThat(second.target()).isEqualTo(40);
+    assertThat(second.started()).isEqualTo(36);
+    assertThat(second.succeeded()).isEqualTo(20);
+    assertThat(second.failed()).isEqualTo(4);
+    assertThat(second.dropped()).isEqualTo(2);
+    assertThat(second.inFlight()).isEqualTo(14);
+    assertThat(second.response().count()).isEqualTo(20);
+  }
+
+  private static List<List<MetricsSnapshot>> sent(int team, long seed) {
+    SplittableRandom random = new SplittableRandom(seed);
+    List<List<MetricsSnapshot>> sent = new ArrayList<>();
+    for (int drone = 0; drone < team; drone++) {
+      List<MetricsSnapshot> snapshots = new ArrayList<>();
+      for (int second = 0; second < 10; second++) {
+        snapshots.add(
+            Slices.second(second)
+                .load(random.nextInt(300), random.nextInt(300), random.nextInt(30))
+                .succeeded(random.nextInt(300), 1 + random.nextInt(150))
+                .failed(random.nextInt(50), 1 + random.nextInt(1_500))
+                .series(Slices.key("b", "step", Outcome.SUCCEEDED), 5, 1 + random.nextInt(9_000))
+                .check("a", "ok", random.nextInt(9), random.nextInt(9))
+                .counter("n", random.nextInt(100))
+                .value("v", random.nextInt(1_000_000), random.nextInt(10))
+                .build());
+      }
+      sent.add(snapshots);
+    }
+    return sent;
+  }
+}

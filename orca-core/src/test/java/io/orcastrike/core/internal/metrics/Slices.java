@@ -1,0 +1,239 @@
+package io.orcastrike.core.internal.metrics;
+
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Rate;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.SlowIteration;
+import io.orcastrike.result.SlowIterationBuilder;
+import io.orcastrike.result.Totals;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Makes snapshots. */
+public final class Slices {
+  private final int from;
+  private final int to;
+  private final List<MetricsSnapshot.WorkloadCounts> loads = new ArrayList<>();
+  private final List<SeriesStats> series = new ArrayList<>();
+  private final List<MetricsSnapshot.LongestSuccess> longest = new ArrayList<>();
+  private final List<Unfinished> unfinished = new ArrayList<>();
+  private final List<CheckResult> checks = new ArrayList<>();
+  private final List<MetricsSnapshot.Counter> counters = new ArrayList<>();
+  private final List<MetricsSnapshot.CustomDistribution> values = new ArrayList<>();
+  private final List<MetricsSnapshot.Failures> errors = new ArrayList<>();
+  private final List<SlowIteration> slowest = new ArrayList<>();
+  private MetricsSnapshot.DroneStats generator = MetricsSnapshot.DroneStats.UNKNOWN;
+
+  private Slices(int from, int to) {
+    this.from = from;
+    this.to = to;
+  }
+
+  public static Slices of(int from, int to) {
+    return new Slices(from, to);
+  }
+
+  public static Slices second(int second) {
+    return new Slices(second, second + 1);
+  }
+
+  /** A plan of one load "load" with the scenarios "a" and "b". */
+  public static Plan plan(Threshold... thresholds) {
+    return plan(Duration.ZERO, thresholds);
+  }
+
+  public static Plan plan(Duration warmUp, Threshold... thresholds) {
+    LoadProfile profile =
+        LoadProfile.arrivalRate(Rate.perSecond(100)).hold(Duration.ofHours(1)).warmUp(warmUp);
+    Plan.Builder plan =
+        Plan.named("plan")
+            .load("load", profile)
+            .scenario("a", iteration -> {})
+            .scenario("b", iteration -> {})
+            .load("other", profile)
+            .scenario("c", iteration -> {});
+    for (Threshold threshold : thresholds) {
+      plan.threshold(threshold);
+    }
+    return plan.build();
+  }
+
+  public static Distribution micros(long... values) {
+    DistributionBuilder builder = new DistributionBuilder();
+    for (long value : values) {
+      builder.record(value);
+    }
+    return builder.build();
+  }
+
+  public static Distribution times(long count, long value) {
+    DistributionBuilder builder = new DistributionBuilder();
+    for (long i = 0; i < count; i++) {
+      builder.record(value);
+    }
+    return builder.build();
+  }
+
+  public static SeriesKey key(String scenario, String step, Outcome outcome) {
+    return new SeriesKey(scenario.equals("c") ? "other" : "load", scenario, step, outcome, false);
+  }
+
+  public Slices load(long planned, long started, long limit) {
+    return load("load", planned, started, limit, 0);
+  }
+
+  public Slices load(String workload, long planned, long started, long limit, long generator) {
+    loads.add(
+        new MetricsSnapshot.WorkloadCounts(
+            workload, false, planned, started, new Totals.Dropped(limit, generator, 0)));
+    return this;
+  }
+
+  /** So many iterations of scenario "a" that took so many milliseconds. */
+  public Slices succeeded(long count, long millis) {
+    return series(key("a", "", Outcome.SUCCEEDED), count, millis);
+  }
+
+  public Slices failed(long count, long millis) {
+    return series(key("a", "", Outcome.FAILED), count, millis);
+  }
+
+  public Slices series(SeriesKey key, long count, long millis) {
+    Distribution service = times(count, millis * 1_000);
+    Distribution response = key.isIteration() ? service : Distribution.EMPTY;
+    series.add(new SeriesStats(key, response, service, 0));
+    return this;
+  }
+
+  /** Adds iterations of scenario "a" that were due, started and ended. */
+  public Slices iterations(long succeeded, long failed, long millis) {
+    if (succeeded > 0) {
+      longest.add(new MetricsSnapshot.LongestSuccess("load", "a", millis * 1_000));
+    }
+    return load(succeeded + failed, succeeded + failed, 0).step("", succeeded, failed, millis);
+  }
+
+  /** Adds calls of a step of scenario "a". */
+  public Slices step(String name, long succeeded, long failed, long millis) {
+    if (succeeded > 0) {
+      series(key("a", name, Outcome.SUCCEEDED), succeeded, millis);
+    }
+    return failed > 0 ? series(key("a", name, Outcome.FAILED), failed, millis) : this;
+  }
+
+  /** Adds iterations of scenario "a" that started and were cut off, in a step unless it is "". */
+  public Slices unfinished(String step, long count, long millis) {
+    Distribution ages = times(count, millis * 1_000);
+    SeriesStats cut = new SeriesStats(key("a", "", Outcome.INTERRUPTED), ages, ages, 0);
+    unfinished.add(new Unfinished(cut, ages, step, step.isEmpty() ? Distribution.EMPTY : ages));
+    return load(count, count, 0);
+  }
+
+  /** Makes each of the probe's 100 wake-ups late by this much. */
+  public Slices late(long millis) {
+    return generator(Distribution.EMPTY, times(100, millis * 1_000), DroneHealth.UNKNOWN, false);
+  }
+
+  public Slices check(String scenario, String name, long passed, long failed) {
+    checks.add(new CheckResult(scenario, name, passed, failed));
+    return this;
+  }
+
+  public Slices counter(String name, long amount) {
+    counters.add(new MetricsSnapshot.Counter(name, amount));
+    return this;
+  }
+
+  public Slices value(String name, long... recorded) {
+    values.add(new MetricsSnapshot.CustomDistribution(name, micros(recorded)));
+    return this;
+  }
+
+  /** So many errors of scenario "a", of a type. */
+  public Slices error(String type, long count, String... samples) {
+    ErrorKey key = new ErrorKey("a", "", type, 0, "");
+    errors.add(new MetricsSnapshot.Failures(key, count, List.of(samples), ""));
+    return this;
+  }
+
+  public Slices generator(
+      Distribution lag, Distribution probe, DroneHealth health, boolean overflowed) {
+    generator =
+        DroneStatsBuilder.builder()
+            .lag(lag)
+            .probe(probe)
+            .health(health)
+            .inFlight(7)
+            .oldestMicros(5_000)
+            .namesOverflowed(overflowed)
+            .build();
+    return this;
+  }
+
+  public Slices lacking(Map<Shortage, Long> shortages) {
+    generator =
+        DroneStatsBuilder.builder()
+            .lag(Distribution.EMPTY)
+            .probe(Distribution.EMPTY)
+            .health(DroneHealth.UNKNOWN)
+            .shortages(shortages)
+            .build();
+    return this;
+  }
+
+  public MetricsSnapshot build() {
+    return MetricsSnapshotBuilder.builder()
+        .from(from)
+        .to(to)
+        .workloads(loads)
+        .series(series)
+        .longest(longest)
+        .unfinished(unfinished)
+        .checks(checks)
+        .counters(counters)
+        .distributions(values)
+        .errors(errors)
+        .slowest(slowest)
+        .drone(generator)
+        .build();
+  }
+
+  /** Adds a slow iteration. */
+  public Slices slow(SlowIteration iteration) {
+    slowest.add(iteration);
+    return this;
+  }
+
+  /** Adds a slow iteration of scenario "a". */
+  public Slices slow(long number, long responseMicros) {
+    return slow(
+        SlowIterationBuilder.builder()
+            .workload("load")
+            .scenario("a")
+            .number(number)
+            .user(number)
+            .beganMicros(from * 1_000_000L)
+            .responseMicros(responseMicros)
+            .serviceMicros(responseMicros)
+            .outcome(Outcome.SUCCEEDED)
+            .trace("")
+            .build());
+  }
+
+  MetricsAggregator counts() {
+    MetricsAggregator counts = new MetricsAggregator();
+    counts.add(build());
+    return counts;
+  }
+}

@@ -1,0 +1,63 @@
+package io.orcastrike.core.internal.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.result.Interval;
+import io.orcastrike.result.IntervalBuilder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+class SwarmIntervalBuilderTest {
+
+  private static List<Interval> seconds(int count) {
+    SplittableRandom random = new SplittableRandom(count);
+    List<Interval> seconds = new ArrayList<>();
+    for (int second = 0; second < count; second++) {
+      seconds.add(
+          IntervalBuilder.builder()
+              .fromSecond(second)
+              .toSecond(second + 1)
+              .target(random.nextInt(99))
+              .started(random.nextInt(99))
+              .succeeded(random.nextInt(99))
+              .failed(random.nextInt(99))
+              .dropped(random.nextInt(99))
+              .inFlight(second)
+              .response(Slices.micros(random.nextInt(9_000)))
+              .service(Slices.micros(random.nextInt(9_000), 3))
+              .build());
+    }
+    return seconds;
+  }
+
+  private static List<Interval> through(List<Interval> seconds) {
+    List<Interval> closed = new ArrayList<>();
+    SwarmIntervalBuilder intervals = new SwarmIntervalBuilder(closed::add);
+    seconds.forEach(intervals::add);
+    intervals.close();
+    return closed;
+  }
+
+  @Test
+  void areTenSecondsLongButTheLast() {
+    List<Interval> seconds = seconds(37);
+    List<Interval> closed = through(seconds);
+    assertThat(closed).extracting(Interval::fromSecond).containsExactly(0, 10, 20, 30);
+    assertThat(closed).extracting(Interval::toSecond).containsExactly(10, 20, 30, 37);
+    assertThat(closed).extracting(Interval::inFlight).containsExactly(9L, 19L, 29L, 36L);
+    assertThat(closed.stream().reduce(Interval::join))
+        .isEqualTo(seconds.stream().reduce(Interval::join));
+  }
+
+  @Test
+  void areNotClosedTwice() {
+    List<Interval> closed = new ArrayList<>();
+    SwarmIntervalBuilder intervals = new SwarmIntervalBuilder(closed::add);
+    seconds(20).forEach(intervals::add);
+    intervals.close();
+    intervals.close();
+    assertThat(closed).hasSize(2);
+  }
+}

@@ -1,0 +1,226 @@
+package io.orcastrike.core.internal.protocol;
+
+import io.orcastrike.core.internal.metrics.DroneStatsBuilder;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
+import io.orcastrike.core.internal.metrics.Shortage;
+import io.orcastrike.core.internal.metrics.Unfinished;
+import io.orcastrike.core.internal.protocol.Message.Phase;
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.SlowIteration;
+import io.orcastrike.result.SlowIterationBuilder;
+import io.orcastrike.result.Totals;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A drone that means harm: it joins as any other, and then says what is true, what is not, and what
+ * is no message at all, each as often as its seed has it.
+ *
+ * <p>Used by one thread at a time.
+ */
+final class HostileDrone {
+  private static final Codec CODEC = new Codec();
+
+  private static final List<Message> ALL = Messages.all();
+
+  private static final long[] EXTREMES = {
+    Long.MIN_VALUE, -1, 0, 1, 100, Integer.MAX_VALUE, 1L << 40, 1L << 53, Long.MAX_VALUE
+  };
+
+  private static final double[] SHARES = {0, 0.001, 0.01, 0.2};
+
+  private final SplittableRandom random;
+  private final Identity identity = new Identity("hostile");
+  private final double lies;
+  private final double names;
+  private final boolean floods;
+  private long number;
+  private long nextBatch = 1;
+  private int cut;
+
+  HostileDrone(SplittableRandom random) {
+    this.random = random;
+    this.lies = SHARES[random.nextInt(SHARES.length)];
+    this.names = random.nextDouble();
+    this.floods = random.nextInt(64) == 0;
+  }
+
+  /**
+   * Returns what it says next.
+   *
+   * @param others whose process ids it has heard
+   * @param t0 for which a team is to be ready; 0: none
+   * @param second of the run; below 0: it does not go
+   */
+  byte[] next(List<String> others, long t0, int second) {
+    Message message = message(t0, second);
+    String sender = lies() ? others.get(random.nextInt(others.size())) : identity.secret();
+    Header header =
+        new Header(Header.VERSION, Times.RUN, Times.LEADER, sender, ++number, any(number));
+    byte[] bytes = CODEC.encode(new Envelope(header, message));
+    return lies() ? new HostileBytes(List.of(bytes), random.nextLong()).next() : bytes;
+  }
+
+  private Message message(long t0, int second) {
+    if (lies()) {
+      return ALL.get(random.nextInt(ALL.size()));
+    }
+    if (second < 0) {
+      return t0 == 0
+          ? new Message.Join("hostile", PlanDigest.of(Times.PLAN), any(0))
+          : new Message.Confirm(any(t0));
+    }
+    return random.nextInt(3) == 0 ? heartbeat(second) : batch(second);
+  }
+
+  private Message heartbeat(int second) {
+    Phase phase = random.nextInt(200) == 0 ? Phase.RELEASED : Phase.RUNNING;
+    return new Message.DroneHeartbeat(
+        phase, any(1), any(1), 0, 0, (int) any(0), any(second * 1_000_000_000L));
+  }
+
+  private Message batch(int second) {
+    boolean ends = random.nextInt(100) == 0;
+    long batch = any(nextBatch);
+    nextBatch += random.nextInt(20) == 0 ? 0 : 1;
+    int from = Math.min(cut, second);
+    cut = second;
+    return new Message.Batch(
+        batch,
+        any(Math.max(1, batch - random.nextInt(3))),
+        ends ? null : snapshot(from, second),
+        random.nextInt(10) > 0,
+        ends ? last() : null);
+  }
+
+  private Message.FinalReport last() {
+    return FinalReportBuilder.builder(Slices.last(Slices.sums()))
+        .stoppedMicros(Map.of(name("shoppers"), any(1_000_000)))
+        .build();
+  }
+
+  private MetricsSnapshot snapshot(int from, int to) {
+    int later = Math.clamp(any(to), from, 8_640_000);
+    return MetricsSnapshotBuilder.builder()
+        .from(from)
+        .to(later)
+        .workloads(
+            some(
+                () ->
+                    new MetricsSnapshot.WorkloadCounts(
+                        name("shoppers"), false, any(9), any(9), dropped())))
+        .series(some(this::series))
+        .longest(
+            some(() -> new MetricsSnapshot.LongestSuccess(name("shoppers"), name("pay"), any(7))))
+        .unfinished(some(this::unfinished))
+        .checks(some(() -> new CheckResult(name("pay"), anyName(), any(1), any(1))))
+        .counters(some(() -> new MetricsSnapshot.Counter(anyName(), any(1))))
+        .distributions(
+            some(() -> new MetricsSnapshot.CustomDistribution(anyName(), distribution(value()))))
+        .errors(some(this::failures))
+        .slowest(some(this::slow))
+        .drone(
+            DroneStatsBuilder.builder()
+                .lag(distribution(1_000))
+                .probe(distribution(1_000))
+                .health(new DroneHealth(lies() ? Double.NaN : 0.5, 0, any(5)))
+                .inFlight(any(1))
+                .oldestMicros(any(1))
+                .excess(any(0))
+                .shortages(Map.of(Shortage.NAME, any(0)))
+                .namesOverflowed(lies())
+                .build())
+        .build();
+  }
+
+  private Totals.Dropped dropped() {
+    return new Totals.Dropped(any(0), any(0), any(0));
+  }
+
+  private SeriesStats series() {
+    Outcome outcome = Outcome.values()[random.nextInt(3)];
+    SeriesKey key = new SeriesKey(name("shoppers"), name("pay"), anyName(), outcome, lies());
+    Distribution response = lies() ? distribution(7) : Distribution.EMPTY;
+    return new SeriesStats(key, response, distribution(value()), any(3));
+  }
+
+  private Unfinished unfinished() {
+    Outcome outcome = lies() ? Outcome.SUCCEEDED : Outcome.INTERRUPTED;
+    SeriesKey key = new SeriesKey(name("shoppers"), name("pay"), name(""), outcome, lies());
+    Distribution times = distribution(1L << random.nextInt(lies() ? 62 : 12));
+    Supplier<Distribution> same = () -> lies() ? distribution(value()) : times;
+    String step = random.nextBoolean() ? anyName() : "";
+    return new Unfinished(
+        new SeriesStats(key, same.get(), same.get(), any(3)),
+        same.get(),
+        step,
+        step.isEmpty() && !lies() ? Distribution.EMPTY : same.get());
+  }
+
+  private MetricsSnapshot.Failures failures() {
+    ErrorKey key = new ErrorKey(name("pay"), anyName(), anyName(), (int) any(500), anyName());
+    return new MetricsSnapshot.Failures(key, any(2), List.of(anyName()), anyName());
+  }
+
+  private SlowIteration slow() {
+    return SlowIterationBuilder.builder()
+        .workload(name("shoppers"))
+        .scenario(name("pay"))
+        .number(any(1))
+        .user(any(1))
+        .beganMicros(Math.max(0, any(5)))
+        .responseMicros(Math.max(0, any(5)))
+        .serviceMicros(Math.max(0, any(5)))
+        .outcome(Outcome.FAILED)
+        .trace("")
+        .build();
+  }
+
+  private <T> List<T> some(Supplier<T> one) {
+    int max = floods || random.nextInt(100) == 0 ? 60 : 3;
+    return Stream.generate(one).limit(random.nextInt(max)).toList();
+  }
+
+  /** Seldom one that takes much memory. */
+  private long value() {
+    return 1L << random.nextInt(random.nextInt(20) == 0 ? 62 : 12);
+  }
+
+  private Distribution distribution(long about) {
+    DistributionBuilder builder = new DistributionBuilder();
+    IntStream.range(0, 1 + random.nextInt(3)).forEach(i -> builder.record(about + i));
+    return builder.build();
+  }
+
+  /** Few names, or new ones again and again. */
+  private String anyName() {
+    if (lies()) {
+      return "x".repeat(random.nextInt(9_000));
+    }
+    return "step " + (random.nextDouble() < names ? random.nextInt(1_000_000) : random.nextInt(5));
+  }
+
+  private String name(String planned) {
+    return lies() ? anyName() : planned;
+  }
+
+  private long any(long truth) {
+    return lies() ? EXTREMES[random.nextInt(EXTREMES.length)] : truth;
+  }
+
+  private boolean lies() {
+    return random.nextDouble() < lies;
+  }
+}

@@ -1,0 +1,157 @@
+package io.orcastrike.core.internal.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.result.DroneInterval;
+import io.orcastrike.result.DroneIntervalBuilder;
+import io.orcastrike.result.Interval;
+import io.orcastrike.result.RecordedInterval;
+import io.orcastrike.result.SwarmInterval;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a leader records can be read back, and while it is written. */
+class JournalReaderTest {
+  private static final TeamMember MEMBER = new TeamMember("p-1", "north \u20ac", 0);
+
+  private final Codec codec = new Codec();
+  private final MetricsSnapshot snapshot = Slices.full();
+  private final Interval interval = Slices.interval(snapshot);
+  @TempDir Path folder;
+
+  private byte[] ofDrone(long number) {
+    return codec.encode(
+        new JournalEntry.DroneMetrics(MEMBER, 2, number, snapshot, number % 2 == 0));
+  }
+
+  private byte[] ofSwarm(int lost) {
+    return codec.encode(new JournalEntry.SwarmMetrics(interval, 3, lost));
+  }
+
+  private void write(byte[]... entries) throws IOException {
+    Files.deleteIfExists(file());
+    try (JournalFile journal = JournalFile.create(file())) {
+      for (byte[] entry : entries) {
+        journal.append(entry);
+      }
+    }
+  }
+
+  private List<RecordedInterval> read() throws IOException {
+    try (JournalReader record = JournalReader.open(folder)) {
+      List<RecordedInterval> read = read(record);
+      record.checkEnd();
+      return read;
+    }
+  }
+
+  private static List<RecordedInterval> read(JournalReader record) throws IOException {
+    List<RecordedInterval> read = new ArrayList<>();
+    for (RecordedInterval next = record.next(); next != null; next = record.next()) {
+      read.add(next);
+    }
+    return read;
+  }
+
+  private Path file() {
+    return folder.resolve(JournalReader.NAME);
+  }
+
+  private DroneInterval expected(long number) {
+    MetricsSnapshot.DroneStats of = snapshot.drone();
+    return DroneIntervalBuilder.builder()
+        .drone(2)
+        .name(MEMBER.name())
+        .process(MEMBER.process())
+        .number(number)
+        .fromSecond(snapshot.from())
+        .toSecond(snapshot.to())
+        .series(snapshot.series())
+        .totals(snapshot.totals())
+        .closes(number % 2 == 0)
+        .stats(new DroneInterval.Stats(of.lag(), of.probe(), of.health(), of.inFlight()))
+        .build();
+  }
+
+  @Test
+  void isReadAsItWasWritten() throws IOException {
+    assertThat(JournalReader.isIn(folder)).isFalse();
+    write(ofDrone(9), ofSwarm(1), ofDrone(10));
+    assertThat(JournalReader.isIn(folder)).isTrue();
+    assertThat(read())
+        .containsExactly(expected(9), new SwarmInterval(interval, 3, 1), expected(10));
+    assertThat(expected(9).totals().started()).isEqualTo(6);
+  }
+
+  @Test
+  void isReadWhileItIsWrittenEachIntervalOnceItIsWhole() throws IOException {
+    write(ofDrone(1), ofSwarm(0));
+    byte[] whole = Files.readAllBytes(file());
+    int first = 8 + ofDrone(1).length;
+    Files.write(file(), new byte[0]);
+    try (JournalReader record = JournalReader.open(folder)) {
+      for (int i = 0; i < whole.length; i++) {
+        Files.write(file(), new byte[] {whole[i]}, StandardOpenOption.APPEND);
+        RecordedInterval next = record.next();
+        if (i + 1 == first) {
+          assertThat(next).isEqualTo(expected(1));
+        } else if (i + 1 == whole.length) {
+          assertThat(next).isEqualTo(new SwarmInterval(interval, 3, 0));
+        } else {
+          assertThat(next).as("byte %d", i).isNull();
+        }
+      }
+      assertThat(record.next()).isNull();
+      record.checkEnd();
+    }
+  }
+
+  @Test
+  void whatIsDamagedEndsItAndIsToldOfARunThatHasEnded() throws IOException {
+    write(ofDrone(1), ofSwarm(0), ofDrone(2));
+    byte[] content = Files.readAllBytes(file());
+    content[8 + ofDrone(1).length + 20] ^= 1;
+    Files.write(file(), content);
+    try (JournalReader record = JournalReader.open(folder)) {
+      assertThat(read(record)).containsExactly(expected(1));
+      assertThatThrownBy(record::checkEnd)
+          .isInstanceOf(IOException.class)
+          .hasMessageContaining(
+              String.format(
+                  Locale.ROOT,
+                  "is damaged after %,d of %,d bytes",
+                  8 + ofDrone(1).length,
+                  content.length))
+          .hasMessageContaining(file().toString());
+    }
+  }
+
+  @Test
+  void aTornEndIsToldOfARunThatHasEnded() throws IOException {
+    write(ofDrone(1), ofSwarm(0));
+    byte[] content = Files.readAllBytes(file());
+    Files.write(file(), Arrays.copyOf(content, content.length - 1));
+    assertThatThrownBy(this::read).hasMessageContaining("is damaged after");
+  }
+
+  @Test
+  void anEntryThatIsNoIntervalIsAnError() throws IOException {
+    write(codec.encode(new JournalEntry.Steered(1, "", "", true, "")));
+    assertThatThrownBy(this::read)
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("a record must hold intervals of this version")
+        .hasMessageContaining(file().toString());
+    write(new byte[] {1, 2, 3});
+    assertThatThrownBy(this::read).hasMessageContaining("a record must hold intervals");
+  }
+}

@@ -1,0 +1,117 @@
+package io.orcastrike.core.internal.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Plan;
+import io.orcastrike.core.internal.leader.DroneMessageReader;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
+import io.orcastrike.core.internal.metrics.Unfinished;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+/** What the leader accepts about the end of a load, 10 s into the run. */
+class MessageLimitsTest {
+  private static final long TOO_LONG = 60_000_000;
+  private static final Plan PLAN =
+      Plan.named("shop")
+          .load("shoppers", LoadProfile.iterations(1))
+          .scenario("pay", it -> {})
+          .build();
+  private static final Distribution TWO = Slices.micros(5, 7);
+  private static final Unfinished STUCK = Slices.unfinished("card", TWO);
+
+  private static Message read(Message.Batch batch) throws CodecException {
+    Codec codec = new Codec();
+    byte[] bytes = codec.encode(new Envelope(Messages.HEADER, batch));
+    return new DroneMessageReader(codec, PLAN).read(bytes, 10_000_000_000L).message();
+  }
+
+  private static void assertRejected(Message.Batch batch, String why) {
+    assertThatThrownBy(() -> read(batch))
+        .isInstanceOf(CodecException.class)
+        .hasMessageContaining(why);
+  }
+
+  private static Message.Batch batch(UnaryOperator<MetricsSnapshotBuilder> content) {
+    MetricsSnapshot snapshot =
+        content.apply(MetricsSnapshotBuilder.builder(Slices.of(0, 1, 5))).build();
+    return new Message.Batch(1, 1, snapshot, true, null);
+  }
+
+  private static Message.Batch unfinished(Unfinished iterations) {
+    return batch(snapshot -> snapshot.unfinished(List.of(iterations)));
+  }
+
+  private static Message.Batch longest(String scenario, long micros) {
+    return batch(
+        snapshot ->
+            snapshot.longest(
+                List.of(new MetricsSnapshot.LongestSuccess("shoppers", scenario, micros))));
+  }
+
+  private static Message.Batch stopped(String workload, long micros) {
+    Message.FinalReport last =
+        FinalReportBuilder.builder(Slices.last(Slices.sums()))
+            .stoppedMicros(Map.of(workload, micros))
+            .build();
+    return new Message.Batch(1, 1, null, false, last);
+  }
+
+  @Test
+  void acceptsPlausibleValues() throws CodecException {
+    for (Message.Batch batch :
+        List.of(
+            unfinished(STUCK),
+            unfinished(Slices.unfinished("", TWO)),
+            longest("pay", 9_000_000),
+            stopped("shoppers", 9_000_000))) {
+      assertThat(read(batch)).isEqualTo(batch);
+    }
+  }
+
+  @Test
+  void rejectsTimesLongerThanTheRun() {
+    Distribution tooLong = Slices.micros(5, TOO_LONG);
+
+    assertRejected(unfinished(new Unfinished(STUCK.iterations(), tooLong, "card", TWO)), "an age");
+    assertRejected(
+        unfinished(new Unfinished(STUCK.iterations(), TWO, "card", tooLong)), "a service time");
+    assertRejected(longest("pay", TOO_LONG), "the longest success");
+    assertRejected(stopped("shoppers", TOO_LONG), "stoppedMicros");
+  }
+
+  @Test
+  void rejectsUnknownOrOverlongNames() {
+    assertRejected(longest("steal", 5), "scenario");
+    assertRejected(stopped("thieves", 5), "load");
+    assertRejected(unfinished(Slices.unfinished("x".repeat(501), TWO)), "the length of a step");
+  }
+
+  @Test
+  void rejectsUnfinishedIterationsThatAreInconsistent() {
+    Distribution one = Slices.micros(5);
+    SeriesKey key = STUCK.iterations().key();
+    for (Unfinished wrong :
+        List.of(
+            Slices.unfinished("", Distribution.EMPTY),
+            new Unfinished(STUCK.iterations(), one, "card", TWO),
+            new Unfinished(STUCK.iterations(), TWO, "card", one),
+            new Unfinished(STUCK.iterations(), TWO, "", TWO),
+            new Unfinished(new SeriesStats(key, one, TWO, 0), TWO, "card", TWO),
+            new Unfinished(
+                new SeriesStats(key.withStep("card"), Distribution.EMPTY, TWO, 0),
+                TWO,
+                "card",
+                TWO))) {
+      assertRejected(unfinished(wrong), "inconsistent counts of unfinished iterations");
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package io.orcastrike.core.internal.protocol;
+
+import io.orcastrike.core.config.LossPolicy;
+import io.orcastrike.core.config.LossPolicy.Kind;
+import io.orcastrike.core.internal.load.LoadChange;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.protocol.Message.Membership;
+import io.orcastrike.core.internal.protocol.Message.Order;
+import io.orcastrike.core.internal.protocol.Message.Phase;
+import io.orcastrike.result.LockedFile;
+import java.util.List;
+import java.util.Map;
+
+/** Messages of all types. */
+final class Messages {
+  static final Header HEADER = new Header(Header.VERSION, "run", "leader", "me", 7, -9);
+
+  private static final String HOSTILE = "\u0000\"\\\u20ac\ud83d\ude00</script>";
+
+  private Messages() {}
+
+  /** At least one entry of each type, with all that it may hold. */
+  static List<JournalEntry> entries() {
+    MetricsSnapshot full = Slices.full();
+    return List.of(
+        new JournalEntry.RunStarted(
+            "run",
+            Map.of("url", HOSTILE),
+            HOSTILE,
+            5,
+            new LossPolicy(Kind.RESPREAD, 0.5),
+            (Message.Announcement) all().getFirst()),
+        new JournalEntry.LoggedMessage(new Envelope(HEADER, all().getLast())),
+        new JournalEntry.Steered(7, "rate 1.5", HOSTILE, false, HOSTILE),
+        new JournalEntry.DroneMetrics(new TeamMember("a", HOSTILE, 0), 1, 9, full, true),
+        new JournalEntry.SwarmMetrics(Slices.interval(full), 3, 1));
+  }
+
+  /** At least one message of each type, with all that it may hold. */
+  static List<Message> all() {
+    MetricsSnapshot full = Slices.full();
+    return List.of(
+        AnnouncementBuilder.builder()
+            .test(HOSTILE)
+            .lock(List.of(new LockedFile("a.jar", "ab".repeat(32))))
+            .parameters(Map.of("a\u0000\u20ac", HOSTILE, "", ""))
+            .values(Map.of("url", "http://localhost"))
+            .seed(Long.MIN_VALUE)
+            .scale(1e-300)
+            .maxDurationMillis(60_000)
+            .steadyRate(1e-300)
+            .settleMillis(5_000)
+            .holdMillis(30_000)
+            .thresholds(List.of("p95(" + HOSTILE + ") < 800 ms"))
+            .min(1)
+            .max(1_000)
+            .notAfter(Long.MAX_VALUE)
+            .build(),
+        new Message.Acknowledgement(Membership.REFUSED, HOSTILE, 1, 2, 3),
+        new Message.Acknowledgement(Membership.WELCOME, "", 1, -2, 1),
+        new Message.Start(
+            List.of(new TeamMember("a", "name", 0), new TeamMember("b", "name", 0)),
+            Long.MAX_VALUE),
+        new Message.LeaderHeartbeat(
+            Order.ABORT,
+            HOSTILE,
+            5L,
+            List.of(new Loss(1, 2, 0, List.of(0, 2)), new Loss(999, 2, 0, List.of(7, 999))),
+            List.of(new LoadChange(2_000_000_000L, 0.5, true))),
+        new Message.LeaderHeartbeat(Order.RUN, "", null, List.of(), List.of()),
+        new Message.Join(HOSTILE, List.of("0123", "4567"), 0),
+        new Message.Preparing(HOSTILE, true),
+        new Message.Refuse("north", HOSTILE, true),
+        new Message.Confirm(Long.MIN_VALUE),
+        new Message.DroneHeartbeat(Phase.STOPPED, 1, 32, 0, 0, 0, 0),
+        new Message.Batch(3, 1, full, true, null),
+        new Message.Batch(4, 1, null, false, Slices.last(Slices.sums(full))));
+  }
+}

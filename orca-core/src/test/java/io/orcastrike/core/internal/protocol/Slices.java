@@ -1,0 +1,208 @@
+package io.orcastrike.core.internal.protocol;
+
+import io.orcastrike.core.internal.metrics.CountAggregator;
+import io.orcastrike.core.internal.metrics.DroneStatsBuilder;
+import io.orcastrike.core.internal.metrics.MetricsChecksum;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
+import io.orcastrike.core.internal.metrics.Unfinished;
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.Interval;
+import io.orcastrike.result.IntervalBuilder;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.SlowIteration;
+import io.orcastrike.result.SlowIterationBuilder;
+import io.orcastrike.result.Totals;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+
+/** Slices that no drone has recorded. */
+final class Slices {
+  private Slices() {}
+
+  static Distribution micros(long... micros) {
+    DistributionBuilder builder = new DistributionBuilder();
+    for (long value : micros) {
+      builder.record(value);
+    }
+    return builder.build();
+  }
+
+  static MetricsSnapshot of(int from, int to, long... micros) {
+    return MetricsSnapshotBuilder.builder()
+        .from(from)
+        .to(to)
+        .workloads(
+            List.of(
+                new MetricsSnapshot.WorkloadCounts(
+                    "shoppers", false, micros.length, micros.length, Totals.Dropped.ZERO)))
+        .series(List.of(new SeriesStats(key(""), micros(micros), micros(micros), 3)))
+        .drone(MetricsSnapshot.DroneStats.UNKNOWN)
+        .build();
+  }
+
+  /** A snapshot with everything in it, and hostile texts. */
+  static MetricsSnapshot full() {
+    String hostile = "\u0000<\"\\\u20ac\ud83d\ude00";
+    return MetricsSnapshotBuilder.builder()
+        .from(3)
+        .to(5)
+        .workloads(
+            List.of(
+                new MetricsSnapshot.WorkloadCounts(
+                    "shoppers", true, 9, 6, new Totals.Dropped(1, 1, 1))))
+        .series(
+            List.of(
+                new SeriesStats(key(""), micros(5, 7, 900_000_000), micros(4, 4, 800_000_000), 77),
+                new SeriesStats(key(hostile), Distribution.EMPTY, micros(3), 0)))
+        .longest(List.of(new MetricsSnapshot.LongestSuccess("shoppers", "pay", 900_000_000)))
+        .unfinished(List.of(unfinished(hostile, micros(6, 8)), unfinished("", micros(9))))
+        .checks(List.of(new CheckResult("pay", hostile, 4, 1)))
+        .counters(List.of(new MetricsSnapshot.Counter(hostile, -3)))
+        .distributions(
+            List.of(
+                new MetricsSnapshot.CustomDistribution(hostile, micros(0, 1, Integer.MAX_VALUE))))
+        .errors(
+            List.of(new MetricsSnapshot.Failures(error(hostile), 2, List.of(hostile, ""), hostile)))
+        .slowest(List.of(slow(1, hostile, 2)))
+        .drone(
+            DroneStatsBuilder.builder()
+                .lag(micros(1))
+                .probe(micros(2))
+                .health(new DroneHealth(0.5, 0.25, 64))
+                .inFlight(3)
+                .oldestMicros(5)
+                .namesOverflowed(true)
+                .build())
+        .build();
+  }
+
+  /** Iterations that were cut off after these times, in a step unless its name is empty. */
+  static Unfinished unfinished(String step, Distribution times) {
+    SeriesStats iterations =
+        new SeriesStats(key("").with(Outcome.INTERRUPTED, false), times, times, 2);
+    return new Unfinished(iterations, times, step, step.isEmpty() ? Distribution.EMPTY : times);
+  }
+
+  private static ErrorKey error(String text) {
+    return new ErrorKey("pay", "card", text, 503, text);
+  }
+
+  /** A snapshot too large for one message in every one of its lists. */
+  static MetricsSnapshot large(long seed, int names) {
+    SplittableRandom random = new SplittableRandom(seed);
+    List<MetricsSnapshot.WorkloadCounts> loads =
+        numbered(
+            names,
+            i -> new MetricsSnapshot.WorkloadCounts("load " + i, false, i, i, Totals.Dropped.ZERO));
+    List<SeriesStats> series =
+        numbered(
+            names,
+            i -> new SeriesStats(key("step " + i), Distribution.EMPTY, scattered(random), i));
+    String text = "x".repeat(200);
+    return MetricsSnapshotBuilder.builder()
+        .from(3)
+        .to(5)
+        .workloads(loads)
+        .series(series)
+        .longest(numbered(names, i -> new MetricsSnapshot.LongestSuccess("shoppers", text + i, i)))
+        .unfinished(numbered(names, i -> unfinished(text + i, micros(i))))
+        .checks(numbered(names, i -> new CheckResult("pay", text + i, i, 1)))
+        .counters(numbered(names, i -> new MetricsSnapshot.Counter(text + i, i)))
+        .distributions(
+            numbered(
+                names,
+                i -> new MetricsSnapshot.CustomDistribution("value " + i, scattered(random))))
+        .errors(
+            numbered(
+                names,
+                i ->
+                    new MetricsSnapshot.Failures(
+                        error(text + i), i, List.of(text, text + i), text)))
+        .slowest(numbered(names, i -> slow(i, text, SlowIteration.MAX_STEPS)))
+        .drone(
+            DroneStatsBuilder.builder()
+                .lag(micros(1))
+                .probe(micros(2))
+                .health(new DroneHealth(0.5, 0.25, 64))
+                .inFlight(3)
+                .oldestMicros(5)
+                .namesOverflowed(true)
+                .build())
+        .build();
+  }
+
+  private static SlowIteration slow(long number, String text, int steps) {
+    SlowIteration.Step step = new SlowIteration.Step(text, Outcome.FAILED, 5, 7_000, text);
+    return SlowIterationBuilder.builder()
+        .workload("shoppers")
+        .scenario("pay")
+        .number(number)
+        .user(8)
+        .drone(2)
+        .beganMicros(4_000_000)
+        .responseMicros(number + 9_000)
+        .serviceMicros(8_000)
+        .outcome(Outcome.INTERRUPTED)
+        .trace(text)
+        .steps(java.util.Collections.nCopies(steps, step))
+        .moreSteps(3)
+        .build();
+  }
+
+  private static <T> List<T> numbered(int count, java.util.function.IntFunction<T> maker) {
+    return java.util.stream.IntStream.range(0, count).mapToObj(maker).toList();
+  }
+
+  private static Distribution scattered(SplittableRandom random) {
+    long[] values = random.longs(200, 0, 1 << 13).toArray();
+    return micros(values);
+  }
+
+  static SeriesKey key(String step) {
+    return new SeriesKey("shoppers", "pay", step, Outcome.SUCCEEDED, false);
+  }
+
+  static MetricsChecksum sums(MetricsSnapshot... snapshots) {
+    CountAggregator sums = new CountAggregator();
+    for (MetricsSnapshot snapshot : snapshots) {
+      sums.add(snapshot);
+    }
+    return sums.build();
+  }
+
+  static Interval interval(MetricsSnapshot snapshot) {
+    return IntervalBuilder.builder()
+        .toSecond(10)
+        .target(9)
+        .started(8)
+        .succeeded(7)
+        .failed(1)
+        .inFlight(2)
+        .response(micros(5, 900))
+        .service(snapshot.series().get(0).service())
+        .build();
+  }
+
+  static Message.FinalReport last(MetricsChecksum sums) {
+    return FinalReportBuilder.builder()
+        .failure("")
+        .sums(sums)
+        .notReached(Map.of("shoppers", 2L))
+        .results(Map.of("result", "7"))
+        .warnings(List.of("hot"))
+        .asked(List.of("rate"))
+        .startSkewMicros(12)
+        .startSkewBoundMicros(3)
+        .stoppedMicros(Map.of("shoppers", 4_000_000L))
+        .loadMicros(5_000_000)
+        .build();
+  }
+}

@@ -1,0 +1,57 @@
+package io.orcastrike.core.internal.protocol.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.orcastrike.core.RandomCases;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Both machines in virtual time, with everything going wrong that may. */
+class SimulationTest {
+  /** With fewer than 170, some situations do not occur. */
+  private static final int SEEDS = Math.max(170, RandomCases.times(85));
+
+  /** Seeds in which a mistake shows soon enough. */
+  private static final int MAX_SEEDS = 500;
+
+  @Test
+  void everyInvariantHoldsWhateverGoesWrong() {
+    Tally counts = Simulation.run(0, SEEDS);
+    // Enough must have happened, or nothing was tried.
+    assertThat(counts.went).isGreaterThan(SEEDS / 2);
+    assertThat(counts.complete).isGreaterThan(SEEDS / 3);
+    assertThat(counts.losing).isGreaterThan(SEEDS / 4);
+    assertThat(counts.respread).isGreaterThan(SEEDS / 30);
+    assertThat(counts.takenOverNumbers).isGreaterThan(SEEDS);
+    assertThat(counts.carriedOn).isGreaterThan(SEEDS / 25);
+    assertThat(counts.recovered).isGreaterThan(SEEDS / 15);
+    assertThat(counts.lapsed).isGreaterThan(SEEDS / 10);
+    assertThat(counts.kept).isGreaterThan(SEEDS / 25);
+    assertThat(counts.ordered).isGreaterThan(SEEDS / 25);
+    assertThat(counts.steered).isGreaterThan(SEEDS / 10);
+    assertThat(counts.notSteered).isGreaterThan(SEEDS / 100);
+    assertThat(counts.excess).isGreaterThan(SEEDS / 100);
+    assertThat(counts.joinedSlices).isGreaterThan(SEEDS / 50);
+    assertThat(counts.paused).isGreaterThan(SEEDS / 10);
+  }
+
+  /**
+   * Some show only in a {@link Situations situation}. A drone's name as key: two machines have one
+   * name, and both make the load of one place; a restarted drone alone does no harm, for it cannot
+   * enter a run that has gone. Control messages without order: own heartbeats heard twice count a
+   * drone as lost too soon. Of a drone that follows old starts nothing else is unsafe, since losses
+   * are only appended, orders only rise and GO counts for one T0; but it waits for a T0 that is
+   * past. A snapshot across the end of warm-up: what was due after it counts as warm-up.
+   */
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+  @Tag("long")
+  void findsEachPlantedMistake(Mistake mistake) {
+    assertThatThrownBy(() -> Simulation.run(mistake.from(), MAX_SEEDS, mistake))
+        .hasCauseInstanceOf(Violation.class)
+        .hasMessageStartingWith("seed ");
+  }
+}

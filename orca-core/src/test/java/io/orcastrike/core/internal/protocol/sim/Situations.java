@@ -1,0 +1,98 @@
+package io.orcastrike.core.internal.protocol.sim;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+
+/**
+ * Situations that faults by chance bring about too seldom: each in some worlds, by their seed, so
+ * that the others draw the same numbers as without them.
+ */
+final class Situations {
+  private static final long SECOND = 1_000_000_000L;
+  private static final int WORLDS = 16;
+
+  /** What happens in a world. */
+  private enum Kind {
+    NONE,
+    STALLS_OVER_WARM_UP,
+    OLD_STARTS,
+    EQUAL_NAMES,
+    UNHEARD_STEERING
+  }
+
+  private final World world;
+  private final Kind kind;
+  private final SplittableRandom random;
+
+  Situations(World world, long seed) {
+    this.world = world;
+    this.kind =
+        switch ((int) Math.floorMod(seed, (long) WORLDS)) {
+          case 1, 9 -> Kind.STALLS_OVER_WARM_UP;
+          case 5, 13 -> Kind.OLD_STARTS;
+          case 6 -> Kind.EQUAL_NAMES;
+          case 14 -> Kind.UNHEARD_STEERING;
+          default -> Kind.NONE;
+        };
+    this.random = new SplittableRandom(seed);
+    if (kind == Kind.OLD_STARTS) {
+      world.bus.delayStarts(random.nextBoolean() ? 0.9 : 0.3);
+    }
+  }
+
+  /** Returns the name of the drone on a machine: some are clones of another. */
+  String name(int machine) {
+    return "drone-" + (kind == Kind.EQUAL_NAMES ? machine / 2 : machine);
+  }
+
+  /** A team was formed: one of it that is not heard for a while has it formed anew. */
+  void formed() {
+    if (kind == Kind.OLD_STARTS && random.nextBoolean()) {
+      long max = random.nextLong(4 * SECOND);
+      anyone().ifPresent(drone -> drone.muteUntil = world.now() + max);
+    }
+  }
+
+  /** The team went. */
+  void went(SimLeader leader) {
+    if (kind == Kind.STALLS_OVER_WARM_UP) {
+      long end = world.now() + (2 + leader.spec.warmUp()) * SECOND;
+      at(end + random.nextLong(SECOND), () -> anyone().ifPresent(this::stall));
+    } else if (kind == Kind.UNHEARD_STEERING) {
+      steerUnheard(leader, world.now() + (5 + random.nextLong(20)) * SECOND);
+    }
+  }
+
+  /** A drone is cut off just before the load is lowered: it goes on as before until its lease. */
+  private void steerUnheard(SimLeader leader, long cutOff) {
+    at(
+        cutOff,
+        () ->
+            anyone()
+                .ifPresent(
+                    drone -> {
+                      drone.muteUntil = cutOff + 60 * SECOND;
+                      drone.deafUntil = drone.muteUntil;
+                      drone.trouble(drone.muteUntil);
+                    }));
+    at(cutOff + 2 * SECOND, () -> leader.steer(0.3, false, 0));
+  }
+
+  private void stall(SimDrone drone) {
+    drone.pausedUntil = world.now() + 2 * SECOND + random.nextLong(4 * SECOND);
+    drone.trouble(drone.pausedUntil);
+  }
+
+  private void at(long time, Runnable action) {
+    world.changed(time);
+    world.at(time, action);
+  }
+
+  private Optional<SimDrone> anyone() {
+    List<SimDrone> living = world.living();
+    return living.isEmpty()
+        ? Optional.empty()
+        : Optional.of(living.get(random.nextInt(living.size())));
+  }
+}

@@ -1,0 +1,48 @@
+package io.orcastrike.core.internal.protocol.sim;
+
+/** What came of many runs, so that nothing is asserted of nothing. */
+public final class Tally {
+  int runs;
+  int went;
+  int complete;
+  int losing;
+  int respread;
+  int carriedOn;
+  int recovered;
+  int kept;
+  int lapsed;
+  int noQuorum;
+  int ordered;
+  int joinedSlices;
+  int takenOverNumbers;
+  int steered;
+  int notSteered;
+  int excess;
+  int paused;
+
+  @Override
+  public String toString() {
+    return ("%s runs, %s went, %s complete, %s lost drones, %s respread (%s numbers taken over), "
+            + "%s carried on, %s recovered, %s lapsed, %s kept a remainder, %s without quorum, "
+            + "%s ordered, %s changes of the load and %s refused, %s excesses, "
+            + "%s slices over the end of warm-up, %s pauses within a round")
+        .formatted(
+            runs,
+            went,
+            complete,
+            losing,
+            respread,
+            takenOverNumbers,
+            carriedOn,
+            recovered,
+            lapsed,
+            kept,
+            noQuorum,
+            ordered,
+            steered,
+            notSteered,
+            excess,
+            joinedSlices,
+            paused);
+  }
+}

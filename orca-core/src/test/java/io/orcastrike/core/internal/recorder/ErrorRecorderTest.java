@@ -1,0 +1,149 @@
+package io.orcastrike.core.internal.recorder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.orcastrike.api.ResponseDetails;
+import io.orcastrike.core.internal.metrics.ErrorAggregator;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.ErrorKey;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ErrorRecorderTest {
+  private final ErrorRecorder log =
+      new ErrorRecorder(new ErrorReader("com.acme.ShopTest", text -> text));
+
+  @Test
+  void countsApartByScenarioStepTypeStatusAndLine() {
+    log.add("a", "", thrown(500, 1), "");
+    log.add("a", "", thrown(500, 1), "");
+    log.add("a", "", thrown(503, 1), "");
+    log.add("a", "", thrown(500, 2), "");
+    log.add("a", "step", thrown(500, 1), "");
+    log.add("b", "", thrown(500, 1), "");
+    log.add("a", "", at(new IOException("status 500"), 1), "");
+
+    assertThat(log.cut())
+        .extracting(MetricsSnapshot.Failures::key, MetricsSnapshot.Failures::count)
+        .containsExactly(
+            tuple(key("a", "", 500, 1), 2L),
+            tuple(key("a", "", 503, 1), 1L),
+            tuple(key("a", "", 500, 2), 1L),
+            tuple(key("a", "step", 500, 1), 1L),
+            tuple(key("b", "", 500, 1), 1L),
+            tuple(new ErrorKey("a", "", "java.io.IOException", 500, "ShopTest.java:1"), 1L));
+  }
+
+  @Test
+  void tellsMessagesAndResponseOnce() {
+    log.add("a", "", thrown(500, 1), "4bf9");
+    log.add("a", "", thrown(500, 1), "77aa");
+
+    assertThat(log.cut())
+        .containsExactly(
+            new MetricsSnapshot.Failures(
+                key("a", "", 500, 1), 2, List.of("http 500 (trace 4bf9)"), "HTTP/1.1 500"));
+    assertThat(log.cut()).isEmpty();
+    log.add("a", "", thrown(500, 1), "");
+    assertThat(log.cut())
+        .containsExactly(new MetricsSnapshot.Failures(key("a", "", 500, 1), 1, List.of(), ""));
+  }
+
+  @Test
+  void keepsThreeMessagesThatDifferInMoreThanNumbersAndIds() {
+    for (int i = 0; i < 1_000; i++) {
+      log.add("a", "", new IOException("order %s of 3f%se is gone".formatted(i, i)), "");
+    }
+    for (String word : List.of("lost", "gone", "late", "cold")) {
+      log.add("a", "", new IOException("order 7 of 3f7e is " + word), "");
+    }
+
+    assertThat(log.cut())
+        .singleElement()
+        .satisfies(
+            group -> {
+              assertThat(group.count()).isEqualTo(1_004);
+              assertThat(group.samples())
+                  .containsExactly(
+                      "IOException: order 0 of 3f0e is gone",
+                      "IOException: order 7 of 3f7e is lost",
+                      "IOException: order 7 of 3f7e is late");
+            });
+  }
+
+  @Test
+  void putsGroupsAboveTheLimitUnderOther() {
+    for (int i = 0; i < 10_000; i++) {
+      log.add("a", "", thrown(500, i % 200), "");
+    }
+    List<MetricsSnapshot.Failures> groups = log.cut();
+
+    assertThat(groups).hasSize(ErrorRecorder.MAX_GROUPS + 1);
+    assertThat(groups.stream().mapToLong(MetricsSnapshot.Failures::count).sum()).isEqualTo(10_000);
+    assertThat(groups.getLast())
+        .isEqualTo(new MetricsSnapshot.Failures(ErrorKey.OTHER, 5_000, List.of(), ""));
+  }
+
+  @Test
+  void sumsOverDronesAndTimeAreBoundedTooAndMostFrequentFirst() {
+    ErrorAggregator sums = new ErrorAggregator();
+    for (int i = 0; i < 500; i++) {
+      String sample = "sample" + "x".repeat(i / 200) + " " + i;
+      sums.add(Slices.second(i).error("type " + i % 200, 1 + i % 2, sample).build());
+    }
+    List<ErrorGroup> groups = sums.groups();
+
+    assertThat(groups).hasSize(ErrorRecorder.MAX_GROUPS + 1);
+    assertThat(groups.stream().mapToLong(ErrorGroup::count).sum()).isEqualTo(750);
+    assertThat(groups).isSortedAccordingTo((a, b) -> Long.compare(b.count(), a.count()));
+    assertThat(groups)
+        .contains(
+            new ErrorGroup(
+                new ErrorKey("a", "", "type 3", 0, ""),
+                6,
+                3,
+                403,
+                List.of("sample 3", "samplex 203", "samplexx 403"),
+                ""));
+  }
+
+  private static ErrorKey key(String scenario, String step, int status, int line) {
+    return new ErrorKey(scenario, step, Refused.class.getName(), status, "ShopTest.java:" + line);
+  }
+
+  private static Throwable thrown(int status, int line) {
+    return at(new Refused(status), line);
+  }
+
+  private static Throwable at(Throwable thrown, int line) {
+    thrown.setStackTrace(
+        new StackTraceElement[] {
+          new StackTraceElement("com.acme.ShopTest", "pay", "ShopTest.java", line)
+        });
+    return thrown;
+  }
+
+  private static final class Refused extends Exception implements ResponseDetails {
+    private static final long serialVersionUID = 1L;
+    private final int status;
+
+    Refused(int status) {
+      super("http " + status);
+      this.status = status;
+    }
+
+    @Override
+    public int status() {
+      return status;
+    }
+
+    @Override
+    public String responseText() {
+      return "HTTP/1.1 " + status;
+    }
+  }
+}

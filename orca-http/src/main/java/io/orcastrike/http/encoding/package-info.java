@@ -1,5 +1,0 @@
-/** URLs, header fields, forms and bodies as they are written in HTTP. */
-@NullMarked
-package io.orcastrike.http.encoding;
-
-import org.jspecify.annotations.NullMarked;

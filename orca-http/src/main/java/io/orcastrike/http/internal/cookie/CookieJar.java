@@ -1,0 +1,100 @@
+package io.orcastrike.http.internal.cookie;
+
+import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.wire.Origin;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cookies of one user.
+ *
+ * <p>Safe for use by many threads.
+ */
+public final class CookieJar {
+  /** Above this limit, a cookie is evicted. */
+  static final int MAX_COOKIES = 200;
+
+  /** Longer ones are not kept, as in browsers. */
+  static final int MAX_LENGTH = 4_096;
+
+  private final InstantSource time;
+
+  /** Those with longer paths come first (RFC 6265, 5.4). Never changed, but replaced. */
+  private volatile List<Cookie> cookies = List.of();
+
+  public CookieJar(InstantSource time) {
+    this.time = time;
+  }
+
+  /** Stores the cookies that a response sets. */
+  public synchronized void store(RequestAddress from, List<String> fields) {
+    Origin origin = from.origin();
+    String path = RequestAddress.withoutQuery(from.target());
+    for (String field : fields) {
+      if (field.length() <= MAX_LENGTH) {
+        new CookieParser(Cookie.lower(origin.host()), path, time.instant())
+            .read(field)
+            .filter(cookie -> !cookie.isSecure() || mayBeSecure(cookie, origin))
+            .ifPresent(this::put);
+      }
+    }
+  }
+
+  /** Tells whether the origin may set a secure cookie, which needs TLS or loopback. */
+  private static boolean mayBeSecure(Cookie cookie, Origin origin) {
+    return cookie.belongsTo(origin.secure(), Cookie.lower(origin.host()), cookie.path());
+  }
+
+  private void put(Cookie cookie) {
+    List<Cookie> kept = new ArrayList<>(cookies);
+    boolean isKnown = kept.removeIf(cookie::isSame);
+    if (!cookie.isExpired(time.instant())) {
+      if (!isKnown && kept.size() == MAX_COOKIES) {
+        kept.remove(0);
+      }
+      kept.add(cookie);
+      kept.sort(Comparator.comparingInt((Cookie one) -> one.path().length()).reversed());
+    }
+    cookies = List.copyOf(kept);
+  }
+
+  /** Returns the value of {@code Cookie} for a request; null: there is none. */
+  @Nullable
+  public String header(RequestAddress to) {
+    List<Cookie> kept = cookies;
+    if (kept.isEmpty()) {
+      return null;
+    }
+    Instant now = time.instant();
+    Origin origin = to.origin();
+    String host = Cookie.lower(origin.host());
+    String path = RequestAddress.withoutQuery(to.target());
+    StringBuilder header = new StringBuilder();
+    for (Cookie cookie : kept) {
+      if (!cookie.isExpired(now) && cookie.belongsTo(origin.secure(), host, path)) {
+        header.append(header.isEmpty() ? "" : "; ");
+        header.append(cookie.name()).append('=').append(cookie.value());
+      }
+    }
+    return header.isEmpty() ? null : header.toString();
+  }
+
+  /** Returns the values by name. If two cookies share a name, the longer path wins. */
+  public Map<String, String> values() {
+    Map<String, String> values = new TreeMap<>();
+    cookies.stream()
+        .filter(cookie -> !cookie.isExpired(time.instant()))
+        .forEach(cookie -> values.putIfAbsent(cookie.name(), cookie.value()));
+    return values;
+  }
+
+  public synchronized void clear() {
+    cookies = List.of();
+  }
+}

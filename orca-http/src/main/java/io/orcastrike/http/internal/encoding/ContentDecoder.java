@@ -1,0 +1,110 @@
+package io.orcastrike.http.internal.encoding;
+
+import java.io.EOFException;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PushbackInputStream;
+import java.util.Locale;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.Inflater;
+import java.util.zip.InflaterInputStream;
+import java.util.zip.ZipException;
+
+/**
+ * Decodes a body according to its {@code Content-Encoding}, and drains any bytes after the
+ * compressed data.
+ */
+public final class ContentDecoder {
+  private static final int MAX_SKIPPED = 64 * 1024;
+  private static final int ZLIB_METHOD = 8;
+
+  private ContentDecoder() {}
+
+  /** Drains a short remainder so that the connection can be reused. */
+  public static void skip(InputStream rest) throws IOException {
+    rest.skip(MAX_SKIPPED);
+  }
+
+  /** Returns the decoded body, or the body unchanged if the encoding is unknown. */
+  public static InputStream of(InputStream body, String encoding) throws IOException {
+    return switch (encoding.strip().toLowerCase(Locale.ROOT)) {
+      case "gzip", "x-gzip" -> decoded(body, "gzip");
+      case "deflate" -> decoded(body, "deflate");
+      default -> body;
+    };
+  }
+
+  private static InputStream decoded(InputStream body, String encoding) throws IOException {
+    PushbackInputStream peeked =
+        new PushbackInputStream(body, 1) {
+          // Some JDKs read the next gzip member only if available() is positive.
+          @Override
+          public int available() {
+            return 1;
+          }
+        };
+    int first = peeked.read();
+    if (first < 0) {
+      return peeked; // empty body, as for HEAD and 304
+    }
+    peeked.unread(first);
+    try {
+      return new Decoded(
+          encoding.equals("gzip") ? new GZIPInputStream(peeked) : inflated(peeked, first),
+          peeked,
+          encoding);
+    } catch (ZipException | EOFException e) {
+      throw broken(encoding, e);
+    }
+  }
+
+  /** Inflates standard zlib data, or the raw deflate data that some servers send. */
+  private static InputStream inflated(InputStream body, int first) {
+    Inflater inflater = new Inflater((first & 0xf) != ZLIB_METHOD);
+    return new InflaterInputStream(body, inflater) {
+      @Override
+      public void close() throws IOException {
+        inflater.end();
+        super.close();
+      }
+    };
+  }
+
+  private static IOException broken(String encoding, IOException cause) {
+    return new IOException(
+        "a body must be %s where its head says so: %s".formatted(encoding, cause.getMessage()),
+        cause);
+  }
+
+  /** A stream that gives decoding errors a clear message. */
+  private static final class Decoded extends FilterInputStream {
+    private final InputStream body;
+    private final String encoding;
+
+    Decoded(InputStream in, InputStream body, String encoding) {
+      super(in);
+      this.body = body;
+      this.encoding = encoding;
+    }
+
+    @Override
+    public int read() throws IOException {
+      byte[] one = new byte[1];
+      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    }
+
+    @Override
+    public int read(byte[] to, int offset, int length) throws IOException {
+      try {
+        int count = in.read(to, offset, length);
+        if (count < 0) {
+          ContentDecoder.skip(body);
+        }
+        return count;
+      } catch (ZipException | EOFException e) {
+        throw broken(encoding, e);
+      }
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package io.orcastrike.http.internal.encoding;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A response body as received. It is decompressed on first access, which can be outside the step's
+ * time.
+ *
+ * <p>Used by one thread until it is decompressed, then by many.
+ */
+public final class KeptBody {
+  private final byte[] received;
+  private final @Nullable String encoding;
+  private final long maxBytes;
+  private final String call;
+  private byte @Nullable [] decoded;
+
+  /**
+   * Wraps the received bytes.
+   *
+   * @param encoding the content encoding, or null
+   * @param maxBytes the maximum decoded size
+   * @param call method and path, for messages
+   */
+  public KeptBody(byte[] received, @Nullable String encoding, long maxBytes, String call) {
+    this.received = received;
+    this.encoding = encoding;
+    this.maxBytes = maxBytes;
+    this.call = call;
+  }
+
+  /**
+   * Returns the body, decompressed.
+   *
+   * @throws IOException if it is not compressed as its head says, or too long
+   */
+  public byte[] bytes() throws IOException {
+    if (decoded == null) {
+      decoded = encoding == null ? received : decoded(encoding);
+    }
+    return decoded;
+  }
+
+  private byte[] decoded(String from) throws IOException {
+    try (InputStream in = ContentDecoder.of(new ByteArrayInputStream(received), from)) {
+      byte[] all = in.readNBytes((int) maxBytes);
+      if (all.length == maxBytes && in.read() >= 0) {
+        throw tooLarge(maxBytes, call);
+      }
+      return all;
+    }
+  }
+
+  public static IOException tooLarge(long maxBytes, String call) {
+    return new IOException(
+        String.format(
+            Locale.ROOT,
+            "a body must be at most %,d bytes to be kept, was longer: streaming(...), discardBody()"
+                + " or maxBody(...) (%s)",
+            maxBytes,
+            call));
+  }
+}

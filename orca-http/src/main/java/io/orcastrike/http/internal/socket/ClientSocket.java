@@ -1,0 +1,30 @@
+package io.orcastrike.http.internal.socket;
+
+import java.io.IOException;
+
+/** A socket to a target. One thread reads and writes; any thread may abort it. */
+public interface ClientSocket {
+  /** Waits for bytes and reads what there is; -1 at the end. */
+  int read(byte[] into, int from, int length) throws IOException;
+
+  /** Reads without blocking. Returns 0 if nothing is available or the socket cannot tell. */
+  int readNow(byte[] into, int from, int length) throws IOException;
+
+  /** Writes all of it. */
+  void write(byte[] bytes, int from, int length) throws IOException;
+
+  /**
+   * Tells whether the socket is reusable: no unread data or end of stream has arrived.
+   *
+   * @param probe whether to ask the operating system instead of using the known state
+   */
+  boolean isQuiet(boolean probe) throws IOException;
+
+  /** Closes the socket gracefully. No read or write may be in progress. */
+  void close() throws IOException;
+
+  /** Closes the socket at once, from any thread. Pending reads and writes throw. */
+  default void breakOff() throws IOException {
+    close();
+  }
+}

@@ -1,0 +1,233 @@
+package io.orcastrike.http.internal.wire;
+
+import io.orcastrike.http.internal.socket.PollerPool;
+import io.orcastrike.http.internal.socket.TimeoutWatcher;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connection pool for one origin. The most recently used connection is reused first. If all are
+ * busy, callers wait in order and are served before new callers.
+ */
+final class ConnectionPool {
+  /** The initial capacity for idle connections. The first resize would deoptimize compiled code. */
+  private static final int ROOM = 256;
+
+  private final Origin origin;
+  private final int limit;
+  private final WireSettings settings;
+  private final TimeoutWatcher watcher;
+  private final PollerPool pollers;
+  private final ReentrantLock lock = new ReentrantLock();
+  private final ArrayDeque<HttpConnection> resting;
+  private final ArrayDeque<Waiter> waiting = new ArrayDeque<>();
+  private final Set<HttpConnection> open = new HashSet<>();
+
+  /** The number of connections that are open or being opened. */
+  private int used;
+
+  private volatile boolean closed;
+
+  ConnectionPool(
+      Origin origin, int limit, WireSettings settings, TimeoutWatcher watcher, PollerPool pollers) {
+    this.origin = origin;
+    this.limit = limit;
+    this.settings = settings;
+    this.watcher = watcher;
+    this.pollers = pollers;
+    this.resting = new ArrayDeque<>(Math.min(limit, ROOM));
+  }
+
+  Origin origin() {
+    return origin;
+  }
+
+  WireSettings settings() {
+    return settings;
+  }
+
+  PollerPool pollers() {
+    return pollers;
+  }
+
+  int limit() {
+    return limit;
+  }
+
+  boolean isClosed() {
+    return closed;
+  }
+
+  /** Returns an idle or new connection, waiting if necessary. */
+  HttpConnection take(WireRequest request, PhaseTimings timings)
+      throws IOException, InterruptedException {
+    @Nullable HttpConnection taken;
+    Waiter waiter = null;
+    lock.lock();
+    try {
+      checkOpen();
+      taken = resting.pollFirst();
+      if (taken == null && used < limit) {
+        used++;
+      } else if (taken == null) {
+        waiter = new Waiter(this);
+        waiting.addLast(waiter);
+      }
+    } finally {
+      lock.unlock();
+    }
+    if (waiter != null) {
+      taken = await(waiter, timings);
+    }
+    if (taken == null) {
+      return open(timings);
+    }
+    return taken.isAlive(!request.isRepeatable()) ? taken : reopen(taken, timings);
+  }
+
+  /** Replaces an unusable connection with a new one. */
+  HttpConnection reopen(HttpConnection ended, PhaseTimings timings) throws IOException {
+    forget(ended);
+    return open(timings);
+  }
+
+  /** Takes back a connection that can be used again. */
+  void give(HttpConnection connection) {
+    lock.lock();
+    try {
+      Waiter next = waiting.pollFirst();
+      if (next != null) {
+        next.give(connection);
+        return;
+      }
+      if (!closed) {
+        resting.addFirst(connection);
+        return;
+      }
+    } finally {
+      lock.unlock();
+    }
+    forget(connection);
+  }
+
+  /** Closes a connection and frees its slot. */
+  void lose(HttpConnection connection) {
+    forget(connection);
+    makeRoom();
+  }
+
+  /** Removes a waiter. Returns false if it has been served or is about to be. */
+  boolean withdraw(Waiter waiter) {
+    lock.lock();
+    try {
+      return waiting.remove(waiter);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Closes all connections. Waiting or reading threads get an exception. */
+  void close() {
+    List<HttpConnection> idle;
+    List<HttpConnection> busy;
+    List<Waiter> refused;
+    lock.lock();
+    try {
+      closed = true;
+      idle = List.copyOf(resting);
+      open.removeAll(idle);
+      busy = List.copyOf(open);
+      refused = List.copyOf(waiting);
+      resting.clear();
+      open.clear();
+      waiting.clear();
+    } finally {
+      lock.unlock();
+    }
+    for (HttpConnection connection : idle) {
+      watcher.remove(connection);
+      connection.close();
+    }
+    for (HttpConnection connection : busy) {
+      watcher.remove(connection);
+      connection.end();
+    }
+    refused.forEach(Waiter::refuse);
+  }
+
+  private @Nullable HttpConnection await(Waiter waiter, PhaseTimings timings)
+      throws IOException, InterruptedException {
+    long begin = System.nanoTime();
+    watcher.add(waiter);
+    waiter.dueAt(begin + settings.timeouts().waiting().toNanos());
+    try {
+      return waiter.await();
+    } finally {
+      watcher.remove(waiter);
+      timings.waited(System.nanoTime() - begin);
+    }
+  }
+
+  private HttpConnection open(PhaseTimings timings) throws IOException {
+    boolean opened = false;
+    try {
+      HttpConnection connection = new ConnectionOpener(this, timings).run();
+      opened = true;
+      return connection;
+    } finally {
+      if (!opened) {
+        makeRoom();
+      }
+    }
+  }
+
+  /** Starts tracking a connection. */
+  void add(HttpConnection connection) throws IOException {
+    lock.lock();
+    try {
+      checkOpen();
+      open.add(connection);
+    } finally {
+      lock.unlock();
+    }
+    watcher.add(connection);
+  }
+
+  /** Closes a connection and stops tracking it. */
+  void forget(HttpConnection connection) {
+    watcher.remove(connection);
+    connection.end();
+    lock.lock();
+    try {
+      open.remove(connection);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Frees a slot, passing it to the first waiter if there is one. */
+  void makeRoom() {
+    lock.lock();
+    try {
+      Waiter next = waiting.pollFirst();
+      if (next == null) {
+        used--;
+      } else {
+        next.giveRoom();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void checkOpen() throws IOException {
+    if (closed) {
+      throw new IOException("the connections to %s were closed".formatted(origin));
+    }
+  }
+}

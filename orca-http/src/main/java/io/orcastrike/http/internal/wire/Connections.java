@@ -1,0 +1,25 @@
+package io.orcastrike.http.internal.wire;
+
+import java.io.IOException;
+
+/**
+ * A limited pool of connections for each origin. If all are busy, callers wait in order.
+ *
+ * <p>Safe for use by many threads.
+ */
+public interface Connections extends AutoCloseable {
+  /**
+   * Sends a request and reads the head of its response.
+   *
+   * @param timings receives the phase timings until the response is fully read
+   * @return the response; close it to release the connection
+   * @throws IOException that says what failed, where, and after how long
+   * @throws InterruptedException as soon as the thread is interrupted; the connection is closed
+   */
+  WireResponse exchange(Origin origin, WireRequest request, PhaseTimings timings)
+      throws IOException, InterruptedException;
+
+  /** Closes all connections, even busy ones. Waiting or reading threads get an exception. */
+  @Override
+  void close();
+}

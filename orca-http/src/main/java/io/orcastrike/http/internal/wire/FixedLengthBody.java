@@ -1,0 +1,37 @@
+package io.orcastrike.http.internal.wire;
+
+import java.io.EOFException;
+import java.io.IOException;
+
+/** A body whose length is known from the headers. */
+final class FixedLengthBody extends ResponseBody {
+  private final long length;
+  private long left;
+
+  FixedLengthBody(HttpConnection connection, PhaseTimings timings, long length) {
+    super(connection, timings);
+    this.length = length;
+    this.left = length;
+    if (length == 0) {
+      ended();
+    }
+  }
+
+  @Override
+  int readSome(ReceiveBuffer input, byte[] into, int at, int max) throws IOException {
+    int count = input.read(into, at, (int) Math.min(max, left));
+    if (count < 0) {
+      throw new EOFException("it ended after %s of %s bytes".formatted(length - left, length));
+    }
+    left -= count;
+    if (left == 0) {
+      ended();
+    }
+    return count;
+  }
+
+  @Override
+  long left() {
+    return left;
+  }
+}

@@ -1,0 +1,190 @@
+package io.orcastrike.http.internal.wire;
+
+import io.orcastrike.http.internal.socket.ClientSocket;
+import io.orcastrike.http.internal.socket.Expirable;
+import io.orcastrike.http.internal.socket.PlainSocket;
+import io.orcastrike.http.internal.socket.PolledSocket;
+import io.orcastrike.http.internal.socket.Poller;
+import io.orcastrike.http.internal.socket.TlsSocket;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import javax.net.ssl.SSLException;
+
+/** A connection to an origin. It is either owned by one thread or idle in its pool. */
+final class HttpConnection extends Expirable {
+  /** After this idle time, the cost of a liveness check is negligible. */
+  private static final long REST = Duration.ofMillis(100).toNanos();
+
+  private final ConnectionPool pool;
+  private final SocketChannel channel = SocketChannel.open();
+  private volatile ClientSocket pipe;
+  private ReceiveBuffer input;
+  private boolean fresh = true;
+
+  HttpConnection(ConnectionPool pool) throws IOException {
+    this.pool = pool;
+    this.pipe = new PlainSocket(channel);
+    this.input = input(pipe);
+  }
+
+  Origin origin() {
+    return pool.origin();
+  }
+
+  WireSettings settings() {
+    return pool.settings();
+  }
+
+  ClientSocket pipe() {
+    return pipe;
+  }
+
+  ReceiveBuffer input() {
+    return input;
+  }
+
+  /** Tells whether nothing was sent on it before. */
+  boolean isFresh() {
+    return fresh;
+  }
+
+  /** Connects to one of the addresses of a host, the origin's or a proxy's. */
+  void connect(InetAddress address, int port) throws IOException {
+    channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+    channel.connect(new InetSocketAddress(address, port));
+  }
+
+  /** Opens a tunnel to the origin through a proxy. */
+  void tunnel(HttpProxy proxy) throws IOException {
+    byte[] request = proxy.tunnel(origin());
+    pipe.write(request, 0, request.length);
+    HeadParser answer = new HeadParser();
+    while (!answer.take(input.bytes(), input.from(), input.to())) {
+      if (input.buffered() > settings().maxHeadBytes() || !input.fill()) {
+        throw new EOFException("the proxy %s gave no answer".formatted(proxy));
+      }
+    }
+    if (answer.status() / 100 != 2) {
+      throw new IOException(
+          "the proxy %s answered with status %s%s"
+              .formatted(
+                  proxy,
+                  answer.status(),
+                  answer.status() == 407 ? ", so it wants a user and a password" : ""));
+    }
+  }
+
+  void shakeHands() throws IOException {
+    pipe = TlsSocket.over(channel, origin(), settings());
+    input = input(pipe);
+  }
+
+  /** Sets the deadline for a phase that starts at the given time. */
+  void dueIn(ExchangePhase part, long begin) {
+    dueAt(begin + part.limit(settings().timeouts()).toNanos());
+  }
+
+  /** Tells whether the client aborted the connection. */
+  boolean isBrokenOff() {
+    return isOverdue() || Thread.currentThread().isInterrupted() || pool.isClosed();
+  }
+
+  /**
+   * Tells whether the connection still appears usable.
+   *
+   * @param surely whether to check even if it was just used
+   */
+  boolean isAlive(boolean surely) {
+    try {
+      return pipe.isQuiet(surely || System.nanoTime() - input.filledAt() >= REST);
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Gives it back after an exchange, and closes it unless it can be used again. */
+  void done(boolean reusable) {
+    notDue();
+    boolean isUsable = input.buffered() == 0 && !input.isAtEnd() && !isOverdue();
+    if (reusable && isUsable && settings().keepAlive()) {
+      try {
+        keep();
+        pool.give(this);
+        return;
+      } catch (IOException e) {
+        // its poller has stopped, so close it
+      }
+    }
+    pool.lose(this);
+  }
+
+  /** Returns an exception that names the phase, the origin and the cause. */
+  IOException failed(ExchangePhase part, IOException cause) {
+    String what = part.at(origin());
+    if (isOverdue()) {
+      return part.tookTooLong(origin(), settings().timeouts());
+    }
+    if (Thread.currentThread().isInterrupted()) {
+      return new InterruptedIOException(what + " was interrupted");
+    }
+    if (pool.isClosed()) {
+      return new IOException(what + " was broken off, since the connections were closed");
+    }
+    String message = "%s failed: %s".formatted(what, cause.getMessage());
+    IOException failure =
+        switch (cause) {
+          case MalformedResponseException malformed -> new MalformedResponseException(message);
+          case EOFException end -> new EOFException(message);
+          case SSLException tls -> new SSLException(message);
+          default ->
+              part == ExchangePhase.CONNECT
+                  ? new ConnectException(message)
+                  : new IOException(message);
+        };
+    failure.initCause(cause);
+    return failure;
+  }
+
+  /** Closes an idle connection gracefully. */
+  void close() {
+    try {
+      pipe.close();
+    } catch (IOException e) {
+      end();
+    }
+  }
+
+  @Override
+  protected void end() {
+    try {
+      pipe.breakOff();
+    } catch (IOException e) {
+      // it is of no use either way
+    }
+  }
+
+  /** Prepares for reuse. Hands a non-TLS connection to a poller, if one is available. */
+  private void keep() throws IOException {
+    input.rest();
+    if (!fresh) {
+      return;
+    }
+    fresh = false;
+    Poller poller = origin().secure() ? null : pool.pollers().next();
+    if (poller != null) {
+      pipe = new PolledSocket(channel, poller);
+      input.readFrom(pipe);
+    }
+  }
+
+  private ReceiveBuffer input(ClientSocket from) {
+    return new ReceiveBuffer(from, this, pool.settings().timeouts().body().toNanos());
+  }
+}

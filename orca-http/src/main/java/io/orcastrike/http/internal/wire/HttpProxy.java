@@ -1,0 +1,81 @@
+package io.orcastrike.http.internal.wire;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.ByteBuffer;
+import java.util.Base64;
+
+/**
+ * A proxy that all connections go to. It forwards requests without TLS, and opens a tunnel for
+ * those with TLS, as RFC 9112 (3.2.2) and RFC 9110 (9.3.6) say.
+ *
+ * <p>Immutable.
+ *
+ * @param address where it listens
+ * @param login the complete {@code Proxy-Authorization} line with its line ending, or empty
+ */
+public record HttpProxy(Origin address, String login) {
+  /**
+   * Reads a proxy's URL.
+   *
+   * @param url such as {@code http://proxy.acme.com:3128} or {@code
+   *     http://user:password@proxy:3128}
+   * @throws IllegalArgumentException if it is invalid; the message has no password in it
+   */
+  public static HttpProxy of(String url) {
+    String rule = "a proxy must be like http://proxy:3128 or http://user:password@proxy:3128";
+    try {
+      URI parts = new URI(url);
+      String authority = parts.getRawAuthority();
+      if (authority == null || !"http".equalsIgnoreCase(parts.getScheme())) {
+        throw new IllegalArgumentException(rule);
+      }
+      String user = parts.getUserInfo();
+      String login =
+          user == null
+              ? ""
+              : "Proxy-Authorization: Basic %s\r\n"
+                  .formatted(Base64.getEncoder().encodeToString(user.getBytes(UTF_8)));
+      return new HttpProxy(
+          Origin.of("http", authority.substring(authority.lastIndexOf('@') + 1)), login);
+    } catch (URISyntaxException e) {
+      throw new IllegalArgumentException(
+          rule + "; other characters as %40"); // e may quote a password
+    }
+  }
+
+  /** Returns a request as it is sent to the proxy: with the whole URL, and its login. */
+  WireRequest forwarded(WireRequest request, Origin to) {
+    byte[] head = request.head();
+    int target = request.method().length() + 1;
+    int fields = target;
+    while (head[fields++] != '\n') {}
+    byte[] origin = ("http://" + to.authority()).getBytes(ISO_8859_1);
+    byte[] added = login.getBytes(ISO_8859_1);
+    byte[] whole =
+        ByteBuffer.allocate(head.length + origin.length + added.length)
+            .put(head, 0, target)
+            .put(origin)
+            .put(head, target, fields - target)
+            .put(added)
+            .put(head, fields, head.length - fields)
+            .array();
+    return new WireRequest(request.method(), whole, request.body());
+  }
+
+  /** Returns the request for a tunnel. */
+  byte[] tunnel(Origin to) {
+    return "CONNECT %s HTTP/1.1\r\nHost: %s\r\n%s\r\n"
+        .formatted(to, to, login)
+        .getBytes(ISO_8859_1);
+  }
+
+  /** Returns where it listens; the login is secret. */
+  @Override
+  public String toString() {
+    return address.toString();
+  }
+}

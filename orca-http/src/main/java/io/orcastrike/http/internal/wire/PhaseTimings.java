@@ -1,0 +1,82 @@
+package io.orcastrike.http.internal.wire;
+
+/**
+ * The phase timings of an exchange in nanoseconds; -1 for a phase that did not occur. They are set
+ * as the exchange proceeds, so a failed exchange still has its completed phases.
+ *
+ * <p>Used by one thread.
+ */
+public final class PhaseTimings {
+  private static final long NONE = -1;
+
+  private long waited = NONE;
+  private long connect = NONE;
+  private long tls = NONE;
+  private long sending = NONE;
+  private long firstByte = NONE;
+  private long body = NONE;
+  private int retried;
+
+  /** Returns the time spent waiting for a free connection; -1 if there was no wait. */
+  public long waited() {
+    return waited;
+  }
+
+  /** Returns the time to look up the host and connect; -1 on a reused connection. */
+  public long connect() {
+    return connect;
+  }
+
+  /** Returns the time of the handshake; -1 without one. */
+  public long tls() {
+    return tls;
+  }
+
+  /** Returns the time to send a request that has a body; -1 without one. */
+  public long sending() {
+    return sending;
+  }
+
+  /** Returns the time from the end of the request to the response's head. */
+  public long firstByte() {
+    return firstByte;
+  }
+
+  /** Returns the time from the response's head to its end; -1 until it is fully read. */
+  public long body() {
+    return body;
+  }
+
+  /** Returns how often the request was sent again, since the target had closed the connection. */
+  public int retried() {
+    return retried;
+  }
+
+  void waited(long nanos) {
+    waited = nanos;
+  }
+
+  void connect(long nanos) {
+    connect = nanos;
+  }
+
+  void tls(long nanos) {
+    tls = nanos;
+  }
+
+  void sending(long nanos) {
+    sending = nanos;
+  }
+
+  void firstByte(long nanos) {
+    firstByte = nanos;
+  }
+
+  void body(long nanos) {
+    body = nanos;
+  }
+
+  void retry() {
+    retried++;
+  }
+}

@@ -1,0 +1,152 @@
+package io.orcastrike.http.internal.wire;
+
+import io.orcastrike.http.internal.socket.ClientSocket;
+import io.orcastrike.http.internal.socket.Expirable;
+import java.io.EOFException;
+import java.io.IOException;
+
+/** Buffers a connection's unread bytes. It grows to fit a response head. */
+final class ReceiveBuffer {
+  /** Fits a head and a small body. Kept small, as there may be tens of thousands of buffers. */
+  private static final int SMALL = 2_048;
+
+  private ClientSocket pipe;
+  private final Expirable watched;
+  private final long bodyNanos;
+  private byte[] bytes = new byte[SMALL];
+  private int from;
+  private int to;
+  private long filledAt;
+  private boolean mayFill = true;
+  private boolean atEnd;
+
+  ReceiveBuffer(ClientSocket pipe, Expirable watched, long bodyNanos) {
+    this.pipe = pipe;
+    this.watched = watched;
+    this.bodyNanos = bodyNanos;
+  }
+
+  /** Switches to another socket wrapper for the same connection. */
+  void readFrom(ClientSocket next) {
+    pipe = next;
+  }
+
+  byte[] bytes() {
+    return bytes;
+  }
+
+  int from() {
+    return from;
+  }
+
+  int to() {
+    return to;
+  }
+
+  int buffered() {
+    return to - from;
+  }
+
+  /** Returns when data last arrived. */
+  long filledAt() {
+    return filledAt;
+  }
+
+  /** Tells whether the stream has ended. */
+  boolean isAtEnd() {
+    return atEnd;
+  }
+
+  /** Skips buffered bytes. */
+  void skip(int count) {
+    from += count;
+  }
+
+  /** Waits for more; false at the end. */
+  boolean fill() throws IOException {
+    if (!mayFill) {
+      throw new EOFException("no more is wanted");
+    }
+    makeRoom();
+    return filled(pipe.read(bytes, to, bytes.length - to));
+  }
+
+  /** Reads without blocking. Returns true if data or the end of the stream arrived. */
+  boolean fillNow() throws IOException {
+    makeRoom();
+    int count = pipe.readNow(bytes, to, bytes.length - to);
+    filled(count);
+    return count != 0;
+  }
+
+  /** Reads some of a body; -1 at the end. */
+  int read(byte[] into, int at, int length) throws IOException {
+    if (from == to) {
+      if (length >= bytes.length && mayFill) {
+        return readPast(into, at, length);
+      }
+      if (!fillForBody()) {
+        return -1;
+      }
+    }
+    int count = Math.min(length, to - from);
+    System.arraycopy(bytes, from, into, at, count);
+    from += count;
+    return count;
+  }
+
+  /** Reads a byte of a body; -1 at the end. */
+  int read() throws IOException {
+    return from < to || fillForBody() ? bytes[from++] & 0xFF : -1;
+  }
+
+  /** Restricts reads to the bytes already buffered. */
+  void useBufferedOnly() {
+    mayFill = false;
+  }
+
+  /** Shrinks the buffer if it has grown. */
+  void rest() {
+    mayFill = true;
+    if (bytes.length > SMALL) {
+      bytes = new byte[SMALL];
+      from = 0;
+      to = 0;
+    }
+  }
+
+  private int readPast(byte[] into, int at, int length) throws IOException {
+    watched.dueAt(System.nanoTime() + bodyNanos);
+    int count = pipe.read(into, at, length);
+    watched.notDue();
+    filledAt = System.nanoTime();
+    return count;
+  }
+
+  private boolean fillForBody() throws IOException {
+    watched.dueAt(System.nanoTime() + bodyNanos);
+    boolean filled = fill();
+    watched.notDue();
+    return filled;
+  }
+
+  private boolean filled(int count) {
+    filledAt = System.nanoTime();
+    atEnd = count < 0;
+    to += Math.max(count, 0);
+    return !atEnd;
+  }
+
+  private void makeRoom() {
+    if (from == to) {
+      from = 0;
+      to = 0;
+    } else if (to == bytes.length) {
+      byte[] old = bytes;
+      bytes = from > 0 ? old : new byte[2 * old.length];
+      System.arraycopy(old, from, bytes, 0, to - from);
+      to -= from;
+      from = 0;
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package io.orcastrike.http.internal.wire;
+
+import java.io.IOException;
+import java.io.InputStream;
+
+/** The body of a response while it is read. */
+abstract sealed class ResponseBody extends InputStream
+    permits FixedLengthBody, ChunkedBody, ResponseBody.OpenBody {
+  private final HttpConnection connection;
+  private final PhaseTimings timings;
+  private final long begin;
+  private boolean ended;
+  private boolean broken;
+
+  ResponseBody(HttpConnection connection, PhaseTimings timings) {
+    this.connection = connection;
+    this.timings = timings;
+    this.begin = connection.input().filledAt();
+  }
+
+  static ResponseBody of(Framing framing, HttpConnection connection, PhaseTimings timings) {
+    if (framing.isChunked()) {
+      return new ChunkedBody(connection, timings);
+    }
+    return framing.length() < 0
+        ? new OpenBody(connection, timings)
+        : new FixedLengthBody(connection, timings, framing.length());
+  }
+
+  /** Reads some bytes, at least one; -1 at the end. */
+  abstract int readSome(ReceiveBuffer input, byte[] into, int at, int length) throws IOException;
+
+  /** Returns how many bytes are left; -1 if unknown. */
+  abstract long left();
+
+  final boolean isEnded() {
+    return ended;
+  }
+
+  /** Tells whether reading it has failed. */
+  final boolean isBroken() {
+    return broken;
+  }
+
+  /** Called when the last byte was read. */
+  final void ended() {
+    ended = true;
+    timings.body(connection.input().filledAt() - begin);
+  }
+
+  @Override
+  public final int read(byte[] into, int at, int length) throws IOException {
+    if (ended) {
+      return -1;
+    }
+    if (length == 0) {
+      return 0;
+    }
+    try {
+      int count = readSome(connection.input(), into, at, length);
+      if (count < 0 && !ended) {
+        ended();
+      }
+      return count;
+    } catch (IOException e) {
+      broken = true;
+      throw connection.failed(ExchangePhase.BODY, e);
+    }
+  }
+
+  @Override
+  public final int read() throws IOException {
+    byte[] one = new byte[1];
+    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+  }
+
+  /** A body that ends where its connection does. */
+  static final class OpenBody extends ResponseBody {
+    OpenBody(HttpConnection connection, PhaseTimings timings) {
+      super(connection, timings);
+    }
+
+    @Override
+    int readSome(ReceiveBuffer input, byte[] into, int at, int length) throws IOException {
+      return input.read(into, at, length);
+    }
+
+    @Override
+    long left() {
+      return -1;
+    }
+  }
+}

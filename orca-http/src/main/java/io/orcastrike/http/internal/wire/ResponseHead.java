@@ -1,0 +1,111 @@
+package io.orcastrike.http.internal.wire;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The raw headers of a response. Strings are created on demand.
+ *
+ * <p>Immutable.
+ */
+public final class ResponseHead {
+  /** Where a field's name and value begin and end, in this order, for each field. */
+  static final int BOUNDS = 4;
+
+  private final byte[] bytes;
+  private final int[] bounds;
+
+  /** Wraps the bytes and field offsets. Neither array may change afterwards. */
+  ResponseHead(byte[] bytes, int[] bounds) {
+    this.bytes = bytes;
+    this.bounds = bounds;
+  }
+
+  /** Returns the value of the first field with this name, ignoring case; null without one. */
+  public @Nullable String first(String name) {
+    for (int field = 0; field < size(); field++) {
+      if (isNamed(name, field)) {
+        return value(field);
+      }
+    }
+    return null;
+  }
+
+  /** Returns the values of all fields with this name, ignoring case, in their order. */
+  public List<String> all(String name) {
+    List<String> values = new ArrayList<>();
+    for (int field = 0; field < size(); field++) {
+      if (isNamed(name, field)) {
+        values.add(value(field));
+      }
+    }
+    return Collections.unmodifiableList(values);
+  }
+
+  /** Returns the line above the fields, such as {@code HTTP/1.1 503 Service Unavailable}. */
+  public String statusLine() {
+    return text(0, bounds.length == 0 ? bytes.length : bounds[0]).strip();
+  }
+
+  /** Returns the head's fields, a line each. */
+  @Override
+  public String toString() {
+    StringBuilder text = new StringBuilder();
+    for (int field = 0; field < size(); field++) {
+      text.append(name(field)).append(": ");
+      text.append(value(field)).append('\n');
+    }
+    return text.toString();
+  }
+
+  int size() {
+    return bounds.length / BOUNDS;
+  }
+
+  int nameLength(int field) {
+    return bounds[field * BOUNDS + 1] - bounds[field * BOUNDS];
+  }
+
+  boolean isNamed(String name, int field) {
+    return Ascii.equalsInAnyCase(bytes, bounds[field * BOUNDS], bounds[field * BOUNDS + 1], name);
+  }
+
+  /** Tells whether the field's comma-separated list contains the option, ignoring case. */
+  boolean hasOption(String option, int field) {
+    int end = bounds[field * BOUNDS + 3];
+    for (int from = bounds[field * BOUNDS + 2]; from < end; ) {
+      int to = from;
+      while (to < end && bytes[to] != ',') {
+        to++;
+      }
+      int next = to + 1;
+      while (from < to && Ascii.isBlank(bytes[from])) {
+        from++;
+      }
+      while (from < to && Ascii.isBlank(bytes[to - 1])) {
+        to--;
+      }
+      if (Ascii.equalsInAnyCase(bytes, from, to, option)) {
+        return true;
+      }
+      from = next;
+    }
+    return false;
+  }
+
+  String value(int field) {
+    return text(bounds[field * BOUNDS + 2], bounds[field * BOUNDS + 3]);
+  }
+
+  private String name(int field) {
+    return text(bounds[field * BOUNDS], bounds[field * BOUNDS + 1]);
+  }
+
+  private String text(int from, int to) {
+    return new String(bytes, from, to - from, ISO_8859_1);
+  }
+}

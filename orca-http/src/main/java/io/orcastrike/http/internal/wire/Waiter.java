@@ -1,0 +1,89 @@
+package io.orcastrike.http.internal.wire;
+
+import io.orcastrike.http.internal.socket.Expirable;
+import java.io.IOException;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/** A thread that waits for a connection. */
+final class Waiter extends Expirable {
+  private final ConnectionPool pool;
+  private final Thread thread = Thread.currentThread();
+  private @Nullable HttpConnection given;
+  private volatile State state = State.WAITING;
+
+  private enum State {
+    WAITING,
+    SERVED,
+    LATE,
+    REFUSED
+  }
+
+  Waiter(ConnectionPool pool) {
+    this.pool = pool;
+  }
+
+  /** Hands over a connection that was used before. Called while the pool is locked. */
+  void give(HttpConnection connection) {
+    given = connection;
+    become(State.SERVED);
+  }
+
+  /** Lets it open a connection. Called while the pool is locked. */
+  void giveRoom() {
+    become(State.SERVED);
+  }
+
+  /** Tells the waiter that it will get no connection. */
+  void refuse() {
+    become(State.REFUSED);
+  }
+
+  @Override
+  protected void end() {
+    if (pool.withdraw(this)) {
+      become(State.LATE);
+    }
+  }
+
+  /** Waits for a connection. Returns null if the caller may open a new one. */
+  @Nullable HttpConnection await() throws IOException, InterruptedException {
+    while (state == State.WAITING) {
+      LockSupport.park(pool);
+      if (Thread.interrupted()) {
+        leave();
+        throw new InterruptedException(
+            "interrupted while waiting for a connection to " + pool.origin());
+      }
+    }
+    return switch (state) {
+      case WAITING, SERVED -> given;
+      case LATE ->
+          throw new HttpTimeoutException(
+              "waiting for one of %s connections to %s took longer than %s"
+                  .formatted(
+                      pool.limit(),
+                      pool.origin(),
+                      ExchangePhase.text(pool.settings().timeouts().waiting())));
+      case REFUSED ->
+          throw new IOException("the connections to %s were closed".formatted(pool.origin()));
+    };
+  }
+
+  /** Leaves the queue, returning any connection or slot received meanwhile. */
+  private void leave() {
+    if (pool.withdraw(this)) {
+      return;
+    }
+    if (state == State.SERVED && given != null) {
+      pool.give(given);
+    } else if (state == State.SERVED) {
+      pool.makeRoom();
+    }
+  }
+
+  private void become(State next) {
+    state = next;
+    LockSupport.unpark(thread);
+  }
+}

@@ -1,0 +1,174 @@
+package io.orcastrike.http.internal.wire;
+
+import java.io.EOFException;
+import java.io.IOException;
+
+/** A request and its response on a connection, to the end of the response's head. */
+final class WireExchange {
+  private static final int MAX_INTERIMS = 16;
+
+  private final HttpConnection connection;
+  private final WireRequest request;
+  private final PhaseTimings timings;
+  private HeadParser parser = new HeadParser();
+  private int interims;
+  private boolean complete;
+  private ExchangePhase part = ExchangePhase.SENDING;
+
+  WireExchange(HttpConnection connection, WireRequest request, PhaseTimings timings) {
+    this.connection = connection;
+    this.request = request;
+    this.timings = timings;
+  }
+
+  /**
+   * Sends the request and reads the head.
+   *
+   * @throws UnansweredException if it should be sent again, on another connection
+   */
+  WireResponse run() throws IOException {
+    boolean kept = false;
+    try {
+      WireResponse reply = request.body() == null ? withoutBody() : withBody(request.body());
+      kept = true;
+      return reply;
+    } catch (IOException e) {
+      if (shouldBeSentAgain()) {
+        kept = true;
+        throw new UnansweredException(e);
+      }
+      throw connection.failed(part, e);
+    } finally {
+      if (!kept) {
+        connection.done(false);
+      }
+    }
+  }
+
+  /**
+   * Tells, without blocking, whether the target has rejected the request or closed the connection.
+   * Many servers start a successful response early, so that does not count.
+   */
+  boolean isRefused() throws IOException {
+    ReceiveBuffer input = connection.input();
+    while (!isComplete() && !input.isAtEnd()) {
+      if (!input.fillNow()) {
+        return false;
+      }
+    }
+    return input.isAtEnd() || parser.status() >= 300;
+  }
+
+  /** Writes the first bytes of an array. */
+  void write(byte[] bytes, int count) throws IOException {
+    connection.dueIn(ExchangePhase.SENDING, System.nanoTime());
+    connection.pipe().write(bytes, 0, count);
+  }
+
+  private WireResponse withoutBody() throws IOException {
+    long begin = System.nanoTime();
+    part = ExchangePhase.FIRST_BYTE;
+    connection.dueIn(part, begin);
+    connection.pipe().write(request.head(), 0, request.head().length);
+    return reply(begin, false);
+  }
+
+  private WireResponse withBody(RequestBody body) throws IOException {
+    long begin = System.nanoTime();
+    RequestOutputStream output =
+        new RequestOutputStream(this, request.head(), body.length().orElse(-1));
+    IOException stopped = null;
+    try {
+      body.writeTo(output);
+      output.finish();
+    } catch (IOException e) {
+      if (!output.isStopped() || connection.isBrokenOff()) {
+        throw e;
+      }
+      stopped = e;
+    }
+    long sent = System.nanoTime();
+    timings.sending(sent - begin);
+    part = ExchangePhase.FIRST_BYTE;
+    connection.dueIn(part, sent);
+    try {
+      return reply(sent, output.isStopped());
+    } catch (IOException e) {
+      if (stopped != null) {
+        part = ExchangePhase.SENDING;
+        stopped.addSuppressed(e);
+        throw stopped;
+      }
+      throw e;
+    }
+  }
+
+  private WireResponse reply(long sent, boolean stopped) throws IOException {
+    ReceiveBuffer input = connection.input();
+    while (!isComplete()) {
+      checkLength(input.buffered());
+      if (input.isAtEnd() || !input.fill()) {
+        throw new EOFException(
+            input.buffered() == 0 ? "the connection ended" : "it ended within its head");
+      }
+    }
+    connection.notDue();
+    checkLength(parser.length());
+    timings.firstByte(Math.max(input.filledAt() - sent, 0));
+    ResponseHead head = parser.head(input.bytes(), input.from());
+    input.skip(parser.length());
+    Framing framing = Framing.of(request.method(), parser.status(), parser.minor(), head);
+    ResponseBody body = ResponseBody.of(framing, connection, timings);
+    return new WireResponse(
+        parser.status(), head, framing.isPersistent() && !stopped, body, connection);
+  }
+
+  /** Tells whether the final head has arrived, skipping interim responses. */
+  private boolean isComplete() throws IOException {
+    ReceiveBuffer input = connection.input();
+    while (!complete && parser.take(input.bytes(), input.from(), input.to())) {
+      if (parser.status() >= 200) {
+        complete = true;
+        return true;
+      }
+      if (parser.status() == 101 || ++interims > MAX_INTERIMS) {
+        throw new MalformedResponseException(
+            parser.status() == 101
+                ? "a status must not be 101, since no other protocol was asked for"
+                : "there must be at most %s interim responses, were more".formatted(MAX_INTERIMS));
+      }
+      input.skip(parser.length());
+      parser = new HeadParser();
+    }
+    return complete;
+  }
+
+  private void checkLength(int length) throws MalformedResponseException {
+    int max = connection.settings().maxHeadBytes();
+    if (length > max) {
+      throw new MalformedResponseException(
+          "a head must have at most %s bytes, had more".formatted(max));
+    }
+  }
+
+  /**
+   * Tells whether to retry. The target may have closed a reused connection while the request was in
+   * transit.
+   */
+  private boolean shouldBeSentAgain() {
+    return !connection.isFresh()
+        && connection.input().buffered() == 0
+        && interims == 0
+        && request.isRepeatable()
+        && !connection.isBrokenOff();
+  }
+
+  /** Thrown when a reused connection ends before the first byte of a response. */
+  static final class UnansweredException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    UnansweredException(IOException cause) {
+      super(cause);
+    }
+  }
+}

@@ -1,0 +1,128 @@
+package io.orcastrike.http.internal.wire;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Arrays;
+
+/**
+ * A response whose head has been read. It must be closed. That releases the connection, or closes
+ * it if the body was not read.
+ *
+ * <p>Used by one thread.
+ */
+public final class WireResponse implements AutoCloseable {
+  private static final int FIRST_BYTES = 512;
+  private static final int TRUSTED_LENGTH = 1 << 20;
+  private static final long MAX_ARRAY = Integer.MAX_VALUE - 16;
+
+  private final int status;
+  private final ResponseHead head;
+  private boolean persistent;
+  private final ResponseBody body;
+  private final HttpConnection connection;
+  private boolean closed;
+
+  WireResponse(
+      int status,
+      ResponseHead head,
+      boolean persistent,
+      ResponseBody body,
+      HttpConnection connection) {
+    this.status = status;
+    this.head = head;
+    this.persistent = persistent;
+    this.body = body;
+    this.connection = connection;
+  }
+
+  /** Returns the status, 200 to 999. */
+  public int status() {
+    return status;
+  }
+
+  /** Returns the fields of its head, which can be kept. */
+  public ResponseHead head() {
+    return head;
+  }
+
+  /** Marks the connection to be closed after this response, as the request asked. */
+  public void last() {
+    persistent = false;
+  }
+
+  /** Returns the body, as it came: still compressed, if it was. */
+  public InputStream body() {
+    return body;
+  }
+
+  /**
+   * Reads the rest of the body.
+   *
+   * @throws ResponseTooLargeException if it exceeds the limit; the rest can then no longer be read
+   */
+  public byte[] readAll(long maxBytes) throws IOException {
+    long max = Math.min(maxBytes, MAX_ARRAY);
+    long left = body.left();
+    if (left > max) {
+      throw tooLarge(max, left + " bytes");
+    }
+    // The declared length is untrusted: past a limit, allocate only as bytes arrive.
+    byte[] all = new byte[left < 0 ? FIRST_BYTES : (int) Math.min(left, TRUSTED_LENGTH)];
+    int size = 0;
+    while (!body.isEnded()) {
+      if (size == all.length) {
+        all = Arrays.copyOf(all, longer(all.length, max));
+      }
+      int count = body.read(all, size, all.length - size);
+      size += Math.max(count, 0);
+      if (size > max) {
+        throw tooLarge(max, "longer");
+      }
+    }
+    return size == all.length ? all : Arrays.copyOf(all, size);
+  }
+
+  /** Discards the rest of the body and returns the number of bytes discarded. */
+  public long discard() throws IOException {
+    byte[] some = new byte[Math.clamp(body.left(), FIRST_BYTES, 16 * FIRST_BYTES)];
+    long sum = 0;
+    while (!body.isEnded()) {
+      sum += Math.max(body.read(some, 0, some.length), 0);
+    }
+    return sum;
+  }
+
+  @Override
+  public void close() {
+    if (closed) {
+      return;
+    }
+    closed = true;
+    connection.done(persistent && isReadToItsEnd());
+  }
+
+  /** Drains the buffered bytes without blocking, and tells whether the body ended. */
+  private boolean isReadToItsEnd() {
+    if (body.isEnded() || body.isBroken()) {
+      return body.isEnded();
+    }
+    connection.input().useBufferedOnly();
+    try {
+      discard();
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Doubles the length, up to one byte over the limit to detect an oversized body. */
+  private static int longer(int length, long maxBytes) {
+    return (int) Math.min(2L * length, maxBytes + 1);
+  }
+
+  private ResponseTooLargeException tooLarge(long maxBytes, String was) {
+    return new ResponseTooLargeException(
+        "a body from %s must be at most %s bytes to be kept, was %s"
+            .formatted(connection.origin(), maxBytes, was));
+  }
+}
