@@ -113,7 +113,7 @@ class ContextClassLoaderTest {
   }
 
   @Test
-  void isTheTestsOwnInEveryCallOfARun() throws Exception {
+  void usesTestClassLoaderInEveryCallOfRun() throws Exception {
     ClassLoader before = Thread.currentThread().getContextClassLoader();
     RunReport report =
         Orca.test(files::find, "watcher").drones(2).maxLag(Duration.ofHours(1)).start().await();
@@ -125,7 +125,7 @@ class ContextClassLoaderTest {
   }
 
   @Test
-  void isTheTestsOwnInARehearsal() throws Exception {
+  void usesTestClassLoaderInDebugRun() throws Exception {
     ClassLoader before = Thread.currentThread().getContextClassLoader();
     DebugRun debugRun = DebugRun.of(Orca.test(files::find, "watcher"));
     assertThat(debugRun.results()).hasSize(3).allMatch(result -> result.failure().isEmpty());

@@ -72,7 +72,7 @@ class DrainedDroneTest {
   }
 
   @Test
-  void endsAtOnceWithoutARun() throws Exception {
+  void stopsImmediatelyWhenIdle() throws Exception {
     assertThat(drone.isBusy()).isFalse();
     drone.drain(LONG);
 
@@ -82,7 +82,7 @@ class DrainedDroneTest {
   }
 
   @Test
-  void carriesOutTheRunThatItTakesPartIn() throws Exception {
+  void finishesCurrentRun() throws Exception {
     Run run = lead().start();
     loading.await();
     FutureTask<Void> draining = draining(LONG);
@@ -100,7 +100,7 @@ class DrainedDroneTest {
   }
 
   @Test
-  void isClosedWhenTheRunTakesLonger() throws Exception {
+  void closesWhenRunExceedsTimeout() throws Exception {
     length = LONG;
     Run run = lead().start();
     loading.await();

@@ -60,7 +60,7 @@ class EmbeddedRunTest {
   }
 
   @Test
-  void hasNoProgressBeforeItsLoadIsAboutToBegin() throws Exception {
+  void hasNoProgressBeforeLoadStarts() throws Exception {
     CountDownLatch asked = new CountDownLatch(1);
     Script script =
         new Script()
@@ -79,7 +79,7 @@ class EmbeddedRunTest {
   }
 
   @Test
-  void showsHowItStandsWithoutAnySink() throws Exception {
+  void reportsProgressWithoutSinks() throws Exception {
     Run run = running(arrivalRate(perSecond(100)).hold(LONG));
     Progress first = await(run, Duration.ZERO);
     Progress later = await(run, first.elapsed().plusSeconds(1));
@@ -107,7 +107,7 @@ class EmbeddedRunTest {
   }
 
   @Test
-  void keepsNoJvmAliveAndLeavesNoThread() throws Exception {
+  void doesNotKeepJvmAliveOrLeakThreads() throws Exception {
     Set<String> others = Threads.dumped("orca-", folder);
     Set<Thread> before = Thread.getAllStackTraces().keySet();
     Run open = running(arrivalRate(perSecond(50)).hold(LONG));
@@ -185,7 +185,7 @@ class EmbeddedRunTest {
   }
 
   @Test
-  void runsSideBySideComeToWhatEachComesToAlone() throws Exception {
+  void isolatesConcurrentRuns() throws Exception {
     Outcome alone = Outcome.of(drawing("one", 200, 1).start().await());
     Outcome otherAlone = Outcome.of(drawing("other", 130, 2).start().await());
     Run run = drawing("one", 200, 1).start();

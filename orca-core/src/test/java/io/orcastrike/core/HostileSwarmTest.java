@@ -121,8 +121,7 @@ class HostileSwarmTest {
         "\"oldestHeld\":[0-9]+,\"s  | \"oldestHeld\":99999999,\"s  | the oldest batch held",
         "\"type\":\"heartbeat\"     | \"type\":\"beat\"            | must be well-formed",
       })
-  void whoBreaksARuleIsPutOutAndTheOthersCarryOn(String from, String to, String rule)
-      throws Exception {
+  void expelsMisbehavingDroneAndContinues(String from, String to, String rule) throws Exception {
     drone("honest", text -> text);
     drone("hostile", text -> text.replaceAll(from, to));
     RunReport report = lead(2);
@@ -136,14 +135,14 @@ class HostileSwarmTest {
   }
 
   @Test
-  void nobodyButTheLeaderEndsARun() throws Exception {
+  void allowsOnlyLeaderToEndRun() throws Exception {
     drone("hostile", text -> text.replace("\"epoch\":1,", "\"epoch\":99,"));
     RunReport report = lead(1);
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
   }
 
   @Test
-  void nothingIsSignedForAnIdWithALineBreak() throws Exception {
+  void signsNothingForIdWithLineBreak() throws Exception {
     drone("honest", text -> text);
     drone("hostile", text -> text.replaceFirst("(\"sender\":\"[^\"]+)", "$1\\\\nTEXT"));
     assertThat(lead(1).drones()).extracting(DroneResult::name).containsExactly("honest");
@@ -151,7 +150,7 @@ class HostileSwarmTest {
   }
 
   @Test
-  void noDroneSpeaksInTheNameOfAnother() throws Exception {
+  void preventsDroneImpersonation() throws Exception {
     drone("honest", text -> text);
     drone("hostile", text -> text.replaceFirst("\"sender\":\"[^\"]+", "\"sender\":\"" + honest()));
     RunReport report = lead(1);

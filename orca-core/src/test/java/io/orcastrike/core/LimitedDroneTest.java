@@ -98,7 +98,7 @@ class LimitedDroneTest {
   }
 
   @Test
-  void takesPartWithinItsLimitsAndRefusesTargetsThatItMeetsLater() throws Exception {
+  void joinsWithinLimitsAndRejectsForbiddenTargetsAtRuntime() throws Exception {
     RunReport report = lead(2).await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(report.drones().getFirst().results())
@@ -109,7 +109,7 @@ class LimitedDroneTest {
   }
 
   @Test
-  void refusesBeforeItPreparesAndTheLeaderSaysWhy() throws Exception {
+  void refusesBeforePreparingAndReportsReason() throws Exception {
     target = "https://shop.example";
     Swarm hasty = swarm.timing(swarm.timing().withQuorumWithin(Duration.ofSeconds(5)));
     RunReport report = Orca.test(loader, loader.name()).on(hasty).scale(3).start().await();
@@ -124,7 +124,7 @@ class LimitedDroneTest {
   }
 
   @Test
-  void aSteeredRateBeyondItsLimitIsRefusedBeforehand() throws Exception {
+  void rejectsSteeredRateAboveLimit() throws Exception {
     length = Duration.ofMinutes(10);
     Run run = lead(1);
     loading.await();
@@ -141,7 +141,7 @@ class LimitedDroneTest {
   }
 
   @Test
-  void stopsItsLoadWhereALeaderDoesNotKeepToItsLimit() throws Exception {
+  void stopsLoadWhenLeaderExceedsLimit() throws Exception {
     length = Duration.ofMinutes(10);
     drone.close();
     drone.await();

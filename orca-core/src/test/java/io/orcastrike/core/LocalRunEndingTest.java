@@ -25,7 +25,7 @@ class LocalRunEndingTest {
   @TempDir Path folder;
 
   @Test
-  void aGentleStopLetsWhatRunsFinish() throws Exception {
+  void stopLetsRunningIterationsFinish() throws Exception {
     CountDownLatch running = new CountDownLatch(4);
     CountDownLatch finish = new CountDownLatch(1);
     Script script =
@@ -52,7 +52,7 @@ class LocalRunEndingTest {
   }
 
   @Test
-  void anAbortInterruptsWhatRuns() throws Exception {
+  void abortInterruptsRunningIterations() throws Exception {
     Set<String> before = Threads.dumped("orca-", folder);
     CountDownLatch running = new CountDownLatch(4);
     Script script =
@@ -77,7 +77,7 @@ class LocalRunEndingTest {
   }
 
   @Test
-  void anAbortAfterAStopKeepsTheVerdictOfTheStop() throws Exception {
+  void abortAfterStopKeepsStopVerdict() throws Exception {
     CountDownLatch running = new CountDownLatch(1);
     Script script =
         new Script()
@@ -100,7 +100,7 @@ class LocalRunEndingTest {
   }
 
   @Test
-  void aRunThatIsStoppedAtOnceNeverLoads() throws Exception {
+  void generatesNoLoadWhenStoppedImmediately() throws Exception {
     Script script = new Script().load(users(1).hold(LONG), it -> it.pause(Duration.ofMillis(1)));
     Run run = script.run().drones(3).start();
     run.stop(Verdict.INTERRUPTED, "Ctrl-C");
@@ -113,7 +113,7 @@ class LocalRunEndingTest {
   }
 
   @Test
-  void aBrokenThresholdThatDemandsItEndsTheRun() throws Exception {
+  void endsRunWhenAbortingThresholdFails() throws Exception {
     Script script =
         new Script()
             .plan(
@@ -136,7 +136,7 @@ class LocalRunEndingTest {
   }
 
   @Test
-  void aRunWithAnEndlessIterationEndsAllTheSame() throws Exception {
+  void endsRunDespiteEndlessIteration() throws Exception {
     Set<String> before = Threads.dumped("orca-", folder);
     AtomicBoolean free = new AtomicBoolean();
     Script script =

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 class LocalRunFailuresTest {
 
   @Test
-  void withoutSetUpThereIsNoLoadButTearDown() throws Exception {
+  void skipsLoadButTearsDownWhenSetUpFails() throws Exception {
     Queue<Map<String, String>> values = new ConcurrentLinkedQueue<>();
     Script script =
         new Script()
@@ -45,7 +45,7 @@ class LocalRunFailuresTest {
   }
 
   @Test
-  void withoutAPreparedDroneThereIsNoLoadButCleanup() throws Exception {
+  void skipsLoadButCleansUpWhenPrepareFails() throws Exception {
     Script script =
         new Script()
             .prepare(
@@ -65,7 +65,7 @@ class LocalRunFailuresTest {
 
   /** It is not waited for a quorum that cannot come any more. */
   @Test
-  void oneDroneThatCannotBePreparedIsEnough() throws Exception {
+  void failsWhenOneDroneCannotPrepare() throws Exception {
     Script script =
         new Script()
             .prepare(
@@ -83,7 +83,7 @@ class LocalRunFailuresTest {
   }
 
   @Test
-  void aReasonOfAnyLengthIsTold() throws Exception {
+  void reportsReasonOfAnyLength() throws Exception {
     Script script =
         new Script()
             .prepare(
@@ -96,7 +96,7 @@ class LocalRunFailuresTest {
   }
 
   @Test
-  void aPlanThatFailsOnADroneIsARefusal() throws Exception {
+  void refusesRunWhenPlanFailsOnDrone() throws Exception {
     Queue<Integer> first = new ConcurrentLinkedQueue<>(java.util.List.of(1));
     Script script =
         new Script()
@@ -113,7 +113,7 @@ class LocalRunFailuresTest {
   }
 
   @Test
-  void failuresOfCleaningUpAreWarnings() throws Exception {
+  void reportsCleanupFailuresAsWarnings() throws Exception {
     Script script =
         new Script()
             .cleanup(
@@ -138,7 +138,7 @@ class LocalRunFailuresTest {
   }
 
   @Test
-  void setUpMustNotHandOverSecrets() throws Exception {
+  void rejectsSecretsReturnedBySetUp() throws Exception {
     for (boolean asName : new boolean[] {false, true}) {
       Script script =
           new Script()
@@ -157,7 +157,7 @@ class LocalRunFailuresTest {
   }
 
   @Test
-  void setUpMustNotReturnNull() throws Exception {
+  void rejectsNullFromSetUp() throws Exception {
     Map<String, String> values = new HashMap<>();
     values.put("url", null);
     RunReport report = new Script().setUp(parameters -> values).run().start().await();
@@ -169,7 +169,7 @@ class LocalRunFailuresTest {
   }
 
   @Test
-  void setUpMustNotReturnTooMuch() throws Exception {
+  void rejectsOversizedSetUpResult() throws Exception {
     Script script = new Script().setUp(parameters -> Map.of("x", "y".repeat(40_000)));
     RunReport report = script.run().start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
@@ -177,14 +177,14 @@ class LocalRunFailuresTest {
   }
 
   @Test
-  void whatCannotBeAnnouncedIsSaidAtOnce() throws Exception {
+  void failsFastWhenRunCannotBeAnnounced() throws Exception {
     RunReport report = new Script().run().parameter("body", "x".repeat(300_000)).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.USAGE);
     assertThat(report.reasons().getFirst()).contains("261,120");
   }
 
   @Test
-  void aPreparationUnderWayIsInterruptedAndCleanedUp() throws Exception {
+  void interruptsAndCleansUpRunningPreparation() throws Exception {
     CountDownLatch preparing = new CountDownLatch(2);
     Script script =
         new Script()
@@ -203,7 +203,7 @@ class LocalRunFailuresTest {
   }
 
   @Test
-  void aPreparationThatCannotBeInterruptedIsCleanedUpOnceItReturns() throws Exception {
+  void cleansUpUninterruptiblePreparationAfterItReturns() throws Exception {
     CountDownLatch preparing = new CountDownLatch(1);
     CountDownLatch stubborn = new CountDownLatch(1);
     CountDownLatch cleaned = new CountDownLatch(1);
@@ -234,7 +234,7 @@ class LocalRunFailuresTest {
 
   /** A defect of our own, or no memory left, must never look like a load that was not due. */
   @Test
-  void aLoadThatBreaksOffIsNotCompleted() throws Exception {
+  void reportsNotCompletedWhenLoadCrashes() throws Exception {
     Script script =
         new Script().load(arrivalRate(perSecond(20)).hold(Duration.ofMillis(500)), it -> {});
     RunReport report = script.run().clock(new BreakingClock()).start().await();

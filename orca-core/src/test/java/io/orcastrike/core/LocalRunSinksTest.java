@@ -61,7 +61,7 @@ class LocalRunSinksTest {
   }
 
   @Test
-  void aSinkIsCalledInOrder() throws Exception {
+  void callsSinkInOrder() throws Exception {
     Sink sink = new Sink();
     RunReport report = load().run().drones(2).sink(sink).start().await();
     assertThat(sink.calls).startsWith("started", "progressed").endsWith("ended", "closed");
@@ -72,7 +72,7 @@ class LocalRunSinksTest {
   }
 
   @Test
-  void aRunThatNeverBeganHasAnEndAllTheSame() throws Exception {
+  void notifiesSinkOfEndWhenRunNeverStarted() throws Exception {
     Sink sink = new Sink();
     Script script =
         new Script()
@@ -86,7 +86,7 @@ class LocalRunSinksTest {
   }
 
   @Test
-  void aSinkThatFailsIsAWarningAndDisturbsNobody() throws Exception {
+  void warnsAboutFailingSinkWithoutAffectingOthers() throws Exception {
     Sink failing =
         new Sink() {
           @Override
@@ -115,7 +115,7 @@ class LocalRunSinksTest {
   }
 
   @Test
-  void aSinkThatIsBrokenByAnErrorIsAWarningToo() throws Exception {
+  void warnsWhenSinkThrowsError() throws Exception {
     Sink broken =
         new Sink() {
           @Override
@@ -132,7 +132,7 @@ class LocalRunSinksTest {
   }
 
   @Test
-  void aSlowSinkMissesProgressButNotTheEnd() throws Exception {
+  void slowSinkSkipsProgressButReceivesEnd() throws Exception {
     CountDownLatch loaded = new CountDownLatch(1);
     Sink slow =
         new Sink() {

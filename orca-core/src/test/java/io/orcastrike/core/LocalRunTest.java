@@ -40,7 +40,7 @@ class LocalRunTest {
   @TempDir Path folder;
 
   @Test
-  void threeDronesComeToOneExactResult() throws Exception {
+  void mergesThreeDronesIntoExactResult() throws Exception {
     Queue<Long> numbers = new ConcurrentLinkedQueue<>();
     Script script =
         new Script()
@@ -84,7 +84,7 @@ class LocalRunTest {
   }
 
   @Test
-  void everyPartIsCalledOnceAndInOrder() throws Exception {
+  void callsLifecycleMethodsOnceInOrder() throws Exception {
     Script script = new Script();
     RunReport report = script.run().drones(3).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
@@ -94,7 +94,7 @@ class LocalRunTest {
   }
 
   @Test
-  void moreDronesThanIterationsComeToAResultToo() throws Exception {
+  void supportsMoreDronesThanIterations() throws Exception {
     RunReport report = new Script().load(iterations(2), it -> {}).run().drones(4).start().await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(report.totals().succeeded()).isEqualTo(2);
@@ -105,7 +105,7 @@ class LocalRunTest {
   }
 
   @Test
-  void whatSetUpReturnsReachesEveryDroneAndTearDown() throws Exception {
+  void passesSetUpResultToDronesAndTearDown() throws Exception {
     Queue<Map<String, String>> seen = new ConcurrentLinkedQueue<>();
     Map<String, String> values = Map.of("url", "http://localhost:1", "snow", "\u2603\"\n");
     Script script =
@@ -118,7 +118,7 @@ class LocalRunTest {
   }
 
   @Test
-  void parametersReachEveryDrone() throws Exception {
+  void passesParametersToEveryDrone() throws Exception {
     Script script =
         new Script()
             .plan(parameters -> Script.plan(iterations(parameters.integer("total", 1)), it -> {}))
@@ -131,7 +131,7 @@ class LocalRunTest {
   }
 
   @Test
-  void aParameterThatNobodyAsksForIsAWarning() throws Exception {
+  void warnsAboutUnusedParameter() throws Exception {
     Script script =
         new Script()
             .prepare(context -> context.parameters().text("asked in prepare", ""))
@@ -144,7 +144,7 @@ class LocalRunTest {
   }
 
   @Test
-  void parametersAreNotBlamedWhenTheTestNeverCameToAskForThem() throws Exception {
+  void doesNotWarnAboutUnusedParametersWhenTestEndsEarly() throws Exception {
     Script script =
         new Script()
             .setUp(
@@ -158,7 +158,7 @@ class LocalRunTest {
   }
 
   @Test
-  void freeFormResultsStandUnderTheirDrone() throws Exception {
+  void groupsFreeFormResultsByDrone() throws Exception {
     Script script = new Script().prepare(context -> context.result("who", context.drone()));
     RunReport report = script.run().drones(2).start().await();
     assertThat(report.drones())
@@ -167,7 +167,7 @@ class LocalRunTest {
   }
 
   @Test
-  void secretsAreMaskedWhereverTheyMightShow() throws Exception {
+  void masksSecretsEverywhere() throws Exception {
     Script script =
         new Script()
             .prepare(
@@ -200,7 +200,7 @@ class LocalRunTest {
   }
 
   @Test
-  void aFeedersMissingFileIsAnErrorAtTheStart() {
+  void failsAtStartWhenFeederFileIsMissing() {
     Script script =
         new Script()
             .plan(
@@ -215,7 +215,7 @@ class LocalRunTest {
   }
 
   @Test
-  void aPlanThatIsNotTheSameTwiceIsRefusedWithItsFirstDifference() throws Exception {
+  void rejectsNondeterministicPlanAndReportsFirstDifference() throws Exception {
     Queue<Integer> totals = new ConcurrentLinkedQueue<>(List.of(5, 6, 7));
     Script script =
         new Script().plan(parameters -> Script.plan(iterations(totals.remove()), it -> {}));
@@ -230,7 +230,7 @@ class LocalRunTest {
   }
 
   @Test
-  void nothingOfARunIsLeftBehind() throws Exception {
+  void releasesAllResourcesAfterRun() throws Exception {
     Set<String> before = Threads.dumped("orca-", folder);
     Script script =
         new Script()
@@ -251,7 +251,7 @@ class LocalRunTest {
 
   /** Runs by seed, all at once: whatever they do, their counts balance. */
   @Test
-  void manyRunsAtOnceAlwaysBalance() throws Exception {
+  void balancesCountsOfConcurrentRuns() throws Exception {
     List<Run> runs = new ArrayList<>();
     for (int seed = 0; seed < 24; seed++) {
       SplittableRandom random = new SplittableRandom(seed);

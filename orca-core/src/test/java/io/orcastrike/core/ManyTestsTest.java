@@ -126,7 +126,7 @@ class ManyTestsTest {
   }
 
   @Test
-  void keepsNoLoaderThreadOrFile() throws Exception {
+  void leaksNoClassLoadersThreadsOrFiles() throws Exception {
     InProcessTransport transport = new InProcessTransport();
     ProtocolTiming timing =
         ProtocolTiming.SWARM.scaled(0.05).withQuorumWithin(Duration.ofSeconds(30));

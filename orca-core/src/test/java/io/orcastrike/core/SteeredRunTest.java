@@ -52,7 +52,7 @@ class SteeredRunTest {
   }
 
   @Test
-  void makesTheLoadThatWasAskedForExactly() throws Exception {
+  void generatesExactlyTheRequestedLoad() throws Exception {
     Run run = running(arrivalRate(perSecond(100)).hold(Duration.ofSeconds(5)));
     SteeringResponse faster = run.steer(new SteeringCommand.Rate(3), "a test");
     SteeringResponse again = run.steer(new SteeringCommand.Rate(2), "another");
@@ -75,7 +75,7 @@ class SteeredRunTest {
 
   @Tag("machine")
   @Test
-  void aPauseMovesTheEndOfThePlan() throws Exception {
+  void pauseDelaysEndOfPlan() throws Exception {
     CountDownLatch paused = new CountDownLatch(1);
     Run run =
         new Script()
@@ -115,7 +115,7 @@ class SteeredRunTest {
   }
 
   @Test
-  void usersHaveNoRate() throws Exception {
+  void rejectsRateChangeForUsers() throws Exception {
     Run run = running(users(2).pacing(Duration.ofMillis(20)).hold(LONG));
     refused(run, new SteeringCommand.Rate(2), "no arrival rate");
     accepted(run, new SteeringCommand.Pause());
@@ -128,14 +128,14 @@ class SteeredRunTest {
   }
 
   @Test
-  void whatComesTooLateForTheLoadIsRefused() throws Exception {
+  void rejectsCommandsNearEndOfLoad() throws Exception {
     Run run = running(arrivalRate(perSecond(50)).hold(Duration.ofMillis(900)));
     refused(run, new SteeringCommand.Pause(), "the load ");
     assertThat(run.await().totals().planned()).isEqualTo(45);
   }
 
   @Test
-  void anAbortInterruptsWhatRuns() throws Exception {
+  void abortInterruptsRunningIterations() throws Exception {
     CountDownLatch running = new CountDownLatch(2);
     Run run =
         new Script()

@@ -73,7 +73,7 @@ class SwarmRunTest {
   }
 
   @Test
-  void dronesServeRunAfterRun() throws Exception {
+  void servesConsecutiveRuns() throws Exception {
     drone("a");
     drone("b");
     for (int run = 1; run <= 3; run++) {
@@ -86,7 +86,7 @@ class SwarmRunTest {
   }
 
   @Test
-  void aQuorumThatIsNotReachedNamesWhoJoined() throws Exception {
+  void listsJoinedDronesWhenQuorumIsNotReached() throws Exception {
     drone("a");
     lead(1).start().await(); // the first preparation in a JVM can take seconds
     Swarm hasty = swarm.timing(swarm.timing().withQuorumWithin(Duration.ofSeconds(3)));
@@ -97,7 +97,7 @@ class SwarmRunTest {
   }
 
   @Test
-  void aDroneThatMayNotRunTheTestSaysSoInItsOwnWords() throws Exception {
+  void reportsDroneReasonForDisallowedTest() throws Exception {
     TestLoader strict =
         test -> {
           throw new TestNotFoundException("this drone may not run " + test);
@@ -112,7 +112,7 @@ class SwarmRunTest {
   }
 
   @Test
-  void otherNamespacesAreOtherSwarms() throws Exception {
+  void isolatesNamespaces() throws Exception {
     drone("a");
     Swarm hasty = swarm.timing(swarm.timing().withQuorumWithin(Duration.ofMillis(500)));
     RunReport report = lead(1).on(hasty.namespace("others")).start().await();
@@ -120,7 +120,7 @@ class SwarmRunTest {
   }
 
   @Test
-  void aDroneThatIsStoppedHandsOverWhatItHasAndEndsTheRun() throws Exception {
+  void stoppedDroneDeliversResultsAndEndsRun() throws Exception {
     length = Duration.ofSeconds(20);
     SwarmDrone stopped = drone("a");
     drone("b");
@@ -142,7 +142,7 @@ class SwarmRunTest {
   }
 
   @Test
-  void othersTakeUpTheLoadOfALostDrone() throws Exception {
+  void redistributesLoadOfLostDrone() throws Exception {
     length = Duration.ofSeconds(8);
     SwarmDrone stopped = drone("a");
     drone("b");

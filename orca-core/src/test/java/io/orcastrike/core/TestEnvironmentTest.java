@@ -15,7 +15,7 @@ class TestEnvironmentTest {
   @TempDir Path folder;
 
   @Test
-  void hasSecrets() {
+  void readsSecrets() {
     TestEnvironment environment =
         new TestEnvironment(Map.of("ORCA_SECRET_API_KEY", "s3cret", "ORCA_SECRET_pin", "1"));
     assertThat(environment.apply("api-key")).contains("s3cret");
@@ -23,7 +23,7 @@ class TestEnvironmentTest {
   }
 
   @Test
-  void namesTheVariableOfASecretThatIsMissingOrEmpty() {
+  void namesVariableOfMissingOrEmptySecret() {
     for (Map<String, String> variables :
         List.of(Map.<String, String>of(), Map.of("ORCA_SECRET_API_KEY", ""))) {
       assertThatThrownBy(() -> new TestEnvironment(variables).apply("api-key"))
@@ -34,14 +34,14 @@ class TestEnvironmentTest {
   }
 
   @Test
-  void hasSecretsInFilesThatItNames() throws Exception {
+  void readsSecretsFromFiles() throws Exception {
     Path file = Files.writeString(folder.resolve("key"), "from file\n");
     assertThat(new TestEnvironment(Map.of("ORCA_SECRET_KEY_FILE", file.toString())).apply("key"))
         .contains("from file");
   }
 
   @Test
-  void saysWhichFileCannotBeRead() {
+  void reportsUnreadableFile() {
     TestEnvironment environment =
         new TestEnvironment(Map.of("ORCA_SECRET_KEY_FILE", folder + "/gone"));
     assertThatThrownBy(() -> environment.apply("key"))
@@ -51,7 +51,7 @@ class TestEnvironmentTest {
   }
 
   @Test
-  void hasParameters() {
+  void readsParameters() {
     assertThat(new TestEnvironment(Map.of("ORCA_PARAM_rate", "5", "RATE", "6")).parameters())
         .isEqualTo(Map.of("rate", "5"));
   }

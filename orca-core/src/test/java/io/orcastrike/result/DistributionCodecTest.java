@@ -17,7 +17,7 @@ class DistributionCodecTest {
   private static final int COOKIE = 0x1c849313;
 
   @Test
-  void readsWhatItWrote() {
+  void roundTripsDistributions() {
     for (long seed = 0; seed < 300; seed++) {
       Distribution distribution = random(seed);
       assertThat(Distribution.decode(distribution.encoded())).isEqualTo(distribution);
@@ -25,7 +25,7 @@ class DistributionCodecTest {
   }
 
   @Test
-  void writesWhatTheLibraryReads() throws Exception {
+  void writesHdrHistogramFormat() throws Exception {
     byte[] encoded = random(1).encoded();
 
     assertThat(
@@ -34,7 +34,7 @@ class DistributionCodecTest {
   }
 
   @Test
-  void readsWhatTheLibraryWrites() {
+  void readsHdrHistogramFormat() {
     Histogram histogram = new Histogram(3);
     histogram.recordValue(77);
     histogram.recordValueWithCount(1_000_000, 5);
@@ -47,7 +47,7 @@ class DistributionCodecTest {
   }
 
   @Test
-  void refusesWhatBreaksARuleOfTheHeader() {
+  void rejectsInvalidHeader() {
     refuses(compressed(header(0x1c849303, 1, 0, 3, 1, 1_000, 1.0), 2), "must be V2, began");
     refuses(compressed(header(COOKIE, 7, 0, 3, 1, 1_000, 1.0), 2), "payload must fit, said 7");
     refuses(compressed(header(COOKIE, 1, 1, 3, 1, 1_000, 1.0), 2), "shifted, was by 1");
@@ -61,7 +61,7 @@ class DistributionCodecTest {
   }
 
   @Test
-  void refusesWhatBreaksARuleOfTheEnvelope() {
+  void rejectsInvalidEnvelope() {
     refuses(new byte[0], "must have a header, had bytes: 0");
     refuses(new byte[8], "must have a header, had bytes: 8");
     refuses(new byte[100], "must be V2 compressed, began with 0");
@@ -76,7 +76,7 @@ class DistributionCodecTest {
   }
 
   @Test
-  void refusesCountsThatNoDistributionHas() {
+  void rejectsImpossibleCounts() {
     // Nine bytes of ones are the most negative count: minus it is itself.
     refuses(counts(-1, -1, -1, -1, -1, -1, -1, -1, -1), "too many zeros");
     refuses(counts(-2, -1, -1, -1, -1, -1, -1, -1, -1), "too many values");
@@ -90,7 +90,7 @@ class DistributionCodecTest {
   }
 
   @Test
-  void refusesMoreCountsThanTheHighestValueHasRoomFor() {
+  void rejectsCountsBeyondHighestValue() {
     byte[] counts = new byte[5_000];
     Arrays.fill(counts, (byte) 2);
 
@@ -98,7 +98,7 @@ class DistributionCodecTest {
   }
 
   @Test
-  void takesBoundedMemoryForTheHighestOfValues() {
+  void usesBoundedMemoryForMaxValue() {
     byte[] hostile = compressed(header(COOKIE, 1, 0, 3, 1, Long.MAX_VALUE, 1.0), 2);
 
     assertThat(Distribution.decode(hostile).count()).isEqualTo(1);
@@ -107,7 +107,7 @@ class DistributionCodecTest {
   }
 
   @Test
-  void neverFailsOtherwiseThanByRefusingWhateverBitsAreFlipped() {
+  void handlesFlippedBitsWithoutUnexpectedExceptions() {
     for (long seed = 0; seed < 2_000; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       byte[] valid = random(seed % 50).encoded();
@@ -117,7 +117,7 @@ class DistributionCodecTest {
   }
 
   @Test
-  void neverFailsOtherwiseThanByRefusingWhateverIsDeflated() {
+  void handlesArbitraryPayloadWithoutUnexpectedExceptions() {
     int read = 0;
     int cases = RandomCases.times(500);
     for (long seed = 0; seed < cases; seed++) {
@@ -134,7 +134,7 @@ class DistributionCodecTest {
   }
 
   @Test
-  void neverFailsOtherwiseThanByRefusingWhateverIsCutOff() {
+  void handlesTruncationWithoutUnexpectedExceptions() {
     byte[] valid = random(7).encoded();
     for (int length = 0; length < valid.length; length++) {
       decodeOrRefuse(Arrays.copyOf(valid, length));

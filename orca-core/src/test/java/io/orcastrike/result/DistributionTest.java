@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class DistributionTest {
 
   @Test
-  void ofPartsIsBitForBitTheOneOfTheWhole() {
+  void mergesPartsExactly() {
     for (long seed = 0; seed < 80; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       int parts = 1 + random.nextInt(17);
@@ -47,7 +47,7 @@ class DistributionTest {
   }
 
   @Test
-  void isBitForBitTheSameAlsoFromABuilderThatHeldLargeValuesBefore() {
+  void buildsIdenticalResultAfterBuilderHeldLargeValues() {
     DistributionBuilder used = new DistributionBuilder();
     used.record(Long.MAX_VALUE);
     used.clear();
@@ -60,7 +60,7 @@ class DistributionTest {
   }
 
   @Test
-  void isExactToThreeDigits() {
+  void isAccurateToThreeDigits() {
     SplittableRandom random = new SplittableRandom(4);
     long[] values = new long[10_000];
     DistributionBuilder builder = new DistributionBuilder();
@@ -85,7 +85,7 @@ class DistributionTest {
   }
 
   @Test
-  void isNeverClamped() {
+  void neverClampsValues() {
     DistributionBuilder builder = new DistributionBuilder();
     builder.record(Long.MAX_VALUE / 2);
     builder.record(-5);
@@ -96,7 +96,7 @@ class DistributionTest {
   }
 
   @Test
-  void tellsTheShareAtOrBelowAValue() {
+  void computesShareAtOrBelowValue() {
     DistributionBuilder builder = new DistributionBuilder();
     for (int value = 1; value <= 1_000; value++) {
       builder.record(value);
@@ -108,7 +108,7 @@ class DistributionTest {
   }
 
   @Test
-  void hasBucketsInRisingOrderThatSumToItsCount() {
+  void hasAscendingBucketsThatSumToCount() {
     DistributionBuilder builder = new DistributionBuilder();
     SplittableRandom random = new SplittableRandom(8);
     for (int i = 0; i < 500; i++) {
@@ -121,7 +121,7 @@ class DistributionTest {
   }
 
   @Test
-  void thatIsEmptyHasNothing() {
+  void hasNoValuesWhenEmpty() {
     Distribution empty = Distribution.EMPTY;
 
     assertThat(empty.isEmpty()).isTrue();
@@ -136,7 +136,7 @@ class DistributionTest {
   }
 
   @Test
-  void doesNotChangeWhileItsBuilderGoesOn() {
+  void isUnaffectedByLaterBuilderChanges() {
     DistributionBuilder builder = new DistributionBuilder();
     builder.record(1);
     Distribution before = builder.build();
@@ -148,7 +148,7 @@ class DistributionTest {
   }
 
   @Test
-  void isReadByManyThreadsAtOnce() throws Exception {
+  void supportsConcurrentReads() throws Exception {
     DistributionBuilder builder = new DistributionBuilder();
     SplittableRandom random = new SplittableRandom(8);
     for (int i = 0; i < 5_000; i++) {

@@ -31,7 +31,7 @@ class ThresholdResultTest {
   }
 
   @Test
-  void tellsAMinimumByItsOperatorAndNotByTheNameOfASubStep() {
+  void detectsMinimumByOperatorNotSubStepName() {
     assertThat(result("checkRate(ok) >= 0%", 0).isMinimum()).isTrue();
     assertThat(result("p95(step get > connect) < 5 ms", 5).isMinimum()).isFalse();
   }

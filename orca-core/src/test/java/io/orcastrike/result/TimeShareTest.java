@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class TimeShareTest {
   @Test
-  void isTheShareOfAStepInAllTimeTheLargestFirst() {
+  void computesStepSharesLargestFirst() {
     List<TimeShare> shares =
         TimeShare.of(
             List.of(
@@ -23,7 +23,7 @@ class TimeShareTest {
   }
 
   @Test
-  void countsWhatFailedAndNotTheWarmUp() {
+  void includesFailuresAndExcludesWarmUp() {
     SeriesKey warm = new SeriesKey("load", "pay", "card", Outcome.SUCCEEDED, true);
     List<TimeShare> shares =
         TimeShare.of(
@@ -37,7 +37,7 @@ class TimeShareTest {
   }
 
   @Test
-  void addsUpToOneWhereStepsRanBesideEachOther() {
+  void sumsToOneForConcurrentSteps() {
     List<TimeShare> shares =
         TimeShare.of(
             List.of(
@@ -49,7 +49,7 @@ class TimeShareTest {
   }
 
   @Test
-  void countsTheTimeOfPartsOnce() {
+  void countsSubStepTimeOnce() {
     List<TimeShare> shares =
         TimeShare.of(
             List.of(
@@ -61,7 +61,7 @@ class TimeShareTest {
   }
 
   @Test
-  void thereAreNoneWhereNothingWasMeasured() {
+  void isEmptyWithoutMeasurements() {
     assertThat(TimeShare.of(List.of())).isEmpty();
   }
 

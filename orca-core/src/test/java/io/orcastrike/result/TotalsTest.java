@@ -18,7 +18,7 @@ class TotalsTest {
           .build();
 
   @Test
-  void areBalancedWhenEveryIterationIsAccountedFor() {
+  void balancesWhenEveryIterationIsAccountedFor() {
     assertThat(SOME.balanced()).isTrue();
     assertThat(SOME.plus(SOME).balanced()).isTrue();
     assertThat(Totals.ZERO.balanced()).isTrue();
@@ -35,7 +35,7 @@ class TotalsTest {
   }
 
   @Test
-  void addUp() {
+  void addsTotals() {
     assertThat(SOME.plus(Totals.ZERO)).isEqualTo(SOME);
     assertThat(SOME.plus(SOME))
         .isEqualTo(

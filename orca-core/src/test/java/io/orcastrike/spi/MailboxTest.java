@@ -9,7 +9,7 @@ class MailboxTest {
   private final Mailbox mailbox = new Mailbox();
 
   @Test
-  void givesUpTheOldestWhenThereAreTooMany() throws Exception {
+  void dropsOldestWhenCountLimitIsExceeded() throws Exception {
     for (int i = 0; i < Mailbox.MAX_WAITING + 3; i++) {
       mailbox.put(new byte[] {(byte) i});
     }
@@ -19,7 +19,7 @@ class MailboxTest {
   }
 
   @Test
-  void givesUpTheOldestWhenTheyAreTooLarge() throws Exception {
+  void dropsOldestWhenSizeLimitIsExceeded() throws Exception {
     byte[] large = new byte[256 * 1024];
     int max = Mailbox.MAX_WAITING_BYTES / large.length;
     mailbox.put(new byte[1]);
@@ -33,7 +33,7 @@ class MailboxTest {
   }
 
   @Test
-  void holdsNothingOnceClosed() throws Exception {
+  void isEmptyAfterClose() throws Exception {
     mailbox.put(new byte[1]);
     mailbox.close();
     mailbox.put(new byte[1]);

@@ -54,7 +54,7 @@ class SteadyLoadTest {
           .build();
 
   @Test
-  void dividesTheRateAsTheHighestRatesOfThePlan() {
+  void splitsRateInProportionToPeakRates() {
     RunPlan run = shaped(PLAN, new SteadyLoad(240, ofSeconds(4), ofSeconds(20)));
     Schedule shoppers = run.schedules().get(0);
     Schedule robots = run.schedules().get(1);
@@ -68,7 +68,7 @@ class SteadyLoadTest {
   }
 
   @Test
-  void keepsWhatIsNoCurve() {
+  void preservesSettingsOtherThanRate() {
     RunPlan run = shaped(PLAN, new SteadyLoad(240, ofSeconds(4), ofSeconds(20)));
     ArrivalRate shoppers = (ArrivalRate) profile(run, 0);
     assertThat(shoppers.spacing()).isEqualTo(Spacing.POISSON);
@@ -84,7 +84,7 @@ class SteadyLoadTest {
   }
 
   @Test
-  void usersAndFixedIterationsAreTheSurroundings() {
+  void keepsUsersAndFixedIterationsAsBackgroundLoad() {
     RunPlan run = shaped(PLAN, new SteadyLoad(240, ofSeconds(4), ofSeconds(20)));
     assertThat(profile(run, 2))
         .isEqualTo(users(5).pacing(ofSeconds(1)).hold(ofSeconds(24)).warmUp(ofSeconds(4)));
@@ -93,7 +93,7 @@ class SteadyLoadTest {
   }
 
   @Test
-  void beginsAtTheRateWhereThereIsNothingToSettle() {
+  void startsAtFullRateWithoutSettleTime() {
     Schedule shoppers =
         shaped(PLAN, new SteadyLoad(120, Duration.ZERO, ofSeconds(3))).schedules().get(0);
     assertThat(shoppers.target(0)).isEqualTo(90);
@@ -101,7 +101,7 @@ class SteadyLoadTest {
   }
 
   @Test
-  void otherThresholdsTakeThePlaceOfThePlans() {
+  void replacesPlanThresholds() {
     Threshold other = Metric.errorRate("crawl").below(0.1);
     RunPlan run = RunPlan.of(PLAN, shape(Optional.empty(), other), getClass().getClassLoader());
     assertThat(run.plan().thresholds()).containsExactly(other);
@@ -110,7 +110,7 @@ class SteadyLoadTest {
   }
 
   @Test
-  void theTargetsStay() {
+  void preservesTargets() {
     Threshold other = Metric.errorRate().below(0.1);
     RunPlan run =
         RunPlan.of(
@@ -121,7 +121,7 @@ class SteadyLoadTest {
   }
 
   @Test
-  void refusesThresholdsThatDoNotFitThePlan() {
+  void rejectsThresholdsThatDoNotMatchPlan() {
     Threshold unknown = Metric.p95("chekout").below(ofSeconds(1));
     assertThatThrownBy(
             () -> RunPlan.of(PLAN, shape(Optional.empty(), unknown), getClass().getClassLoader()))
@@ -131,7 +131,7 @@ class SteadyLoadTest {
   }
 
   @Test
-  void refusesAPlanWithoutArrivals() {
+  void rejectsPlanWithoutArrivals() {
     Plan closed =
         Plan.named("closed").load("l", users(5).hold(ofSeconds(9))).scenario("s", it -> {}).build();
     assertThat(SteadyLoad.highest(closed)).isZero();
@@ -142,7 +142,7 @@ class SteadyLoadTest {
   }
 
   @Test
-  void refusesWhatIsNoLoad() {
+  void rejectsInvalidArguments() {
     assertThatThrownBy(() -> new SteadyLoad(0, ofSeconds(1), ofSeconds(1)))
         .hasMessage("a steady rate must be above 0/s, was 0.0");
     assertThatThrownBy(() -> new SteadyLoad(Double.NaN, ofSeconds(1), ofSeconds(1)))

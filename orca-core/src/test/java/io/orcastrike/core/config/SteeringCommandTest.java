@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class SteeringCommandTest {
   @Test
-  void readsWhatItWrites() {
+  void roundTripsCommands() {
     List<SteeringCommand> all =
         List.of(
             new SteeringCommand.Pause(),
@@ -23,7 +23,7 @@ class SteeringCommandTest {
   }
 
   @Test
-  void saysWhatACommandIs() {
+  void explainsSyntaxOfInvalidCommand() {
     for (String wrong : List.of("", "faster", "pause now", "rate", "rate 1 2")) {
       assertThatThrownBy(() -> SteeringCommand.parse(wrong))
           .hasMessageContaining(

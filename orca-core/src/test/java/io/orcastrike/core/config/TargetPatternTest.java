@@ -29,7 +29,7 @@ class TargetPatternTest {
     "127.0.0.1, 127.0.0.2:80, false",
     "127.0.0.1, [::ffff:127.0.0.1]:80, true",
   })
-  void permitsWhatItNames(String pattern, String target, boolean permitted) {
+  void permitsMatchingTargets(String pattern, String target, boolean permitted) {
     assertThat(TargetPattern.of(pattern).permits(Target.of(target))).isEqualTo(permitted);
     assertThat(TargetPattern.of(TargetPattern.of(pattern).toString()))
         .isEqualTo(TargetPattern.of(pattern));
@@ -51,7 +51,7 @@ class TargetPatternTest {
         "https://a.example",
         "[::1"
       })
-  void refusesWhatNamesNothing(String text) {
+  void rejectsInvalidPatterns(String text) {
     assertThatThrownBy(() -> TargetPattern.of(text))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("target");

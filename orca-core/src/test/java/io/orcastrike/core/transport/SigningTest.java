@@ -33,7 +33,7 @@ class SigningTest {
   }
 
   @Test
-  void whatATrustedLeaderSignedArrivesAsItWas() throws Exception {
+  void deliversMessagesSignedByTrustedLeader() throws Exception {
     Transport.Subscription drone = verifying.subscribe("announce");
     drone.add("drone");
     signing.publish("announce", HELLO);
@@ -43,7 +43,7 @@ class SigningTest {
   }
 
   @Test
-  void theLeaderHearsItselfAndItsDrones() throws Exception {
+  void leaderReceivesOwnAndDroneMessages() throws Exception {
     Transport.Subscription own = signing.subscribe("beat", "leader");
     signing.publish("beat", HELLO);
     verifying.publish("leader", HELLO);
@@ -52,7 +52,7 @@ class SigningTest {
   }
 
   @Test
-  void whatIsUnsignedOrOfAnotherLeaderIsRefused() throws Exception {
+  void rejectsUnsignedOrUntrustedMessages() throws Exception {
     Transport.Subscription drone = verifying.subscribe("announce");
     bus.publish("announce", HELLO);
     new SigningTransport(bus, SigningKeys.generate().getPrivate()).publish("announce", HELLO);
@@ -64,7 +64,7 @@ class SigningTest {
   }
 
   @Test
-  void aCopyOnAnotherChannelIsRefused() throws Exception {
+  void rejectsReplayOnAnotherChannel() throws Exception {
     Transport.Subscription overheard = bus.subscribe("drone:a");
     signing.publish("drone:a", HELLO);
     Transport.Subscription other = verifying.subscribe("drone:b");
@@ -73,7 +73,7 @@ class SigningTest {
   }
 
   @Test
-  void aLeaderHearsNothingOfItsOwnThatItHasNotSaid() throws Exception {
+  void leaderRejectsForgedOwnMessages() throws Exception {
     Transport.Subscription own = signing.subscribe("run:beat");
     Transport.Subscription overheard = bus.subscribe("run:drone");
     bus.publish("run:beat", HELLO);
@@ -87,7 +87,7 @@ class SigningTest {
 
   /** Once a line parted them, and a drone chose what stood behind it. */
   @Test
-  void whatEndsAChannelsNameCannotBeginAMessage() throws Exception {
+  void rejectsShiftedBoundaryBetweenChannelAndMessage() throws Exception {
     String text = "TEXT OF THE ATTACKER";
     Transport.Subscription overheard = bus.subscribe("drone:a\n" + text);
     signing.publish("drone:a\n" + text, HELLO);
@@ -104,7 +104,7 @@ class SigningTest {
   }
 
   @Test
-  void anyChangeIsRefused() throws Exception {
+  void rejectsTamperedMessages() throws Exception {
     Transport.Subscription overheard = bus.subscribe("announce");
     signing.publish("announce", HELLO);
     byte[] sealed = overheard.next(SOON).orElseThrow();
@@ -128,7 +128,7 @@ class SigningTest {
   }
 
   @Test
-  void keysComeBackFromTheirFiles() throws Exception {
+  void roundTripsKeyFiles() throws Exception {
     Path secret =
         Files.writeString(folder.resolve("leader.key"), SigningKeys.pem(leader.getPrivate()));
     Path open =
@@ -138,7 +138,7 @@ class SigningTest {
   }
 
   @Test
-  void filesWithoutAKeyAreRefusedByName() throws Exception {
+  void reportsNameOfInvalidKeyFile() throws Exception {
     Path open =
         Files.writeString(folder.resolve("leader.pub"), SigningKeys.pem(leader.getPublic()));
     Path noise =

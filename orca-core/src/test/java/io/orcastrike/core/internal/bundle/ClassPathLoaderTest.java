@@ -18,7 +18,7 @@ class ClassPathLoaderTest {
   }
 
   @Test
-  void asksTheSupplierOncePerLoad() throws Exception {
+  void callsSupplierOncePerLoad() throws Exception {
     List<LoadTest> made = new ArrayList<>();
     ClassPathLoader loader =
         new ClassPathLoader(
@@ -34,7 +34,7 @@ class ClassPathLoaderTest {
   }
 
   @Test
-  void sharesTheClassesOfTheProgram() throws Exception {
+  void sharesApplicationClasses() throws Exception {
     var found = new ClassPathLoader(Idle::new).find("");
     assertThat(found.open().classLoader()).isSameAs(getClass().getClassLoader());
     assertThat(found.lock()).isEmpty();

@@ -26,7 +26,7 @@ class InlineBundleTest {
   @TempDir Path folder;
 
   @Test
-  void unpacksToATestWithItsDataAndItsLibraries() throws Exception {
+  void unpacksTestWithDataAndLibraries() throws Exception {
     InlineBundle jar = Packed.shop(folder);
     Path file;
     try (TestBundle found = InlineBundleLoader.of(jar).find(jar.address().toString())) {
@@ -51,7 +51,7 @@ class InlineBundleTest {
   }
 
   @Test
-  void equalContentHasEqualBytesWhereverItIsPacked() throws Exception {
+  void packsReproducibly() throws Exception {
     TimeZone before = TimeZone.getDefault();
     try {
       InlineBundle here = Packed.shop(Files.createDirectory(folder.resolve("here")));
@@ -84,7 +84,7 @@ class InlineBundleTest {
   }
 
   @Test
-  void theClassThatWasNamedIsTheTest() throws Exception {
+  void usesNamedClassAsTest() throws Exception {
     Map<String, byte[]> classes = Packed.nothing(folder, "A", "B");
     InlineBundle named = InlineBundle.pack("A", Optional.of("B"), classes, Map.of(), List.of());
     try (LoadedBundle loaded = InlineBundleLoader.of(named).load(named.address().toString())) {
@@ -96,7 +96,7 @@ class InlineBundleTest {
   }
 
   @Test
-  void aNameThatNoAddressCanSayIsMadePlain() throws Exception {
+  void sanitizesNameForAddress() throws Exception {
     InlineBundle jar = pack("Größe/../" + "x".repeat(300), Packed.nothing(folder, "A"), List.of());
     assertThat(jar.address().name()).startsWith("Gr__e_.._xxx").hasSize(200);
     assertThat(InlineAddress.parse(jar.address().toString())).hasValue(jar.address());
@@ -106,7 +106,7 @@ class InlineBundleTest {
   }
 
   @Test
-  void whatIsTooLargeIsNotPacked() throws Exception {
+  void rejectsOversizedBundle() throws Exception {
     Path large = Packed.random(folder, MEGABYTE);
     assertThatThrownBy(() -> pack("A", Map.of(), Collections.nCopies(17, large)))
         .isInstanceOf(IllegalArgumentException.class)

@@ -50,7 +50,7 @@ class InlineRunTest {
   }
 
   @Test
-  void aTestOfTheLargestSizeRunsOnEach() throws Exception {
+  void runsTestOfMaximumSizeOnEveryDrone() throws Exception {
     InlineBundle bundle = Packed.shop(folder, 15_000_000);
     drone("a");
     drone("b");
@@ -69,7 +69,7 @@ class InlineRunTest {
   }
 
   @Test
-  void aDroneThatDoesNotAcceptItSaysSo() throws Exception {
+  void reportsDroneThatRejectsInlineTests() throws Exception {
     InlineBundle bundle = Packed.shop(folder, 1);
     drones.add(Orca.drone(InlineRunTest::nothing, swarm).name("a").start());
     Swarm hasty = swarm.timing(swarm.timing().withQuorumWithin(Duration.ofSeconds(3)));

@@ -19,7 +19,7 @@ class JarLoaderTest {
   @TempDir Path folder;
 
   @Test
-  void opensTheTestOfAJar() throws Exception {
+  void loadsTestFromJar() throws Exception {
     Path jar = Compiled.jar(folder, Map.of("shop/Shop.java", SHOP));
     for (String test : new String[] {"" + jar, jar + "#shop.Shop", jar + ":shop.Shop"}) {
       TestBundle found = new JarLoader().find(test);
@@ -32,7 +32,7 @@ class JarLoaderTest {
   }
 
   @Test
-  void refusesAJarThatIsNone() throws Exception {
+  void rejectsInvalidJar() throws Exception {
     Path file = Files.writeString(folder.resolve("no.jar"), "I am no jar.");
     assertThatThrownBy(() -> new JarLoader().load(file.toString()))
         .isInstanceOf(TestNotFoundException.class)
@@ -42,7 +42,7 @@ class JarLoaderTest {
   }
 
   @Test
-  void saysThatAJarIsPackedForSpringBoot() throws Exception {
+  void detectsSpringBootJar() throws Exception {
     Path jar =
         new Jar().with("BOOT-INF/classes/shop/Shop.class", "").write(folder.resolve("b.jar"));
     for (String test : new String[] {jar.toString(), jar + "#shop.Shop"}) {
@@ -54,7 +54,7 @@ class JarLoaderTest {
   }
 
   @Test
-  void refusesAFileThatIsNotThere() {
+  void rejectsMissingFile() {
     Path file = folder.resolve("gone.jar");
     assertThatThrownBy(() -> new JarLoader().load(file.toString()))
         .isInstanceOf(TestNotFoundException.class)

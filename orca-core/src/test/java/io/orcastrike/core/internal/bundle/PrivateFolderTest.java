@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class PrivateFolderTest {
   @Test
-  void isForItsOwnerOnly(@TempDir Path folder) throws Exception {
+  void restrictsAccessToOwner(@TempDir Path folder) throws Exception {
     Path made = PrivateFolder.makeIn(folder);
     assertThat(Files.getPosixFilePermissions(made))
         .isEqualTo(PosixFilePermissions.fromString("rwx------"));
@@ -22,7 +22,7 @@ class PrivateFolderTest {
 
   /** Drones of one machine lose their leader at the same instant. */
   @Test
-  void isMadeByTwoAtOnce(@TempDir Path folder) throws Exception {
+  void supportsConcurrentCreation(@TempDir Path folder) throws Exception {
     try (var threads = Executors.newFixedThreadPool(2)) {
       for (int i = 0; i < 500; i++) {
         Path run = folder.resolve("run-" + i);

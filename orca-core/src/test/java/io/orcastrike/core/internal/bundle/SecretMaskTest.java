@@ -18,7 +18,7 @@ class SecretMaskTest {
   private final SecretMask mask = new SecretMask(parameters);
 
   @Test
-  void leavesASecretThatNobodyAskedFor() {
+  void ignoresUnusedSecret() {
     assertThat(mask.apply(SECRET)).isEqualTo(SECRET);
   }
 
@@ -33,14 +33,14 @@ class SecretMaskTest {
         "p\\u00e4ss\\/\\\"w+rd\\\" & <more>!",
         "p\u00e4ss/&quot;w+rd&quot; &amp; &lt;more&gt;!"
       })
-  void takesItOutInEachForm(String form) {
+  void masksSecretInEveryEncoding(String form) {
     parameters.secret("password");
 
     assertThat(mask.apply("a " + form + " b")).isEqualTo("a *** b");
   }
 
   @Test
-  void takesItOutOfWhatIsEncodedWhole() {
+  void masksSecretInsideEncodedText() {
     parameters.secret("password");
     String alone = Base64.getEncoder().encodeToString(SECRET.getBytes(UTF_8));
 

@@ -81,7 +81,7 @@ class SignedJarTest {
   }
 
   @Test
-  void aClassSaysWhoSignedIt() throws Exception {
+  void exposesClassSigners() throws Exception {
     try (LoadedBundle test = open(signed)) {
       var source = test.test().getClass().getProtectionDomain().getCodeSource();
       assertThat(source.getCodeSigners()).hasSize(1);
@@ -89,7 +89,7 @@ class SignedJarTest {
   }
 
   @Test
-  void aClassThatWasChangedSinceIsRefused() throws Exception {
+  void rejectsTamperedClass() throws Exception {
     Path changed = folder.resolve("changed.jar");
     try (JarFile from = new JarFile(signed.toFile(), false);
         JarOutputStream to = new JarOutputStream(Files.newOutputStream(changed))) {

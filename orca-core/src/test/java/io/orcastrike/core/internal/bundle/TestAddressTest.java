@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class TestAddressTest {
   @Test
-  void takesTheClassBehindTheLastMark() {
+  void parsesClassAfterLastHash() {
     assertThat(TestAddress.parse("a/shop.jar#x.Shop"))
         .isEqualTo(new TestAddress(Path.of("a/shop.jar"), Optional.of("x.Shop")));
     assertThat(TestAddress.parse("a/shop.jar:x.Shop$Inner"))
@@ -16,7 +16,7 @@ class TestAddressTest {
   }
 
   @Test
-  void takesAPathWithoutClass() {
+  void parsesPathWithoutClass() {
     for (String path : new String[] {"shop", "../shop.jar", "C:shop.jar", "a:b/c"}) {
       assertThat(TestAddress.parse(path))
           .isEqualTo(new TestAddress(Path.of(path), Optional.empty()));

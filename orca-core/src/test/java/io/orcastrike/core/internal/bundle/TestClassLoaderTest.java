@@ -35,7 +35,7 @@ class TestClassLoaderTest {
   @TempDir Path folder;
 
   @Test
-  void findsResourcesInEachJarInTheOrderOfTheClassPath() throws Exception {
+  void findsResourcesInClassPathOrder() throws Exception {
     Path main = shop().with("a b/ü#%.txt", "main").with("both.txt", "1").write(jar("main"));
     Path lib = new Jar().with("both.txt", "2").with("only/lib.txt", "lib").write(jar("lib"));
     try (LoadedBundle test = open(main, lib)) {
@@ -54,7 +54,7 @@ class TestClassLoaderTest {
   }
 
   @Test
-  void frameworksFindTheJarOfAResource() throws Exception {
+  void exposesJarOfResource() throws Exception {
     Path main = shop().with("x.txt", "x").write(jar("with blank"));
     try (LoadedBundle test = open(main)) {
       URL url = test.classLoader().getResource("x.txt");
@@ -68,7 +68,7 @@ class TestClassLoaderTest {
   }
 
   @Test
-  void findsServicesOfTheTestsOwnJars() throws Exception {
+  void findsServicesInTestJars() throws Exception {
     Path lib =
         new Jar()
             .with(
@@ -90,7 +90,7 @@ class TestClassLoaderTest {
   }
 
   @Test
-  void seesNoResourceOfTheHost() throws Exception {
+  void hidesHostResources() throws Exception {
     ClassLoader host = getClass().getClassLoader();
     try (LoadedBundle test = open(shop().write(jar("main")))) {
       for (String resource :
@@ -108,7 +108,7 @@ class TestClassLoaderTest {
   }
 
   @Test
-  void sharesTheApiEvenWithAJarThatHoldsItsOwn() throws Exception {
+  void sharesApiEvenIfJarBundlesIt() throws Exception {
     Jar fat = shop();
     for (Class<?> type : List.of(LoadTest.class, Plan.class, org.slf4j.Logger.class)) {
       String name = type.getName().replace('.', '/') + ".class";
@@ -129,7 +129,7 @@ class TestClassLoaderTest {
   }
 
   @Test
-  void loadsNothingThatOnlyAManifestNames() throws Exception {
+  void ignoresManifestClassPath() throws Exception {
     Path hidden = Compiled.folder(folder, Map.of("hid/Den.java", "package hid; class Den {}"));
     new Jar().with("", hidden).with("hidden.txt", "x").write(jar("hidden"));
     Path lib = new Jar().manifest("Class-Path", "hidden.jar").write(jar("lib"));
@@ -141,7 +141,7 @@ class TestClassLoaderTest {
   }
 
   @Test
-  void aJarTakesWhatItsManifestNamesIntoTheLock() throws Exception {
+  void includesManifestClassPathInLock() throws Exception {
     Path hidden = Compiled.folder(folder, Map.of("hid/Den.java", "package hid; class Den {}"));
     new Jar().with("", hidden).write(jar("hidden"));
     Path main = shop().manifest("Class-Path", "hidden.jar gone.jar").write(jar("main"));
@@ -153,7 +153,7 @@ class TestClassLoaderTest {
   }
 
   @Test
-  void servesOnlyTheFilesThatAFolderHadWhenOpened() throws Exception {
+  void ignoresFilesAddedAfterOpening() throws Exception {
     Path classes = Compiled.folder(folder, Map.of("shop/Shop.java", SHOP));
     Path outside = Files.createDirectory(folder.resolve("outside"));
     Files.writeString(outside.resolve("secret.txt"), "x");
@@ -169,7 +169,7 @@ class TestClassLoaderTest {
   }
 
   @Test
-  void takesTheEntriesForThisJavaOfAMultiReleaseJar() throws Exception {
+  void supportsMultiReleaseJars() throws Exception {
     Path old = value("1");
     Path now = value("2");
     Path never = value("3");
@@ -198,7 +198,7 @@ class TestClassLoaderTest {
   }
 
   @Test
-  void packagesAndSourcesAreThoseOfTheJar() throws Exception {
+  void definesPackagesAndCodeSourcesFromJar() throws Exception {
     Path lib =
         new Jar()
             .manifest("Implementation-Version", "4.2")
@@ -220,7 +220,7 @@ class TestClassLoaderTest {
   }
 
   @Test
-  void takesHttpFromItsOwnFilesWhereTheHostHasNone() throws Exception {
+  void loadsHttpFromTestWhenHostLacksIt() throws Exception {
     Path http =
         Compiled.folder(
             folder,
@@ -238,7 +238,7 @@ class TestClassLoaderTest {
   }
 
   @Test
-  void closingClosesTheFiles() throws Exception {
+  void closesFilesOnClose() throws Exception {
     Path main = shop().with("x.txt", "x").write(jar("main"));
     Path lib = new Jar().with("", value("1")).write(jar("lib"));
     LoadedBundle test = open(main, lib);
@@ -253,7 +253,7 @@ class TestClassLoaderTest {
   }
 
   @Test
-  void manyThreadsLoadTheSameClass() throws Exception {
+  void loadsSameClassConcurrently() throws Exception {
     Path lib = new Jar().with("", value("1")).write(jar("lib"));
     int threads = 16;
     try (LoadedBundle test = open(shop().write(jar("main")), lib);

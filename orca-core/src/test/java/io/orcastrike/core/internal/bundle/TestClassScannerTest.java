@@ -26,7 +26,7 @@ class TestClassScannerTest {
   }
 
   @Test
-  void takesTheDeclaredOneOfMany() throws Exception {
+  void prefersDeclaredTest() throws Exception {
     Path classes = Compiled.folder(folder, Map.of("Shop.java", SHOP, "Cart.java", test("Cart")));
     assertThatThrownBy(() -> open(classes)).hasMessageContaining("there are 2 load tests");
     Files.createDirectories(classes.resolve(DECLARATION).getParent());
@@ -41,7 +41,7 @@ class TestClassScannerTest {
   }
 
   @Test
-  void findsATestWhoseAncestorsAreInOtherFiles() throws Exception {
+  void findsTestWithSupertypesInOtherFiles() throws Exception {
     Path all =
         Compiled.folder(
             folder,
@@ -63,7 +63,7 @@ class TestClassScannerTest {
   }
 
   @Test
-  void takesNestedClassesForWhatTheyAre() throws Exception {
+  void handlesNestedClasses() throws Exception {
     String nested =
         "import io.orcastrike.api.*; public class Outer { protected static class A %1$s"
             + " private static class B %1$s public static class C %1$s public interface D extends"
@@ -76,7 +76,7 @@ class TestClassScannerTest {
   }
 
   @Test
-  void runsNoCodeOfACandidate() throws Exception {
+  void doesNotInitializeCandidates() throws Exception {
     String failing =
         Compiled.test(
             "public class Cart implements LoadTest", "static { Integer.parseInt(null); }");
@@ -93,7 +93,7 @@ class TestClassScannerTest {
   }
 
   @Test
-  void namesBothJavasOfAClassForANewerOne() throws Exception {
+  void reportsBothJavaVersionsForNewerClass() throws Exception {
     Path classes = Compiled.folder(folder, Map.of("Shop.java", SHOP));
     int newer = Runtime.version().feature() + 1;
     changeVersion(classes.resolve("Shop.class"), newer + 44);
@@ -105,7 +105,7 @@ class TestClassScannerTest {
   }
 
   @Test
-  void readsTheHeadersOfItsOwnClasses() throws Exception {
+  void readsHeadersOfRealClasses() throws Exception {
     for (Class<?> type :
         List.of(
             TestClassScanner.class, ClassFileHeader.class, ClassPathEntry.class, TestFiles.class)) {

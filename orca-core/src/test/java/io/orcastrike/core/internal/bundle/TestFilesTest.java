@@ -30,7 +30,7 @@ class TestFilesTest {
   }
 
   @Test
-  void findsATestThatInheritsEverything() throws Exception {
+  void findsTestWithOnlyInheritedMethods() throws Exception {
     String base = Compiled.test("public abstract class Base implements LoadTest", "");
     String only = "public class Only extends Base {}";
     try (LoadedBundle loaded = open(Map.of("Base.java", base, "Only.java", only))) {
@@ -39,7 +39,7 @@ class TestFilesTest {
   }
 
   @Test
-  void eachOpeningHasItsOwnClasses() throws Exception {
+  void isolatesClassesOfEachOpen() throws Exception {
     TestFiles files = files(Map.of("Shop.java", SHOP), Optional.empty());
     try (LoadedBundle one = files.open();
         LoadedBundle other = files.open()) {
@@ -48,7 +48,7 @@ class TestFilesTest {
   }
 
   @Test
-  void seesTheApiAndNothingElseOfTheHost() throws Exception {
+  void exposesOnlyApiFromHost() throws Exception {
     try (LoadedBundle loaded = open(Map.of("Shop.java", SHOP))) {
       ClassLoader loader = loaded.classLoader();
       assertThat(loader.loadClass("io.orcastrike.api.Plan")).isSameAs(io.orcastrike.api.Plan.class);
@@ -65,7 +65,7 @@ class TestFilesTest {
   }
 
   @Test
-  void theLockFollowsTheContent() throws Exception {
+  void changesLockWhenContentChanges() throws Exception {
     TestFiles files = files(Map.of("Shop.java", SHOP), Optional.empty());
     String before = lock(files);
     Files.writeString(files.main().resolve("users.csv"), "name\nada\n");
@@ -77,7 +77,7 @@ class TestFilesTest {
   }
 
   @Test
-  void namesTheCandidatesWhenThereAreSeveral() throws Exception {
+  void listsCandidatesWhenAmbiguous() throws Exception {
     String cart = SHOP.replace("Shop", "Cart");
     refused(Map.of("Shop.java", SHOP, "Cart.java", cart), "")
         .hasMessageContaining("there are 2 load tests, and none was named")
@@ -90,7 +90,7 @@ class TestFilesTest {
   }
 
   @Test
-  void namesTheCandidatesWhenTheClassIsNotThere() throws Exception {
+  void listsCandidatesWhenClassIsMissing() throws Exception {
     refused(Map.of("Shop.java", SHOP), "Shpo")
         .hasMessageContaining("there is no class Shpo")
         .hasMessageContaining("the load tests there are Shop")
@@ -98,7 +98,7 @@ class TestFilesTest {
   }
 
   @Test
-  void refusesAClassThatIsNoLoadTest() throws Exception {
+  void rejectsClassThatIsNotLoadTest() throws Exception {
     refused(Map.of("Other.java", "public class Other {}"), "")
         .hasMessageContaining("its only class is not a load test");
     refused(Map.of("Other.java", "public class Other {}", "Shop.java", SHOP), "Other")
@@ -108,7 +108,7 @@ class TestFilesTest {
   }
 
   @Test
-  void refusesAClassThatCannotBeMade() throws Exception {
+  void rejectsNonInstantiableClass() throws Exception {
     String hidden = Compiled.test("class Hidden implements LoadTest", "");
     refused(Map.of("Hidden.java", hidden), "Hidden")
         .hasMessageContaining("class Hidden cannot be made from outside")
@@ -121,7 +121,7 @@ class TestFilesTest {
   }
 
   @Test
-  void saysWhereAConstructorThrew() throws Exception {
+  void reportsWhereConstructorThrew() throws Exception {
     String broken =
         Compiled.test(
             "public class Broken implements LoadTest",
@@ -132,7 +132,7 @@ class TestFilesTest {
   }
 
   @Test
-  void saysWhenALibraryIsMissing() throws Exception {
+  void reportsMissingLibrary() throws Exception {
     String needs =
         Compiled.test("public class Needs implements LoadTest", "final Lib lib = new Lib();");
     TestFiles files =
@@ -144,14 +144,14 @@ class TestFilesTest {
   }
 
   @Test
-  void refusesAFolderWithoutClasses() {
+  void rejectsFolderWithoutClasses() {
     assertThatThrownBy(TestFiles.of(List.of(folder), Optional.empty())::open)
         .isInstanceOf(TestNotFoundException.class)
         .hasMessageContaining("there is no class in this folder");
   }
 
   @Test
-  void opensClassesThatLieInNoFile() throws Exception {
+  void loadsInMemoryClasses() throws Exception {
     TestFiles onDisk = files(Map.of("Shop.java", SHOP), Optional.empty());
     byte[] bytes = Files.readAllBytes(onDisk.main().resolve("Shop.class"));
     Path source = Files.writeString(folder.resolve("Shop.java"), SHOP);
@@ -166,7 +166,7 @@ class TestFilesTest {
   }
 
   @Test
-  void aSourceHasTheDataBesideItAndWhatItNamesBelow() throws Exception {
+  void includesAdjacentAndReferencedDataFiles() throws Exception {
     String named = SHOP.replace("throw", "Feeder.csv(\"./data/users.csv\"); throw");
     byte[] bytes =
         Files.readAllBytes(

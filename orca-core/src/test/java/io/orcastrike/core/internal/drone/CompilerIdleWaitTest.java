@@ -14,7 +14,7 @@ class CompilerIdleWaitTest {
   private final SteppingClock clock = new SteppingClock();
 
   @Test
-  void waitsUntilTheProcessDoesNextToNothing() throws InterruptedException {
+  void waitsUntilProcessIsIdle() throws InterruptedException {
     Queue<Long> taken = new ArrayDeque<>(List.of(100L, 150L, 180L, 190L, 199L, 500L));
 
     CompilerIdleWait.await(clock, () -> taken.remove() * MILLI);
@@ -24,21 +24,21 @@ class CompilerIdleWaitTest {
   }
 
   @Test
-  void looksOnceWhereTheProcessIsIdle() throws InterruptedException {
+  void checksOnceWhenAlreadyIdle() throws InterruptedException {
     CompilerIdleWait.await(clock, () -> 7);
 
     assertThat(clock.nanos()).isEqualTo(50 * MILLI);
   }
 
   @Test
-  void waitsNoLongerThanTwoSecondsForOneThatNeverRests() throws InterruptedException {
+  void waitsAtMostTwoSeconds() throws InterruptedException {
     CompilerIdleWait.await(clock, clock::nanos);
 
     assertThat(clock.nanos()).isEqualTo(2_000 * MILLI);
   }
 
   @Test
-  void asksForTheTimeOfThisProcess() throws InterruptedException {
+  void readsProcessCpuTime() throws InterruptedException {
     CompilerIdleWait.await(clock);
 
     assertThat(clock.nanos()).isBetween(50 * MILLI, 2_000 * MILLI);

@@ -30,14 +30,14 @@ class DroneWarmUpTest {
   }
 
   @Test
-  void isSparedAPlanOfAFewPerSecond() throws InterruptedException {
+  void skipsWarmUpForLowRates() throws InterruptedException {
     warmUp.warm(plan(5));
 
     assertThat(clock.asked()).isZero();
   }
 
   @Test
-  void isDoneOnceAndWithoutTheAuthorsCode() throws InterruptedException {
+  void warmsUpOnceWithoutTestCode() throws InterruptedException {
     warmUp.warm(plan(100));
     int asked = clock.asked();
     warmUp.warm(plan(100));
@@ -48,7 +48,7 @@ class DroneWarmUpTest {
   }
 
   @Test
-  void isNotDoneAgainWhereAClientDidIt() throws InterruptedException {
+  void skipsWarmUpAlreadyDoneByClient() throws InterruptedException {
     AtomicInteger calls = new AtomicInteger();
     warmUp.warm(it -> it.step("call", calls::incrementAndGet), LENGTH);
     int asked = clock.asked();
@@ -59,7 +59,7 @@ class DroneWarmUpTest {
   }
 
   @Test
-  void isFinishedWhereAClientBeganIt() throws InterruptedException {
+  void finishesWarmUpStartedByClient() throws InterruptedException {
     warmUp.warm(it -> it.pause(Duration.ofMillis(1)), LENGTH.dividedBy(4));
     int asked = clock.asked();
     warmUp.warm(plan(100));

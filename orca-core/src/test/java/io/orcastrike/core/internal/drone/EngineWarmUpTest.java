@@ -23,7 +23,7 @@ class EngineWarmUpTest {
   private final List<MetricsSnapshot> encoded = new ArrayList<>();
 
   @Test
-  void isAsLongAsTheRateNeeds() {
+  void scalesDurationWithRate() {
     Duration second = Duration.ofSeconds(1);
     assertThat(EngineWarmUp.length(plan(arrivalRate(perSecond(5)).hold(second)))).isZero();
     assertThat(EngineWarmUp.length(plan(arrivalRate(perSecond(700)).hold(second))))
@@ -47,7 +47,7 @@ class EngineWarmUpTest {
   }
 
   @Test
-  void runsWhatAClientBrings() throws InterruptedException {
+  void runsClientWarmUp() throws InterruptedException {
     EngineWarmUp.run(
         it -> it.step("call", touched::incrementAndGet),
         Duration.ofMillis(200),
@@ -64,7 +64,7 @@ class EngineWarmUpTest {
   }
 
   @Test
-  void endsWhenInterrupted() {
+  void stopsWhenInterrupted() {
     Thread.currentThread().interrupt();
 
     assertThatThrownBy(() -> EngineWarmUp.run(Duration.ofSeconds(3), Clock.system(), encoded::add))

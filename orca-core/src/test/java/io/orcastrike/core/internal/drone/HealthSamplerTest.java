@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class HealthSamplerTest {
 
   @Test
-  void givesSharesOfATimeAlsoWhereNonePassed() {
+  void computesSharesWhenNoTimeElapsed() {
     long now = System.nanoTime();
     HealthSampler health = new HealthSampler(now);
     for (DroneHealth sample :
@@ -20,7 +20,7 @@ class HealthSamplerTest {
   }
 
   @Test
-  void isTheWorstOfItsSecondsFigureByFigure() {
+  void reportsWorstValueOfEachMetric() {
     assertThat(new DroneHealth(0.9, 0.1, 5).worst(new DroneHealth(0.2, 0.3, 7)))
         .isEqualTo(new DroneHealth(0.9, 0.3, 7));
   }

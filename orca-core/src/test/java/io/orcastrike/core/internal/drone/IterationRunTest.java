@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 class IterationRunTest {
 
   @Test
-  void failsByWhateverItsBodyThrows() {
+  void failsOnAnyThrowable() {
     for (Throwable thrown :
         List.of(
             new IOException("x"), new IllegalStateException("x"), new StackOverflowError("x"))) {
@@ -43,7 +43,7 @@ class IterationRunTest {
   }
 
   @Test
-  void isCountedThoughItsExceptionFailsWhenAsked() {
+  void countsFailureWhenExceptionAccessorsThrow() {
     MetricsSnapshot snapshot =
         run(
             it -> {
@@ -62,7 +62,7 @@ class IterationRunTest {
   }
 
   @Test
-  void failsByARequirementButNotByACheck() {
+  void failsOnRequireButNotOnCheck() {
     MetricsSnapshot snapshot =
         run(
             it -> {
@@ -106,7 +106,7 @@ class IterationRunTest {
   }
 
   @Test
-  void countsAnErrorOnceThoughItIsWrappedOnItsWay() {
+  void countsWrappedErrorOnce() {
     MetricsSnapshot snapshot =
         run(
             it -> {
@@ -127,7 +127,7 @@ class IterationRunTest {
   }
 
   @Test
-  void takesPausesOutOfItsTimes() {
+  void excludesPausesFromTimes() {
     Bench bench =
         Bench.started(
             Plans.of(
@@ -146,7 +146,7 @@ class IterationRunTest {
   }
 
   @Test
-  void recordsAStepThatWasTimedElsewhere() {
+  void recordsExternallyTimedStep() {
     MetricsSnapshot snapshot = run(it -> it.timed("call > first byte", Duration.ofMillis(70)));
 
     assertThat(snapshot.series())
@@ -162,7 +162,7 @@ class IterationRunTest {
   }
 
   @Test
-  void givesTheSameRowHoweverOftenItIsAskedFor() {
+  void returnsSameRowOnRepeatedCalls() {
     List<Object> given = new CopyOnWriteArrayList<>();
     for (boolean same : new boolean[] {false, true}) {
       given.clear();
@@ -186,7 +186,7 @@ class IterationRunTest {
   }
 
   @Test
-  void refusesARowOfAFeederThatItsScenarioDoesNotDeclare() {
+  void rejectsUndeclaredFeeder() {
     MetricsSnapshot snapshot = run(it -> it.row(Feeder.of("rows", List.of("a"))));
 
     assertThat(snapshot.errors())
@@ -198,7 +198,7 @@ class IterationRunTest {
   }
 
   @Test
-  void hasTheSameRandomNumbersInEveryRun() {
+  void generatesReproducibleRandomNumbers() {
     List<Long> first = new CopyOnWriteArrayList<>();
     List<Long> second = new CopyOnWriteArrayList<>();
     run(20, it -> first.add(it.random().nextLong() + it.random().nextLong()));
@@ -229,7 +229,7 @@ class IterationRunTest {
   }
 
   @Test
-  void refusesBlankNamesWhichWouldStandForTheIteration() {
+  void rejectsBlankNames() {
     List<Throwable> refused = new CopyOnWriteArrayList<>();
     MetricsSnapshot snapshot =
         run(
@@ -260,7 +260,7 @@ class IterationRunTest {
   }
 
   @Test
-  void tellsWhatTheSlowestDid() {
+  void recordsDetailsOfSlowestIterations() {
     MetricsSnapshot snapshot =
         run(
             it -> {
@@ -286,7 +286,7 @@ class IterationRunTest {
   }
 
   @Test
-  void errorsHaveTheTraceOfTheirStep() {
+  void attachesStepTraceToErrors() {
     MetricsSnapshot snapshot =
         run(
             it ->

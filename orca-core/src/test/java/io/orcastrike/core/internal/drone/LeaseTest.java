@@ -45,7 +45,7 @@ class LeaseTest {
   }
 
   @Test
-  void endsAtItsInstant() {
+  void expiresAtDeadline() {
     Lease lease = new Lease(clock, clock.nanos() + 30 * SECOND);
     clock.pass(29.9);
     assertThat(holds(lease)).isTrue();
@@ -57,7 +57,7 @@ class LeaseTest {
   }
 
   @Test
-  void goesOnWhereItIsRenewed() {
+  void extendsOnRenewal() {
     Lease lease = new Lease(clock, clock.nanos() + 30 * SECOND);
     for (int i = 0; i < 10; i++) {
       clock.pass(20);
@@ -67,7 +67,7 @@ class LeaseTest {
   }
 
   @Test
-  void endsByTheWallClockWhereAMachineWasSuspendedForLessThanIsNoticed() {
+  void expiresByWallClockAfterShortSuspend() {
     Lease lease = new Lease(clock, clock.nanos() + 30 * SECOND);
     clock.pass(26);
     clock.suspend(4.5);
@@ -76,7 +76,7 @@ class LeaseTest {
 
   /** Each step is too small to be noticed, and so is what they come to. */
   @Test
-  void aClockSetBackHidesASuspensionByAsMuchAsItWasSetOnly() {
+  void limitsSuspendHiddenByClockRollback() {
     clock.suspend(-3.8);
     Lease lease = new Lease(clock, clock.nanos() + 30 * SECOND);
     clock.pass(25);
@@ -87,14 +87,14 @@ class LeaseTest {
   }
 
   @Test
-  void endsWhereTheClockWasSetByMoreThanAnybodyCanTell() {
+  void expiresOnLargeClockJump() {
     Lease lease = new Lease(clock, clock.nanos() + 30 * SECOND);
     clock.suspend(-5.1);
     assertThat(holds(lease)).isFalse();
   }
 
   @Test
-  void holdsAfterAFreezeBetweenTheReadingsOfBothClocks() {
+  void survivesFreezeBetweenClockReads() {
     Lease lease = new Lease(clock, clock.nanos() + 30 * SECOND);
     long before = clock.nanos();
     clock.pass(12);
@@ -102,7 +102,7 @@ class LeaseTest {
   }
 
   @Test
-  void withoutEndHoldsForEver() {
+  void neverExpiresWhenUnlimited() {
     Lease lease = Lease.endless(clock);
     clock.pass(1e7);
     assertThat(holds(lease)).isTrue();

@@ -53,12 +53,12 @@ class LimitRulesTest {
   }
 
   @Test
-  void withoutLimitsAllIsPermitted() {
+  void permitsEverythingWithoutLimits() {
     assertThat(broken(DroneLimits.NONE, plan(HUNDRED, users(9).hold(MINUTE)), 50)).isEmpty();
   }
 
   @Test
-  void theRateOfAllLoadsTogetherCountsAsScaled() {
+  void limitsTotalScaledRate() {
     DroneLimits limits = limits(110, 0, Duration.ZERO);
     assertThat(broken(limits, plan(HUNDRED), 1.1)).isEmpty();
     assertThat(broken(limits, plan(HUNDRED), 1.11))
@@ -76,7 +76,7 @@ class LimitRulesTest {
   }
 
   @Test
-  void usersOfAllLoadsTogetherCount() {
+  void limitsTotalUsers() {
     DroneLimits limits = limits(0, 10, Duration.ZERO);
     Plan.Builder plan = plan(users(1).rampTo(6, MINUTE), iterations(100).users(4));
     assertThat(broken(limits, plan, 1)).isEmpty();
@@ -87,7 +87,7 @@ class LimitRulesTest {
   }
 
   @Test
-  void whatHasNoLimitWhereTheOtherKindHasOneIsRefused() {
+  void rejectsWorkloadKindWithoutLimitWhenOtherIsLimited() {
     assertThat(broken(limits(1_000, 0, Duration.ZERO), plan(users(1).hold(MINUTE)), 1))
         .singleElement()
         .asString()
@@ -101,7 +101,7 @@ class LimitRulesTest {
   }
 
   @Test
-  void theLongestLoadCounts() {
+  void limitsLongestWorkload() {
     Plan.Builder plan = plan(HUNDRED, users(1).hold(MINUTE.plusMillis(500)));
     assertThat(broken(limits(0, 0, MINUTE.plusMillis(500)), plan, 1)).isEmpty();
     assertThat(broken(limits(0, 0, MINUTE), plan, 1))
@@ -111,7 +111,7 @@ class LimitRulesTest {
   }
 
   @Test
-  void everyTargetMustBePermittedAndThereMustBeOne() {
+  void requiresDeclaredAndPermittedTargets() {
     DroneLimits limits = limits(0, 0, Duration.ZERO, "*.test.example", "localhost:80");
     Plan.Builder plan = plan(HUNDRED);
     assertThat(broken(limits, plan, 1))
@@ -127,13 +127,13 @@ class LimitRulesTest {
   }
 
   @Test
-  void allThatIsBrokenIsSaidAtOnce() {
+  void reportsAllViolationsTogether() {
     DroneLimits limits = limits(1, 1, Duration.ofSeconds(1), "a");
     assertThat(broken(limits, plan(HUNDRED, users(2).hold(MINUTE)), 1)).hasSize(4);
   }
 
   @Test
-  void theMostFactorIsWhatIsLeftOfTheRate() {
+  void derivesMaxFactorFromRateLimit() {
     DroneLimits limits = limits(150, 5, Duration.ZERO);
     assertThat(LimitRules.maxFactor(limits, shaped(plan(HUNDRED), 1)))
         .isCloseTo(1.5, within(1e-6))
@@ -143,7 +143,7 @@ class LimitRulesTest {
   }
 
   @Test
-  void limitsAreAboveZeroAndSayWhatTheyAre() {
+  void validatesAndDescribesLimits() {
     assertThatThrownBy(() -> limits(-1, 0, Duration.ZERO)).hasMessageContaining("was -1.0");
     assertThatThrownBy(() -> limits(Double.NaN, 0, Duration.ZERO)).hasMessageContaining("NaN");
     assertThatThrownBy(() -> limits(0, -1, Duration.ZERO)).hasMessageContaining("were -1");

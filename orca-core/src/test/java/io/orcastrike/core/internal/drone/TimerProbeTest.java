@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 class TimerProbeTest {
 
   @Test
-  void countsEveryWakingThatAStandstillHeldUp() {
+  void countsEveryWakeUpDelayedByStall() {
     ManualClock clock = new ManualClock();
     long from = clock.nanos() + 5 * Bench.MILLI;
     MetricsRecorder recorder = new MetricsRecorder(clock.nanos(), Set.of(), text -> text);

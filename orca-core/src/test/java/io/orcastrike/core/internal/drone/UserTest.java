@@ -39,7 +39,7 @@ class UserTest {
   }
 
   @Test
-  void keepsAThingFromIterationToIterationUntilItEnds() {
+  void keepsStateAcrossIterationsUntilUserEnds() {
     Semaphore turns = new Semaphore(6);
     Bench bench =
         Bench.started(
@@ -67,7 +67,7 @@ class UserTest {
   }
 
   @Test
-  void endsWithItsIterationWhereEachArrivalIsANewOne() {
+  void endsAfterOneIterationForArrivals() {
     Bench bench = Bench.started(Plans.of(arrivalRate(perSecond(3)).hold(SECOND), this::take));
     bench.at(1_000).until(() -> closed.size() == 3);
 
@@ -75,7 +75,7 @@ class UserTest {
   }
 
   @Test
-  void endsWhenNoIterationIsLeftToShare() {
+  void endsWhenSharedIterationsRunOut() {
     Bench bench = Bench.started(Plans.of(iterations(5).users(2), this::take));
     bench.at(0).until(() -> closed.size() == baskets.size() && !baskets.isEmpty());
 
@@ -84,7 +84,7 @@ class UserTest {
   }
 
   @Test
-  void closesTheLatestFirstAndAllOfThemThoughOneFails() {
+  void closesAllInReverseOrderDespiteFailure() {
     User user = new User(7);
     user.keep("a", () -> new Basket("a"));
     user.keep(

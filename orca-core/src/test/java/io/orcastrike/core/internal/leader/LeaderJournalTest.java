@@ -184,7 +184,7 @@ class LeaderJournalTest {
   }
 
   @Test
-  void everythingIsWrittenAndSyncedBeforeItIsSaid() throws Exception {
+  void writesAndSyncsBeforeSending() throws Exception {
     RunReport report = lead();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     Set<Message> written = new HashSet<>();
@@ -237,7 +237,7 @@ class LeaderJournalTest {
   }
 
   @Test
-  void afterAFailedSyncNothingIsAcknowledgedAndTheDronesAreFreed() throws Exception {
+  void acknowledgesNothingAndReleasesDronesAfterFailedSync() throws Exception {
     syncFails = message -> message instanceof Message.Batch;
     RunReport report = lead();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);

@@ -25,7 +25,7 @@ class PlanOrderTest {
               .build());
 
   @Test
-  void scenariosStandAsInThePlanAndTheirStepsAsTheyWere() {
+  void sortsScenariosByPlanAndKeepsStepOrder() {
     List<SeriesStats> series =
         List.of(
             series("back office", "export", ""),
@@ -38,7 +38,7 @@ class PlanOrderTest {
   }
 
   @Test
-  void checksFollowTheirScenarios() {
+  void sortsChecksByScenario() {
     CheckResult export = new CheckResult("export", "x", 1, 0);
     CheckResult pay = new CheckResult("pay", "y", 1, 0);
     assertThat(ORDER.checks(List.of(export, pay))).containsExactly(pay, export);

@@ -64,7 +64,7 @@ class RecordSinkRunTest {
   }
 
   @Test
-  void aSinkGetsWhatTheFolderKeeps() throws Exception {
+  void deliversStoredRecordsToSink() throws Exception {
     NotedRecordSink sink = noted(new NotedRecordSink());
     RunReport report = script.run().drones(2).folder(folder).sink(sink).start().await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
@@ -90,7 +90,7 @@ class RecordSinkRunTest {
   }
 
   @Test
-  void aSinkThatBlocksDelaysNeitherTheRunNorOthers() throws Exception {
+  void blockedSinkDoesNotDelayRunOrOtherSinks() throws Exception {
     CountDownLatch released = new CountDownLatch(1);
     NotedRecordSink blocking =
         noted(
@@ -118,7 +118,7 @@ class RecordSinkRunTest {
   }
 
   @Test
-  void aRunWithoutAFolderLeavesNoneBehind() throws Exception {
+  void leavesNoFolderWhenNoneIsConfigured() throws Exception {
     NotedRecordSink sink = noted(new NotedRecordSink());
     Run run = script.run().sink(sink).start();
     run.await();
@@ -133,7 +133,7 @@ class RecordSinkRunTest {
   }
 
   @Test
-  void aRunDoesNotBeginWithoutASinkThatIsRequired() throws Exception {
+  void doesNotStartWhenRequiredSinkIsUnreachable() throws Exception {
     NotedRecordSink sink = outOfReach();
     sink.required = true;
     Run run = script.run().sink(sink).start();
@@ -148,7 +148,7 @@ class RecordSinkRunTest {
   }
 
   @Test
-  void aSinkThatIsNotRequiredAndOutOfReachIsAWarning() throws Exception {
+  void warnsWhenOptionalSinkIsUnreachable() throws Exception {
     NotedRecordSink sink = outOfReach();
     sink.complete = false;
     RunReport report = script.run().sink(sink).start().await();
@@ -163,7 +163,7 @@ class RecordSinkRunTest {
   }
 
   @Test
-  void aRunIsNotCompletedWithoutWhatARequiredSinkLacks() throws Exception {
+  void reportsNotCompletedWhenRequiredSinkMissesData() throws Exception {
     NotedRecordSink sink = noted(new NotedRecordSink());
     sink.required = true;
     sink.complete = false;
@@ -179,7 +179,7 @@ class RecordSinkRunTest {
   }
 
   @Test
-  void whatALeaderHadReceivedCanBeReportedWithASinkThatIsOutOfReach() throws Exception {
+  void reportsFromJournalWhenSinkIsUnreachable() throws Exception {
     ClassPathLoader loader =
         new ClassPathLoader(
             () ->

@@ -112,7 +112,7 @@ class RunSinksTest {
   private static final RunReport PASSED = report(Verdict.PASSED, List.of());
 
   @Test
-  void everyIntervalIsHandedOverOnceAndInOrderBeforeTheEnd() throws Exception {
+  void deliversEveryIntervalOnceInOrderBeforeEnd() throws Exception {
     NotedRecordSink first = noted(new NotedRecordSink());
     NotedRecordSink second = noted(new NotedRecordSink());
     RunSinks feeds = feeds(PATIENT);
@@ -135,7 +135,7 @@ class RunSinksTest {
   }
 
   @Test
-  void aSinkThatBlocksIsInterruptedAtTheEndAndHasNotEverything() throws Exception {
+  void interruptsBlockedSinkAndMarksItIncomplete() throws Exception {
     NotedRecordSink blocking =
         noted(
             new NotedRecordSink() {
@@ -168,7 +168,7 @@ class RunSinksTest {
    * A library may turn an interrupt into something else; nobody waits for the sink all the same.
    */
   @Test
-  void aSinkThatSwallowsTheInterruptGetsNothingMore() throws Exception {
+  void stopsCallingSinkThatSwallowsInterrupt() throws Exception {
     NotedRecordSink swallowing =
         noted(
             new NotedRecordSink() {
@@ -196,7 +196,7 @@ class RunSinksTest {
   }
 
   @Test
-  void anIntervalThatFailsKeepsNoOtherBackAndIsMissing() throws Exception {
+  void continuesAfterFailedIntervalAndCountsItAsMissing() throws Exception {
     NotedRecordSink failing =
         noted(
             new NotedRecordSink() {
@@ -221,7 +221,7 @@ class RunSinksTest {
   }
 
   @Test
-  void aRequiredSinkWithoutEverythingDecidesWhereTheRunWasJudged() throws Exception {
+  void incompleteRequiredSinkOverridesEvaluatedVerdict() throws Exception {
     NotedRecordSink required = noted(new NotedRecordSink());
     required.required = true;
     required.complete = false;
@@ -243,7 +243,7 @@ class RunSinksTest {
   }
 
   @Test
-  void aSinkThatCannotSayWhatHasArrivedHasNotEverything() throws Exception {
+  void marksSinkIncompleteWhenDeliveryIsUnknown() throws Exception {
     noted(
         new NotedRecordSink() {
           @Override
@@ -259,7 +259,7 @@ class RunSinksTest {
   }
 
   @Test
-  void everySinkThatCannotBeReachedIsNamedAndRequiredOnesRefuse() throws Exception {
+  void reportsUnreachableSinksAndFailsForRequiredOnes() throws Exception {
     for (boolean required : List.of(true, false, true)) {
       NotedRecordSink sink =
           noted(

@@ -33,7 +33,7 @@ class ArrivalLoadTest {
   private final Semaphore target = new Semaphore(0, true);
 
   @Test
-  void startWhenDueAndNeverEarly() {
+  void startsWhenDueAndNeverEarly() {
     Bench bench = Bench.started(Plans.of(TEN, it -> begun.incrementAndGet()));
 
     for (int n = 0; n < 10; n++) {
@@ -49,7 +49,7 @@ class ArrivalLoadTest {
   }
 
   @Test
-  void neverStartEarlyByTheMachinesClockAndSoonWhenDue() throws InterruptedException {
+  void startsPromptlyAndNeverEarlyWithSystemClock() throws InterruptedException {
     long t0 = System.nanoTime() + 20 * Bench.MILLI;
     AtomicLong earliest = new AtomicLong(Long.MAX_VALUE);
     ArrivalRate profile = arrivalRate(perSecond(500)).hold(Duration.ofMillis(200));
@@ -68,7 +68,7 @@ class ArrivalLoadTest {
   }
 
   @Test
-  void runTheNumbersOfTheirStripe() {
+  void runsOnlyIterationsOfOwnPartition() {
     List<Long> numbers = new java.util.concurrent.CopyOnWriteArrayList<>();
     Bench bench = new Bench(Plans.of(TEN, it -> numbers.add(it.number())), 1, 3);
     bench.load.start();
@@ -80,7 +80,7 @@ class ArrivalLoadTest {
   }
 
   @Test
-  void areDroppedAboveTheLimitAndCountedByTheirCause() {
+  void dropsAboveLimitAndCountsByCause() {
     Bench bench =
         Bench.started(
             Plans.of(
@@ -102,7 +102,7 @@ class ArrivalLoadTest {
   }
 
   @Test
-  void shareTheLimitOfTheSwarm() {
+  void splitsLimitAcrossSwarm() {
     Bench bench =
         new Bench(
             Plans.of(
@@ -121,7 +121,7 @@ class ArrivalLoadTest {
   }
 
   @Test
-  void waitAboveTheLimitWhenTheyQueueAndCountFromWhenTheyWereDue() {
+  void queuesAboveLimitAndMeasuresFromDueTime() {
     Bench bench =
         Bench.started(
             Plans.of(
@@ -149,7 +149,7 @@ class ArrivalLoadTest {
   }
 
   @Test
-  void thatStillWaitForTheLimitWhenTheLoadEndsAreDroppedAndNotCalledUnreached() {
+  void countsArrivalsStillQueuedAtEndAsDropped() {
     for (boolean stop : new boolean[] {true, false}) {
       Bench bench =
           Bench.started(Plans.of(TEN.maxInFlight(1, WhenFull.QUEUE), it -> target.acquire()));
@@ -171,7 +171,7 @@ class ArrivalLoadTest {
   }
 
   @Test
-  void thatQueueBelowTheirLimitHaveTheGeneratorsLatenessAsLag() {
+  void reportsGeneratorLagForQueueBelowLimit() {
     Bench bench =
         Bench.started(Plans.of(TEN.maxInFlight(5, WhenFull.QUEUE), it -> begun.incrementAndGet()));
     bench.at(0).until(() -> begun.get() == 1 && bench.load.inFlight() == 0);
@@ -184,7 +184,7 @@ class ArrivalLoadTest {
   }
 
   @Test
-  void areMadeGoodUpToASecondAndDroppedBeyond() {
+  void catchesUpOneSecondAndDropsOlderArrivals() {
     ArrivalRate long10 = arrivalRate(perSecond(10)).hold(Duration.ofSeconds(4));
     Bench bench = Bench.started(Plans.of(long10, it -> begun.incrementAndGet()));
     bench.at(0).until(() -> begun.get() == 1);
@@ -197,7 +197,7 @@ class ArrivalLoadTest {
   }
 
   @Test
-  void dueBeforeTheDroneLearnedOfThemAreDroppedAsLate() {
+  void dropsArrivalsDueBeforeDroneWasNotified() {
     ArrivalRate twoSeconds = arrivalRate(perSecond(10)).hold(Duration.ofSeconds(2));
     Bench bench = new Bench(Plans.of(twoSeconds, it -> begun.incrementAndGet()), 0, 1);
     bench.clock.set(bench.t0 + 1_250 * Bench.MILLI);
@@ -212,7 +212,7 @@ class ArrivalLoadTest {
   }
 
   @Test
-  void dueBeforeTheEndAreStartedAlthoughTheyAreLate() {
+  void startsLateArrivalsDueBeforeEnd() {
     Bench bench = Bench.started(Plans.of(TEN, it -> begun.incrementAndGet()));
     bench.at(0).until(() -> begun.get() == 1);
     bench.at(1_000);
@@ -223,7 +223,7 @@ class ArrivalLoadTest {
   }
 
   @Test
-  void endWithTheirFeeder() {
+  void endsWhenFeederIsExhausted() {
     Feeder<Integer> rows = Feeder.of("rows", IntStream.range(0, 4).boxed().toList());
     assertThat(fed(rows.untilUsedUp()).planned()).isEqualTo(4);
     assertThat(fed(rows.once()).notReached()).isEqualTo(6);
@@ -246,7 +246,7 @@ class ArrivalLoadTest {
   }
 
   @Test
-  void inWarmUpAreCountedApart() {
+  void countsWarmUpSeparately() {
     Bench bench =
         Bench.started(Plans.of(TEN.warmUp(Duration.ofMillis(300)), it -> it.check("c", true)));
     bench.at(1_000);
@@ -268,7 +268,7 @@ class ArrivalLoadTest {
   }
 
   @Test
-  void startNothingMoreWhenStoppedAndLetFinishWhatRuns() {
+  void stopsStartingAndFinishesRunningIterationsOnStop() {
     Bench bench =
         Bench.started(
             Plans.of(
@@ -291,7 +291,7 @@ class ArrivalLoadTest {
   }
 
   @Test
-  void startOnTimeWhileAnOldIterationNeverEnds() {
+  void startsOnTimeDespiteEndlessIteration() {
     CountDownLatch never = new CountDownLatch(1);
     Bench bench =
         Bench.started(

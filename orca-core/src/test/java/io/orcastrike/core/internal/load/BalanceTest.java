@@ -38,7 +38,7 @@ class BalanceTest {
   private static final int PLANS = 80;
 
   @Test
-  void holdsHoweverALoadRunsAndEnds() throws Exception {
+  void balancesCountsHoweverLoadEnds() throws Exception {
     try (ExecutorService threads = Executors.newFixedThreadPool(12)) {
       List<Future<?>> runs = new ArrayList<>();
       for (long seed = 0; seed < PLANS; seed++) {

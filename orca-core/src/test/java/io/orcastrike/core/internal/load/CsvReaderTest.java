@@ -18,7 +18,7 @@ class CsvReaderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"\n", "\r\n"})
-  void readsRowsBelowAHeader(String end) {
+  void readsRowsAfterHeader(String end) {
     List<Row> rows = read("name,age" + end + "ann,7" + end + "bob,8" + end);
 
     assertThat(rows)
@@ -26,7 +26,7 @@ class CsvReaderTest {
   }
 
   @Test
-  void needsNoLineEndAtTheEnd() {
+  void acceptsMissingFinalNewline() {
     assertThat(read("name\nann")).containsExactly(row("name", "ann"));
   }
 
@@ -37,30 +37,30 @@ class CsvReaderTest {
   }
 
   @Test
-  void readsEmptyFieldsAndSpacesAsTheyAre() {
+  void preservesEmptyFieldsAndSpaces() {
     assertThat(read("a,b,c\n, x ,\n")).containsExactly(row("a", "", "b", " x ", "c", ""));
   }
 
   @Test
-  void passesBlankLinesOver() {
+  void skipsBlankLines() {
     assertThat(read("\n\na,b\n\n1,2\n\n\n3,4\n\n"))
         .containsExactly(row("a", "1", "b", "2"), row("a", "3", "b", "4"));
   }
 
   @Test
-  void anEmptyFieldInQuotesIsARow() {
+  void readsQuotedEmptyFieldAsRow() {
     assertThat(read("name\nx\n\"\"\n\ny\n"))
         .containsExactly(row("name", "x"), row("name", ""), row("name", "y"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "\n", "a,b", "a,b\n\n"})
-  void hasNoRowsWhereThereIsNoMoreThanAHeader(String text) {
+  void returnsNoRowsForHeaderOnly(String text) {
     assertThat(read(text)).isEmpty();
   }
 
   @Test
-  void namesTheLineOfARowThatDoesNotFitTheHeader() {
+  void reportsLineOfRowWithWrongFieldCount() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read("a,b\n1,2\n\"x\ny\",2\n3\n"))
         .withMessage(
@@ -68,14 +68,14 @@ class CsvReaderTest {
   }
 
   @Test
-  void namesTheLineWhereAnUnendedQuoteBegan() {
+  void reportsLineOfUnterminatedQuote() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read("a\n1\n\"2\n3\n4"))
         .withMessage("a quoted field must end with a quote, did not (users.csv, line 3)");
   }
 
   @Test
-  void refusesTextBehindAClosingQuote() {
+  void rejectsTextAfterClosingQuote() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read("a\n\"1\"€\n"))
         .withMessage(
@@ -84,14 +84,14 @@ class CsvReaderTest {
   }
 
   @Test
-  void refusesTwoFieldsOfTheSameName() {
+  void rejectsDuplicateColumnNames() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read("\na,b,a\n1,2,3\n"))
         .withMessage("names of fields must differ, \"a\" appears twice (users.csv, line 2)");
   }
 
   @Test
-  void readsBackWhateverWasWrittenByTheRules() {
+  void roundTripsValidCsv() {
     String alphabet = "ab,\"\n\r \u20ac;";
     for (long seed = 0; seed < 500; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
@@ -120,7 +120,7 @@ class CsvReaderTest {
   }
 
   @Test
-  void neverFailsButWithAMessageOnWhateverText() {
+  void failsOnlyWithClearMessageOnArbitraryInput() {
     String alphabet = "a,\"\n\r";
     for (long seed = 0; seed < 3_000; seed++) {
       SplittableRandom random = new SplittableRandom(seed);

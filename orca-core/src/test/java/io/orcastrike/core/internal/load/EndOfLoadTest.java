@@ -46,7 +46,7 @@ class EndOfLoadTest {
   }
 
   @Test
-  void doesNotBlameAStepThatBeganDuringTheGracePeriod() {
+  void doesNotBlameStepStartedDuringGracePeriod() {
     CountDownLatch resume = new CountDownLatch(1);
     Bench bench =
         Bench.started(
@@ -67,7 +67,7 @@ class EndOfLoadTest {
   }
 
   @Test
-  void abortInterruptsWhatRuns() {
+  void abortInterruptsRunningIterations() {
     Bench bench = Bench.started(Plans.of(ONE, it -> hang()));
     bench.at(0).until(() -> begun.get() == 1);
     bench.load.abort();
@@ -80,7 +80,7 @@ class EndOfLoadTest {
   }
 
   @Test
-  void noticesIterationsThatDoNotEndThoughInterrupted() {
+  void detectsIterationsThatIgnoreInterrupts() {
     AtomicBoolean free = new AtomicBoolean();
     Bench bench =
         Bench.started(
@@ -114,7 +114,7 @@ class EndOfLoadTest {
   }
 
   @Test
-  void interruptsAgainWhoSwallowedTheFirstInterrupt() {
+  void repeatsSwallowedInterrupt() {
     Bench bench =
         Bench.started(
             Plans.of(
@@ -135,7 +135,7 @@ class EndOfLoadTest {
   }
 
   @Test
-  void goesOnWithOtherLoadsWhenOneHasEnded() {
+  void continuesOtherWorkloadsWhenOneEnds() {
     AtomicInteger shortBegun = new AtomicInteger();
     Plan plan =
         Plan.named("plan")

@@ -16,7 +16,7 @@ class EvenArrivalsTest {
   private static final double SECOND = 1e9;
 
   @Test
-  void areDueWhereTheIntegralReachesTheirNumber() {
+  void schedulesArrivalsByRateIntegral() {
     for (long seed = 0; seed < RandomCases.times(165); seed++) {
       ArrivalRate profile = RandomProfiles.of(seed);
       double scale = seed % 3 == 0 ? 0.5 + seed % 7 : 1;
@@ -35,7 +35,7 @@ class EvenArrivalsTest {
   }
 
   @Test
-  void neverFallAndEndBeforeTheEnd() {
+  void keepsDueTimesMonotonicAndBeforeEnd() {
     for (long seed = 0; seed < RandomCases.times(165); seed++) {
       ArrivalRate profile = RandomProfiles.of(seed);
       Arrivals arrivals = Arrivals.of(profile, 1, seed);
@@ -50,13 +50,13 @@ class EvenArrivalsTest {
   }
 
   @Test
-  void areEvenlySpacedAtAConstantRate() {
+  void spacesEvenlyAtConstantRate() {
     assertThat(due(arrivalRate(perSecond(4)).hold(Duration.ofSeconds(1)), 1))
         .containsExactly(0L, 250_000_000L, 500_000_000L, 750_000_000L);
   }
 
   @Test
-  void followTheSquareRootOnARampFromZero() {
+  void followsSquareRootOnRampFromZero() {
     List<Long> due = due(arrivalRate(perSecond(0)).rampTo(perSecond(20), Duration.ofSeconds(1)), 1);
 
     assertThat(due).hasSize(10);
@@ -66,13 +66,13 @@ class EvenArrivalsTest {
   }
 
   @Test
-  void countTheStartedPartOfAnArrivalAsOne() {
+  void roundsPartialArrivalUp() {
     assertThat(due(arrivalRate(perSecond(2.2)).hold(Duration.ofSeconds(1)), 1)).hasSize(3);
     assertThat(due(arrivalRate(perSecond(2)).hold(Duration.ofSeconds(1)), 1)).hasSize(2);
   }
 
   @Test
-  void waitUntilThereIsARate() {
+  void waitsUntilRateIsPositive() {
     ArrivalRate late =
         arrivalRate(perSecond(0))
             .hold(Duration.ofSeconds(3))
@@ -83,7 +83,7 @@ class EvenArrivalsTest {
   }
 
   @Test
-  void pauseWhereTheRateIsZero() {
+  void pausesWhileRateIsZero() {
     ArrivalRate withPause =
         arrivalRate(perSecond(2))
             .hold(Duration.ofSeconds(1))
@@ -95,7 +95,7 @@ class EvenArrivalsTest {
   }
 
   @Test
-  void endAtTheLongestDurationInTheMiddleOfARamp() {
+  void endsAtMaxDurationDuringRamp() {
     ArrivalRate cut =
         arrivalRate(perSecond(0))
             .rampTo(perSecond(20), Duration.ofSeconds(2))
@@ -105,7 +105,7 @@ class EvenArrivalsTest {
   }
 
   @Test
-  void areScaled() {
+  void appliesScale() {
     ArrivalRate profile = arrivalRate(perSecond(10)).hold(Duration.ofSeconds(2));
 
     assertThat(due(profile, 0.5)).hasSize(10);
@@ -114,7 +114,7 @@ class EvenArrivalsTest {
   }
 
   @Test
-  void keepTheirDigitsOverThirtyDaysAtTheHighestRate() {
+  void keepsPrecisionOverThirtyDaysAtMaxRate() {
     ArrivalRate longest = arrivalRate(perSecond(10_000_000)).hold(Duration.ofDays(30));
     Arrivals arrivals = Arrivals.of(longest, 1, 0);
 

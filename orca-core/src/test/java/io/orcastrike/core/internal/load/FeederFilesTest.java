@@ -16,7 +16,7 @@ class FeederFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"users.csv", "/users.csv", "./users.csv"})
-  void readsResourcesOfTheTestsClassLoader(String name) {
+  void readsResourcesFromTestClassLoader(String name) {
     Resources tests = new Resources().with("users.csv", "name\nann\n");
 
     assertThat(FeederFiles.rows(Feeder.csv(name), tests))
@@ -24,7 +24,7 @@ class FeederFilesTest {
   }
 
   @Test
-  void passesAByteOrderMarkOver() {
+  void skipsByteOrderMark() {
     Resources tests =
         new Resources().with("a.csv", "\ufeffname\nann\n").with("a.jsonl", "\ufeff{\"name\":1}\n");
 
@@ -35,7 +35,7 @@ class FeederFilesTest {
   }
 
   @Test
-  void namesTheLineThatIsNotInUtf8() {
+  void reportsLineWithInvalidUtf8() {
     byte[] latin = "name\nann\nKöln\n".getBytes(StandardCharsets.ISO_8859_1);
 
     assertThatIllegalArgumentException()
@@ -46,7 +46,7 @@ class FeederFilesTest {
   }
 
   @Test
-  void aLeaderAndItsDronesShareOneCopy() {
+  void sharesOneCopyBetweenLeaderAndDrones() {
     Feeder<Row> users = Feeder.csv("users.csv");
     Resources leader = new Resources().with("users.csv", "name\nann\n");
     Resources drone = new Resources().with("users.csv", "name\nann\n");
@@ -58,7 +58,7 @@ class FeederFilesTest {
   }
 
   @Test
-  void readsOneJsonObjectALine() {
+  void readsOneJsonObjectPerLine() {
     Resources tests =
         new Resources()
             .with("a.jsonl", "{\"s\":\"x\",\"n\":1.50,\"b\":true}\r\n\n{\"o\":{\"k\":[1,2]}}");
@@ -73,7 +73,7 @@ class FeederFilesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"[1]", "7", "{\"a\":", "{\"a\":1} 2", "{\"a\":1}{\"b\":2}", "\"x\"", "null"})
-  void namesTheLineThatIsNoJsonObject(String line) {
+  void reportsLineThatIsNotJsonObject(String line) {
     Resources tests = new Resources().with("a.jsonl", "{\"a\":1}\n\n" + line + "\n");
 
     assertThatIllegalArgumentException()
@@ -84,7 +84,7 @@ class FeederFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "name", "name\n\n"})
-  void saysThatAFileHasNoRows(String text) {
+  void reportsFileWithoutRows(String text) {
     Resources tests = new Resources().with("users.csv", text);
 
     assertThatIllegalArgumentException()
@@ -93,7 +93,7 @@ class FeederFilesTest {
   }
 
   @Test
-  void saysThatAFileIsNotThere() {
+  void reportsMissingFile() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> FeederFiles.rows(Feeder.csv("data/users.csv"), new Resources()))
         .withMessage(
@@ -103,7 +103,7 @@ class FeederFilesTest {
   }
 
   @Test
-  void takesRowsThatTheTestMade() {
+  void acceptsInMemoryRows() {
     assertThat(FeederFiles.rows(Feeder.of("numbers", List.of(1, 2)), new Resources()))
         .isEqualTo(List.of(1, 2));
   }

@@ -23,7 +23,7 @@ class FeedersTest {
       arrivalRate(perSecond(100)).hold(Duration.ofSeconds(1));
 
   @Test
-  void giveRowsOutInOrderAndFromTheStartAgain() {
+  void returnsRowsInOrderAndWrapsAround() {
     Feeder<Integer> feeder = rows(30);
     Schedule schedule = schedule(HUNDRED, feeder);
 
@@ -32,7 +32,7 @@ class FeedersTest {
   }
 
   @Test
-  void giveOnlyToScenariosThatDeclareThem() {
+  void feedsOnlyDeclaringScenarios() {
     Feeder<Integer> feeder = rows(1_000);
     Schedule schedule = mixed(HUNDRED, feeder);
 
@@ -41,7 +41,7 @@ class FeedersTest {
   }
 
   @Test
-  void neverCollideAcrossDrones() {
+  void assignsDistinctRowsAcrossDrones() {
     Feeder<Integer> feeder = rows(1_000);
     for (int drones = 1; drones <= 17; drones++) {
       List<Object> all = new ArrayList<>();
@@ -58,7 +58,7 @@ class FeedersTest {
   }
 
   @Test
-  void endTheLoadWhenTheyAreUsedUpWhereThatIsMeant() {
+  void endsWorkloadWhenExhaustedIfConfigured() {
     Feeder<Integer> feeder = rows(40).untilUsedUp();
     Schedule schedule = mixed(HUNDRED, feeder);
 
@@ -72,7 +72,7 @@ class FeedersTest {
   }
 
   @Test
-  void mustBeEnoughForWhatIsPlannedWhenGivenOutOnce() {
+  void requiresEnoughRowsForSingleUse() {
     assertThat(schedule(HUNDRED, rows(99).once()).planned()).hasValue(100);
     assertThat(schedule(HUNDRED, rows(99).once()).tooFewRows(false))
         .singleElement()
@@ -93,7 +93,7 @@ class FeedersTest {
   }
 
   @Test
-  void needOnlyLastAsLongAsTheLoadThatEndsWithAnother() {
+  void requiresRowsOnlyUntilDependentWorkloadEnds() {
     Feeder<Integer> orders = rows(40).untilUsedUp();
     Feeder<Integer> enough = rows(40).once();
     Feeder<Integer> tooFew = rows(39).once();
@@ -113,7 +113,7 @@ class FeedersTest {
   }
 
   @Test
-  void areKnownToHaveBeenTooFewForUsersOnlyOnceTheyRanOut() {
+  void detectsTooFewRowsForUsersOnlyWhenExhausted() {
     Schedule schedule = schedule(users(3).hold(Duration.ofMinutes(10)), rows(10).once());
 
     assertThat(schedule.tooFewRows(false)).isEmpty();
@@ -126,7 +126,7 @@ class FeedersTest {
   }
 
   @Test
-  void giveAnyRowWhenRandomTheSameForTheSameNumber() {
+  void picksRandomRowsDeterministically() {
     Feeder<Integer> feeder = rows(10).random();
     LoadProfile many = arrivalRate(perSecond(10_000)).hold(Duration.ofSeconds(1));
     List<Object> given = given(schedule(many, feeder), feeder);
@@ -140,7 +140,7 @@ class FeedersTest {
   }
 
   @Test
-  void giveEveryDroneTheSameRowsWhenAsked() {
+  void givesEveryDroneSameRowsIfConfigured() {
     Feeder<Integer> feeder = rows(4).sameOnEveryDrone();
     for (int drone = 0; drone < 3; drone++) {
       Schedule schedule = schedule(HUNDRED, feeder);

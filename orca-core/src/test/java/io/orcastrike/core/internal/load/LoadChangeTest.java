@@ -23,7 +23,7 @@ class LoadChangeTest extends LeaderFixture {
   }
 
   @Test
-  void isWrittenBeforeItIsSaidAndSaidInEveryBeatAfter() {
+  void journalsChangeBeforeSendingAndRepeatsItInEveryBeat() {
     running();
     List<Effect> effects = done(leader.steer(at(10), times.now()));
     assertThat(effects.getFirst()).isInstanceOf(Effect.Log.class);
@@ -36,7 +36,7 @@ class LoadChangeTest extends LeaderFixture {
   }
 
   @Test
-  void mustComeFiveSecondsAheadAndNotBeforeAnother() {
+  void requiresFiveSecondsNoticeAndChronologicalOrder() {
     running();
     assertThatThrownBy(() -> leader.steer(at(4), times.now()))
         .isInstanceOf(IllegalArgumentException.class)
@@ -48,7 +48,7 @@ class LoadChangeTest extends LeaderFixture {
   }
 
   @Test
-  void isRefusedWhileADroneIsNotHeard() {
+  void rejectsChangeWhileDroneIsUnresponsive() {
     running();
     pass(6, "a");
     assertThatThrownBy(() -> leader.steer(at(60), times.now()))
@@ -59,7 +59,7 @@ class LoadChangeTest extends LeaderFixture {
   }
 
   @Test
-  void isRefusedUntilTheLoadOfALostDroneHasMoved() {
+  void rejectsChangeUntilLostLoadIsRedistributed() {
     losses = new LossPolicy(LossPolicy.Kind.RESPREAD, 0.5);
     running();
     pass(16, "a");
@@ -70,7 +70,7 @@ class LoadChangeTest extends LeaderFixture {
   }
 
   @Test
-  void isRefusedWhenTheRunIsToEnd() {
+  void rejectsChangeWhileRunIsStopping() {
     running();
     leader.order(Order.STOP, "by hand", times.now());
     assertThatThrownBy(() -> leader.steer(at(60), times.now()))
@@ -78,14 +78,14 @@ class LoadChangeTest extends LeaderFixture {
   }
 
   @Test
-  void aChangeIsAtAWholeSecondWithAFactor() {
+  void requiresWholeSecondAndValidFactor() {
     assertThatThrownBy(() -> new LoadChange(1, 1, false)).hasMessageContaining("a whole second");
     assertThatThrownBy(() -> new LoadChange(SECOND, 0, false)).hasMessageContaining("above 0");
     assertThat(new LoadChange(SECOND, 1, true).paused()).isTrue();
   }
 
   @Test
-  void aDroneTakesEachChangeOnceAndSaysHowManyItKnows() {
+  void droneAppliesEachChangeOnceAndReportsCount() {
     DroneSteering drone = new DroneSteering();
     assertThat(drone.learns(at(10))).containsExactly(new Effect.ChangeLoad(at(10)));
     assertThat(drone.learns(at(10))).isEmpty();

@@ -18,7 +18,7 @@ class PartitionTest {
   private static final int MAX_DRONES = 17;
 
   @Test
-  void dueTimesOfAllDronesAreThoseOfTheWholeExactly() {
+  void partitionsDueTimesExactly() {
     for (long seed = 0; seed < 12; seed++) {
       ArrivalRate profile = RandomProfiles.of(seed);
       for (ArrivalRate spaced : List.of(profile, profile.poisson())) {
@@ -39,7 +39,7 @@ class PartitionTest {
   }
 
   @Test
-  void numbersOfAllDronesAreThoseOfTheWholeExactly() {
+  void partitionsIterationNumbersExactly() {
     SplittableRandom random = new SplittableRandom(1);
     for (int drones = 1; drones <= MAX_DRONES; drones++) {
       for (int i = 0; i < 100; i++) {
@@ -58,7 +58,7 @@ class PartitionTest {
   }
 
   @Test
-  void sharedIterationsOfAllDronesAreThePlannedOnesAlsoWithFewerUsers() {
+  void partitionsSharedIterationsEvenWithFewerUsersThanDrones() {
     for (int drones = 1; drones <= MAX_DRONES; drones++) {
       for (int users : new int[] {1, 2, 3, 16, 40}) {
         for (int total : new int[] {1, 5, 1_000}) {
@@ -74,7 +74,7 @@ class PartitionTest {
   }
 
   @Test
-  void onlyDronesWithAUserHaveAPartOfSharedIterations() {
+  void assignsSharedIterationsOnlyToDronesWithUsers() {
     Schedule schedule = schedule(iterations(10).users(2));
 
     assertThat(schedule.includes(new Partition(1, 3))).isTrue();
@@ -84,12 +84,12 @@ class PartitionTest {
   }
 
   @Test
-  void ofUsersNothingIsPlannedBeforehand() {
+  void plansNoIterationsForUsers() {
     assertThat(schedule(users(3).hold(Duration.ofSeconds(1))).planned()).isEmpty();
   }
 
   @Test
-  void isAPlaceInATeam() {
+  void validatesPositionInTeam() {
     assertThatThrownBy(() -> new Partition(3, 3)).hasMessageContaining("from 0 to 2, was 3");
     assertThatThrownBy(() -> new Partition(-1, 3)).isInstanceOf(IllegalArgumentException.class);
   }

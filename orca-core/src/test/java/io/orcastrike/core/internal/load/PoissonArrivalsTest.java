@@ -16,7 +16,7 @@ class PoissonArrivalsTest {
   private static final long SEED = 20_261_122;
 
   @Test
-  void comeAtExponentialDistancesAtAConstantRate() {
+  void hasExponentialGapsAtConstantRate() {
     Arrivals arrivals =
         Arrivals.of(arrivalRate(perSecond(50)).poisson().hold(Duration.ofSeconds(200)), 1, SEED);
     double[] distances = new double[(int) arrivals.total() - 1];
@@ -28,7 +28,7 @@ class PoissonArrivalsTest {
   }
 
   @Test
-  void comeAtExponentialDistancesOfTheIntegralOnARamp() {
+  void hasExponentialGapsInRateIntegralOnRamp() {
     ArrivalRate ramp =
         arrivalRate(perSecond(0))
             .rampTo(perSecond(100), Duration.ofSeconds(100))
@@ -43,7 +43,7 @@ class PoissonArrivalsTest {
   }
 
   @Test
-  void areAsManyAsExpectedWithTheSpreadOfAPoissonDistribution() {
+  void producesPoissonDistributedCounts() {
     ArrivalRate profile = arrivalRate(perSecond(7)).poisson().hold(Duration.ofSeconds(30));
     double sum = 0;
     double squares = 0;
@@ -60,7 +60,7 @@ class PoissonArrivalsTest {
   }
 
   @Test
-  void areFoundAtOnceInAnyOrder() {
+  void supportsRandomAccess() {
     ArrivalRate profile =
         arrivalRate(perSecond(0))
             .rampTo(perSecond(40), Duration.ofSeconds(20))
@@ -85,7 +85,7 @@ class PoissonArrivalsTest {
   }
 
   @Test
-  void differWithTheSeed() {
+  void variesWithSeed() {
     ArrivalRate profile = arrivalRate(perSecond(40)).poisson().hold(Duration.ofSeconds(2));
 
     assertThat(Arrivals.of(profile, 1, 1).dueNanos(0))
@@ -93,7 +93,7 @@ class PoissonArrivalsTest {
   }
 
   @Test
-  void arriveNotAtAllWhereTheRateIsZero() {
+  void producesNoArrivalsAtZeroRate() {
     ArrivalRate profile =
         arrivalRate(perSecond(0))
             .hold(Duration.ofMillis(1_500))

@@ -13,7 +13,7 @@ class PoissonNumbersTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {0.01, 0.7, 3, 9.99, 10, 11.5, 47, 1_000, 1e6})
-  void haveTheirMeanAsMeanAndVariance(double mean) {
+  void hasExpectedMeanAndVariance(double mean) {
     SplittableRandom random = new SplittableRandom(7);
     double sum = 0;
     double squares = 0;
@@ -31,7 +31,7 @@ class PoissonNumbersTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {4, 15, 30})
-  void haveTheProbabilitiesOfThePoissonDistribution(double mean) {
+  void matchesPoissonProbabilities(double mean) {
     SplittableRandom random = new SplittableRandom(11);
     int[] seen = new int[200];
     for (int i = 0; i < DRAWS; i++) {
@@ -53,7 +53,7 @@ class PoissonNumbersTest {
   }
 
   @Test
-  void areZeroWithAMeanOfZero() {
+  void returnsZeroForZeroMean() {
     SplittableRandom random = new SplittableRandom(3);
     for (int i = 0; i < 1_000; i++) {
       assertThat(PoissonNumbers.draw(random, 0)).isZero();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class RateCurveTest {
 
   @Test
-  void expectsTheAreaBelowIt() {
+  void computesExpectedArrivalsAsIntegral() {
     for (long seed = 0; seed < 1_000; seed++) {
       ArrivalRate profile = RandomProfiles.of(seed);
       RateCurve curve = RateCurve.of(profile, 1);
@@ -30,7 +30,7 @@ class RateCurveTest {
   }
 
   @Test
-  void findsTheTimeOfWhatItExpects() {
+  void invertsExpectedArrivals() {
     for (long seed = 0; seed < 1_000; seed++) {
       RateCurve curve = RateCurve.of(RandomProfiles.of(seed), 1);
       SplittableRandom random = new SplittableRandom(seed);
@@ -44,7 +44,7 @@ class RateCurveTest {
   }
 
   @Test
-  void theHighestSumIsThatOfManySamplesOrALittleMore() {
+  void boundsSampledPeakOfCombinedRates() {
     for (long seed = 0; seed < 500; seed++) {
       List<RateCurve> curves =
           List.of(
@@ -62,7 +62,7 @@ class RateCurveTest {
   }
 
   @Test
-  void peaksAtDifferentTimesDoNotAddUpButThoseBeforeAJumpDo() {
+  void addsOnlySimultaneousPeaks() {
     Duration second = Duration.ofSeconds(1);
     RateCurve falls =
         RateCurve.of(arrivalRate(perSecond(10)).hold(second).rampTo(perSecond(0), second), 1);
@@ -78,7 +78,7 @@ class RateCurveTest {
   }
 
   @Test
-  void hasTheRateOfItsPiece() {
+  void returnsRateOfCurrentSegment() {
     RateCurve curve =
         RateCurve.of(
             arrivalRate(perSecond(0))
@@ -97,7 +97,7 @@ class RateCurveTest {
   }
 
   @Test
-  void reachesWhatIsTooMuchAtItsEnd() {
+  void returnsEndTimeForUnreachableCount() {
     RateCurve curve = RateCurve.of(arrivalRate(perSecond(3)).hold(Duration.ofSeconds(2)), 1);
 
     assertThat(curve.timeOf(7)).isEqualTo(2);

@@ -29,7 +29,7 @@ class RunPlanTest {
   private static final class Account {}
 
   @Test
-  void isCanonicallyEqualForEqualPlans() {
+  void hasSameCanonicalFormForEqualPlans() {
     for (int i = 0; i < 3; i++) {
       assertThat(canonical(varied(RATE, Feeder.of("f", List.of("a", "b")))))
           .isEqualTo(canonical(varied(RATE, Feeder.of("f", List.of("a", "b")))));
@@ -39,13 +39,13 @@ class RunPlanTest {
   }
 
   @Test
-  void isCanonicallyEqualThoughRowsHaveNoTextOfTheirOwn() {
+  void hasSameCanonicalFormForRowsWithoutToString() {
     assertThat(canonical(varied(RATE, Feeder.of("f", List.of(new Account())))))
         .isEqualTo(canonical(varied(RATE, Feeder.of("f", List.of(new Account())))));
   }
 
   @Test
-  void differsCanonicallyInEachKindOfDifference() {
+  void reflectsEveryDifferenceInCanonicalForm() {
     Map<String, Plan> plans = new LinkedHashMap<>();
     Feeder<String> feeder = Feeder.of("f", List.of("a", "b"));
     plans.put("base", varied(RATE, feeder));
@@ -84,7 +84,7 @@ class RunPlanTest {
   }
 
   @Test
-  void differsCanonicallyWithTheScale() {
+  void includesScaleInCanonicalForm() {
     Plan plan = Plans.of(RATE, iteration -> {});
 
     assertThat(shaped(plan, new PlanOverrides(1, 2, Optional.empty())).canonical())
@@ -92,7 +92,7 @@ class RunPlanTest {
   }
 
   @Test
-  void differsCanonicallyWithTheSeedOfRandomArrivals() {
+  void includesSeedOfRandomArrivalsInCanonicalForm() {
     Plan plan = Plans.of(RATE.poisson(), iteration -> {});
 
     assertThat(shaped(plan, new PlanOverrides(1, 1, Optional.empty())).canonical())
@@ -100,7 +100,7 @@ class RunPlanTest {
   }
 
   @Test
-  void lastsAsLongAsItsLongestLoad() {
+  void lastsAsLongAsLongestWorkload() {
     Plan plan =
         Plan.named("plan")
             .load("long", RATE.grace(Duration.ZERO))
@@ -115,7 +115,7 @@ class RunPlanTest {
   }
 
   @Test
-  void tellsTheHighestRateOfItsFirstSeconds() {
+  void reportsPeakRateOfFirstSeconds() {
     Plan plan =
         Plan.named("plan")
             .load(

@@ -25,7 +25,7 @@ class ScenarioMixTest {
   }
 
   @Test
-  void isShuffledAnewInEveryBlock() {
+  void reshufflesEveryBlock() {
     ScenarioMix mix = new ScenarioMix(List.of(scenario("a", 5), scenario("b", 5)), 5);
     Set<List<Integer>> orders = new HashSet<>();
     for (int block = 0; block < 100; block++) {
@@ -54,7 +54,7 @@ class ScenarioMixTest {
   }
 
   @Test
-  void isTheSameInAnyOrder() {
+  void isIndependentOfAccessOrder() {
     List<Scenario> scenarios = List.of(scenario("a", 3), scenario("b", 4));
     ScenarioMix inOrder = new ScenarioMix(scenarios, 1);
     int[] expected = new int[700];
@@ -70,7 +70,7 @@ class ScenarioMixTest {
   }
 
   @Test
-  void differsWithTheSeed() {
+  void variesWithSeed() {
     List<Scenario> scenarios = List.of(scenario("a", 8), scenario("b", 8));
     ScenarioMix one = new ScenarioMix(scenarios, 1);
     ScenarioMix other = new ScenarioMix(scenarios, 2);
@@ -85,7 +85,7 @@ class ScenarioMixTest {
   }
 
   @Test
-  void findsOrdinalsWithoutCountingAndNumbersOfOrdinals() {
+  void convertsBetweenOrdinalsAndIterationNumbers() {
     for (int seed = 0; seed < 50; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       List<Scenario> scenarios = new ArrayList<>();

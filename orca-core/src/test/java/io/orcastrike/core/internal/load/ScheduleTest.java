@@ -17,7 +17,7 @@ class ScheduleTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
   @Test
-  void endsAtTheRunsLongestDurationIfThatIsShorter() {
+  void endsAtMaxDurationIfShorter() {
     LoadProfile profile = arrivalRate(perSecond(10)).hold(Duration.ofSeconds(5));
 
     assertThat(shaped(profile, 1, Optional.of(SECOND)).duration()).isEqualTo(SECOND);
@@ -27,7 +27,7 @@ class ScheduleTest {
   }
 
   @Test
-  void scalesEveryKindOfLoad() {
+  void scalesEveryWorkloadKind() {
     Optional<Duration> whole = Optional.empty();
 
     assertThat(shaped(arrivalRate(perSecond(10)).hold(SECOND), 2, whole).planned()).hasValue(20);
@@ -37,7 +37,7 @@ class ScheduleTest {
   }
 
   @Test
-  void tellsTheTargetAtATime() {
+  void returnsTargetLoadAtGivenTime() {
     LoadProfile ramp = arrivalRate(perSecond(0)).rampTo(perSecond(10), SECOND);
 
     assertThat(shaped(ramp, 1, Optional.empty()).target(0.5)).isEqualTo(5);
@@ -46,7 +46,7 @@ class ScheduleTest {
   }
 
   @Test
-  void hasASeedOfItsOwnForEveryNumberAndLoad() {
+  void derivesDistinctSeedPerIterationAndWorkload() {
     Schedule schedule = shaped(iterations(10), 1, Optional.empty());
     Set<Long> seeds = new HashSet<>();
     for (long n = 0; n < 10_000; n++) {
@@ -60,7 +60,7 @@ class ScheduleTest {
   }
 
   @Test
-  void countsUsersAsNeverPlannedBeforehand() {
+  void plansNoIterationsForUsers() {
     Schedule schedule = shaped(users(3).hold(SECOND), 1, Optional.empty());
 
     assertThat(schedule.planned()).isEmpty();

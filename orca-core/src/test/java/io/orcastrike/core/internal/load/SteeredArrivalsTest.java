@@ -75,7 +75,7 @@ class SteeredArrivalsTest {
   }
 
   @Test
-  void areDueWhereTheIntegralOfTheSteeredRateReachesTheirNumber() {
+  void schedulesArrivalsBySteeredRateIntegral() {
     int looked = 0;
     for (long seed = 0; seed < SEEDS; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
@@ -99,7 +99,7 @@ class SteeredArrivalsTest {
   }
 
   @Test
-  void keepTheirDueTimesBeforeAChangeAndAreDueNotBeforeItElse() {
+  void changesOnlyDueTimesAfterChange() {
     for (long seed = 0; seed < SEEDS; seed++) {
       ArrivalRate plain = RandomProfiles.of(seed);
       ArrivalRate profile = seed % 2 == 0 ? plain : plain.poisson();
@@ -122,7 +122,7 @@ class SteeredArrivalsTest {
   }
 
   @Test
-  void comeAfterAPauseAsIfThereHadBeenNone() {
+  void resumesScheduleAfterPause() {
     Arrivals paused =
         steered(TEN, 1, List.of(new Change(3 * SECOND, 1, true), new Change(8 * SECOND, 1, false)));
     assertThat(paused.total()).isEqualTo(100);
@@ -132,7 +132,7 @@ class SteeredArrivalsTest {
   }
 
   @Test
-  void areNeverDueInAPauseThatNobodyEndsButStillPlanned() {
+  void keepsArrivalsPlannedButNeverDueInEndlessPause() {
     Arrivals paused = steered(TEN, 1, List.of(new Change(3 * SECOND, 1, true)));
     assertThat(paused.dueNanos(30)).isEqualTo(SteeredTime.NEVER);
     assertThat(paused.total()).isEqualTo(100);
@@ -140,7 +140,7 @@ class SteeredArrivalsTest {
   }
 
   @Test
-  void areMoreOrFewerWithAnotherRate() {
+  void changesArrivalCountWithRate() {
     assertThat(steered(TEN, 1, List.of(new Change(4 * SECOND, 1.5, false))).total()).isEqualTo(130);
     assertThat(steered(TEN, 1, List.of(new Change(4 * SECOND, 0.1, false))).total()).isEqualTo(46);
     Arrivals doubled = steered(TEN, 1, List.of(new Change(4 * SECOND, 2, false)));
@@ -149,7 +149,7 @@ class SteeredArrivalsTest {
   }
 
   @Test
-  void endAtTheLongestDurationByRealTime() {
+  void appliesMaxDurationInRealTime() {
     SteeredTime time =
         SteeredTime.UNSTEERED.changed(2 * SECOND, 1, true).changed(5 * SECOND, 1, false);
     Arrivals arrivals = new SteeredArrivals(Arrivals.of(TEN, 1, 1), time, 7 * SECOND);
@@ -164,7 +164,7 @@ class SteeredArrivalsTest {
   }
 
   @Test
-  void ofAPoissonProcessAreOneOfTheSteeredRate() {
+  void keepsPoissonDistributionAtSteeredRate() {
     ArrivalRate profile = arrivalRate(perSecond(40)).hold(Duration.ofSeconds(60)).poisson();
     List<Change> changes =
         List.of(
@@ -207,7 +207,7 @@ class SteeredArrivalsTest {
   }
 
   @Test
-  void areFoundAtOnceInAnyOrderAlsoBeyondThePlan() {
+  void supportsRandomAccessBeyondPlan() {
     ArrivalRate profile = arrivalRate(perSecond(30)).hold(Duration.ofSeconds(4)).poisson();
     List<Change> changes = List.of(new Change(SECOND, 9, false));
     Arrivals inOrder = steered(profile, 7, changes);
@@ -225,7 +225,7 @@ class SteeredArrivalsTest {
   }
 
   @Test
-  void aDroneThatMayNotKnowOfChangesCanHaveReachedWhatItWouldWithoutThem() {
+  void boundsProgressOfDroneThatMissedChanges() {
     List<Change> changes =
         List.of(
             new Change(2 * SECOND, 2, false),

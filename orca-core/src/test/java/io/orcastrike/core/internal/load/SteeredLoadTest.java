@@ -35,7 +35,7 @@ class SteeredLoadTest {
   }
 
   @Test
-  void arrivalsStopForAPauseAndGoOnWhereTheyWere() {
+  void pausesAndResumesArrivals() {
     Bench bench = Bench.started(Plans.of(TEN, it -> begun.incrementAndGet()));
     bench.load.steer(3 * SECOND, 1, true);
     through(bench, 0, 3_000, 100);
@@ -53,7 +53,7 @@ class SteeredLoadTest {
   }
 
   @Test
-  void arrivalsComeFasterFromAnInstantOn() {
+  void increasesRateAtGivenInstant() {
     Bench bench = Bench.started(Plans.of(TEN, it -> begun.incrementAndGet()));
     bench.load.steer(5 * SECOND, 2, false);
     through(bench, 0, 4_950, 50);
@@ -67,7 +67,7 @@ class SteeredLoadTest {
   }
 
   @Test
-  void whoLearnsOfAPauseLateHasExcessAndMakesItGoodByWaiting() {
+  void compensatesForLatePauseByWaiting() {
     Bench bench = Bench.started(Plans.of(TEN, it -> begun.incrementAndGet()));
     through(bench, 0, 4_000, 100);
     bench.until(() -> begun.get() == 41);
@@ -83,7 +83,7 @@ class SteeredLoadTest {
   }
 
   @Test
-  void whoLearnsOfAHigherRateLateDropsWhatIsLongPast() {
+  void dropsOverdueArrivalsAfterLateRateIncrease() {
     Bench bench = Bench.started(Plans.of(TEN, it -> begun.incrementAndGet()));
     through(bench, 0, 5_000, 100);
     bench.until(() -> begun.get() == 51);
@@ -99,7 +99,7 @@ class SteeredLoadTest {
   }
 
   @Test
-  void whatWaitsForTheLimitIsNotLateBecauseTheLoadIsSteered() {
+  void doesNotCountQueuedArrivalsAsLateWhenSteered() {
     Bench bench =
         Bench.started(
             Plans.of(
@@ -120,7 +120,7 @@ class SteeredLoadTest {
   }
 
   @Test
-  void whatAPauseLeavesIsNotReachedWhenTheLoadIsStoppedInIt() {
+  void countsRemainderAsNotReachedWhenStoppedInPause() {
     Bench bench = Bench.started(Plans.of(TEN, it -> begun.incrementAndGet()));
     bench.load.steer(SECOND, 1, true);
     through(bench, 0, 1_000, 100);
@@ -132,7 +132,7 @@ class SteeredLoadTest {
   }
 
   @Test
-  void theLongestDurationCountsRealTime() {
+  void appliesMaxDurationInRealTime() {
     Bench bench =
         Bench.started(
             Plans.of(
@@ -147,7 +147,7 @@ class SteeredLoadTest {
   }
 
   @Test
-  void usersBeginNothingInAPauseAndTheirProfileGoesOnAfterIt() {
+  void pausesAndResumesUserProfile() {
     Bench bench =
         Bench.started(
             Plans.of(
@@ -175,7 +175,7 @@ class SteeredLoadTest {
   }
 
   @Test
-  void usersKeepTheirPaceOverAPause() {
+  void preservesPacingAcrossPause() {
     Bench bench =
         Bench.started(
             Plans.of(
@@ -198,7 +198,7 @@ class SteeredLoadTest {
   }
 
   @Test
-  void sharedIterationsWaitForAPauseToEnd() {
+  void pausesSharedIterations() {
     Bench bench =
         Bench.started(
             Plans.of(
@@ -221,7 +221,7 @@ class SteeredLoadTest {
   }
 
   @Test
-  void aRespreadTakesOnlyWhatTheLostDroneCannotHaveReached() {
+  void respreadsOnlyIterationsLostDroneCannotHaveReached() {
     List<Long> numbers = new java.util.concurrent.CopyOnWriteArrayList<>();
     Bench bench = new Bench(Plans.of(TEN, it -> numbers.add(it.number())), 1, 2);
     bench.load.start();

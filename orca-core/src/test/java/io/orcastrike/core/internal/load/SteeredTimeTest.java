@@ -13,7 +13,7 @@ class SteeredTimeTest {
       SteeredTime.UNSTEERED.changed(5 * SECOND, 1, true).changed(15 * SECOND, 2, false);
 
   @Test
-  void goesOnWithRealTimeUntilItIsPaused() {
+  void followsRealTimeUntilPaused() {
     assertThat(SteeredTime.UNSTEERED.profileAt(7 * SECOND)).isEqualTo(7 * SECOND);
     assertThat(SteeredTime.UNSTEERED.profileAt(-3)).isEqualTo(-3);
     assertThat(PAUSED_FROM_5_TO_15.profileAt(4 * SECOND)).isEqualTo(4 * SECOND);
@@ -25,7 +25,7 @@ class SteeredTimeTest {
   }
 
   @Test
-  void aPauseMovesWhatComesAfterIt() {
+  void shiftsLaterTimesByPause() {
     assertThat(PAUSED_FROM_5_TO_15.reaches(20 * SECOND)).isEqualTo(30 * SECOND);
     assertThat(PAUSED_FROM_5_TO_15.reaches(5 * SECOND)).isEqualTo(5 * SECOND);
     assertThat(PAUSED_FROM_5_TO_15.leaves(5 * SECOND)).isEqualTo(15 * SECOND);
@@ -33,7 +33,7 @@ class SteeredTimeTest {
   }
 
   @Test
-  void whatComesAfterAPauseThatNobodyEndsNeverComes() {
+  void neverReachesTimesAfterEndlessPause() {
     SteeredTime paused = SteeredTime.UNSTEERED.changed(5 * SECOND, 1, true);
     assertThat(paused.reaches(5 * SECOND)).isEqualTo(5 * SECOND);
     assertThat(paused.reaches(5 * SECOND + 1)).isEqualTo(SteeredTime.NEVER);
@@ -41,7 +41,7 @@ class SteeredTimeTest {
   }
 
   @Test
-  void ofTwoChangesAtOneInstantTheLaterCounts() {
+  void appliesLastOfSimultaneousChanges() {
     SteeredTime time = SteeredTime.UNSTEERED.changed(SECOND, 1, true).changed(SECOND, 3, false);
     assertThat(time.reaches(9 * SECOND)).isEqualTo(9 * SECOND);
     assertThat(time.leaves(SECOND)).isEqualTo(SECOND);
@@ -49,13 +49,13 @@ class SteeredTimeTest {
   }
 
   @Test
-  void changesComeInOrder() {
+  void requiresChangesInOrder() {
     assertThatThrownBy(() -> PAUSED_FROM_5_TO_15.changed(14 * SECOND, 1, false))
         .hasMessageContaining("must come in order, was 14,000,000,000 ns after 15,000,000,000 ns");
   }
 
   @Test
-  void findsTheRealTimeOfEachTimeOfTheProfile() {
+  void mapsProfileTimeToRealTime() {
     SplittableRandom random = new SplittableRandom(1);
     for (int run = 0; run < 200; run++) {
       SteeredTime time = SteeredTime.UNSTEERED;

@@ -24,7 +24,7 @@ class ThresholdParserTest {
           "ü, or abort");
 
   @Test
-  void readsWhateverAThresholdWrites() {
+  void roundTripsThresholds() {
     for (String name : NAMES) {
       for (Threshold threshold : all(name)) {
         for (Threshold varied : variants(threshold)) {
@@ -73,7 +73,7 @@ class ThresholdParserTest {
   }
 
   @Test
-  void readsWhatPeopleType() {
+  void parsesHandwrittenVariants() {
     assertThat(ThresholdParser.parse("p95(checkout)<0.8s"))
         .isEqualTo(Metric.p95("checkout").below(Duration.ofMillis(800)));
     assertThat(ThresholdParser.parse("  errorRate <1% over 1m or abort "))
@@ -87,7 +87,7 @@ class ThresholdParserTest {
   }
 
   @Test
-  void saysWhatIsWrong() {
+  void explainsInvalidInput() {
     refused("", "be a metric, < or >, and a bound, such as p95(checkout) < 800 ms");
     refused("p95 =< 800 ms", "begin with a metric");
     refused("p95 = 800 ms", "be a metric, < or >, and a bound");

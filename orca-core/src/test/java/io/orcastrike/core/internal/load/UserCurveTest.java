@@ -16,7 +16,7 @@ class UserCurveTest {
           .hold(Duration.ofSeconds(1));
 
   @Test
-  void hasAUserMoreWithEachWholeOneThatTheRampReaches() {
+  void addsUsersDuringRampUp() {
     UserCurve curve = new UserCurve(UP_AND_DOWN, 1);
 
     assertThat(curve.active(millis(999))).isZero();
@@ -28,7 +28,7 @@ class UserCurveTest {
   }
 
   @Test
-  void hasAUserLessOnTheWayDown() {
+  void removesUsersDuringRampDown() {
     UserCurve curve = new UserCurve(UP_AND_DOWN, 1);
 
     assertThat(curve.active(millis(5_000))).isEqualTo(4);
@@ -38,7 +38,7 @@ class UserCurveTest {
   }
 
   @Test
-  void hasNoUsersBeforeAndAfter() {
+  void hasNoUsersOutsideProfile() {
     UserCurve curve = new UserCurve(UP_AND_DOWN, 1);
 
     assertThat(curve.active(-1)).isZero();
@@ -46,7 +46,7 @@ class UserCurveTest {
   }
 
   @Test
-  void jumps() {
+  void supportsStepChanges() {
     UserCurve curve =
         new UserCurve(users(1).rampTo(5, Duration.ZERO).hold(Duration.ofSeconds(1)), 1);
 
@@ -55,7 +55,7 @@ class UserCurveTest {
   }
 
   @Test
-  void endsAtItsLongestDuration() {
+  void endsAtMaxDuration() {
     UserCurve curve = new UserCurve(UP_AND_DOWN.maxDuration(Duration.ofSeconds(2)), 1);
 
     assertThat(curve.active(millis(1_999))).isEqualTo(1);
@@ -63,7 +63,7 @@ class UserCurveTest {
   }
 
   @Test
-  void keepsAUserHoweverSmallTheScale() {
+  void keepsAtLeastOneUserAtAnyScale() {
     UserCurve curve = new UserCurve(users(3).hold(Duration.ofSeconds(1)), 0.01);
 
     assertThat(curve.active(0)).isEqualTo(1);
@@ -72,7 +72,7 @@ class UserCurveTest {
   }
 
   @Test
-  void neverHasMoreUsersThanItsMost() {
+  void neverExceedsMaxUsers() {
     for (int percent = 1; percent <= 300; percent++) {
       UserCurve curve = new UserCurve(UP_AND_DOWN, percent / 100.0);
       for (int time = 0; time < 9_000; time += 100) {

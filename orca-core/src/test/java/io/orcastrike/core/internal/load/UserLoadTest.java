@@ -29,7 +29,7 @@ class UserLoadTest {
   private final Semaphore target = new Semaphore(0, true);
 
   @Test
-  void runOneIterationAfterAnother() {
+  void runsIterationsSequentially() {
     Map<Long, Long> userOf = new ConcurrentSkipListMap<>();
     Bench bench =
         Bench.started(
@@ -54,7 +54,7 @@ class UserLoadTest {
   }
 
   @Test
-  void respondFromTheirStartWithoutPacing() {
+  void measuresFromStartWithoutPacing() {
     Bench bench = Bench.started(Plans.of(users(1).hold(SECOND).grace(SECOND), it -> wait(target)));
     bench.at(0).until(() -> bench.load.inFlight() == 1);
     bench.at(400);
@@ -72,7 +72,7 @@ class UserLoadTest {
   }
 
   @Test
-  void comeAndGoWithTheCurve() {
+  void followsUserCurve() {
     Set<Long> running = ConcurrentHashMap.newKeySet();
     Bench bench =
         Bench.started(
@@ -102,7 +102,7 @@ class UserLoadTest {
   }
 
   @Test
-  void startAtTheirPaceAndRespondFromWhenTheyWereDue() {
+  void measuresFromDueTimeWithPacing() {
     Bench bench =
         Bench.started(
             Plans.of(
@@ -136,7 +136,7 @@ class UserLoadTest {
   }
 
   @Test
-  void missPacedStartsByMoreThanASecondAndCountThem() {
+  void countsPacedStartsMissedByOverOneSecond() {
     Bench bench =
         Bench.started(
             Plans.of(
@@ -159,7 +159,7 @@ class UserLoadTest {
   }
 
   @Test
-  void wakeFromTheirPaceWhenTheLoadIsStopped() {
+  void wakesPacedUsersOnStop() {
     Bench bench =
         Bench.started(
             Plans.of(
@@ -172,7 +172,7 @@ class UserLoadTest {
   }
 
   @Test
-  void endWhenTheirRowsHaveRunOut() {
+  void endsUsersWhenRowsRunOut() {
     Feeder<Integer> rows = Feeder.of("rows", IntStream.range(0, 10).boxed().toList()).once();
     List<Object> given = new CopyOnWriteArrayList<>();
     long unfed = 0;
@@ -194,7 +194,7 @@ class UserLoadTest {
   }
 
   @Test
-  void areDividedAmongDrones() {
+  void splitsUsersAmongDrones() {
     Set<Long> seen = ConcurrentHashMap.newKeySet();
     for (int drone = 0; drone < 3; drone++) {
       Bench bench =
@@ -217,7 +217,7 @@ class UserLoadTest {
   }
 
   @Test
-  void shareAFixedNumberOfIterationsAlsoWithFewerUsersThanDrones() {
+  void sharesFixedIterationsWithFewerUsersThanDrones() {
     for (int drones = 1; drones <= 4; drones++) {
       Set<Long> numbers = ConcurrentHashMap.newKeySet();
       Counts sum = null;
@@ -235,7 +235,7 @@ class UserLoadTest {
   }
 
   @Test
-  void reportTheIterationsThatWereNotReached() {
+  void reportsIterationsNotReached() {
     Bench bench =
         Bench.started(
             Plans.of(
@@ -257,7 +257,7 @@ class UserLoadTest {
   }
 
   @Test
-  void beginTheNextIterationAfreshThoughTheLastLeftTheThreadInterrupted() {
+  void clearsInterruptFlagBetweenIterations() {
     Bench bench =
         Bench.started(
             Plans.of(

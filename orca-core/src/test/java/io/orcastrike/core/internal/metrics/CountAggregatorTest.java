@@ -12,7 +12,7 @@ class CountAggregatorTest {
   private final CountAggregator sums = new CountAggregator();
 
   @Test
-  void whatWasToldAsDueAndNotAsBegunIsUndelivered() {
+  void countsDueButNotStartedAsUndelivered() {
     sums.add(Slices.second(0).load(10, 7, 1).succeeded(7, 5).build());
     assertThat(settled(30, 4))
         .isEqualTo(
@@ -27,7 +27,7 @@ class CountAggregatorTest {
   }
 
   @Test
-  void whatBeganWithoutWordOfItsEndIsInterrupted() {
+  void countsStartedWithoutEndAsInterrupted() {
     sums.add(Slices.second(0).load(10, 10, 0).succeeded(6, 5).failed(1, 5).build());
     assertThat(settled(10, 0))
         .isEqualTo(
@@ -42,7 +42,7 @@ class CountAggregatorTest {
   }
 
   @Test
-  void whatEndedHadBegunAlthoughThatNeverArrived() {
+  void infersMissingStartFromEnd() {
     sums.add(Slices.second(1).load(2, 2, 0).succeeded(5, 5).build());
     assertThat(settled(10, 0))
         .isEqualTo(
@@ -56,7 +56,7 @@ class CountAggregatorTest {
   }
 
   @Test
-  void moreThanIsPlannedNowWasPlannedWhenItBegan() {
+  void raisesPlannedCountToMatchStarted() {
     sums.add(Slices.second(0).load(10, 10, 0).succeeded(10, 5).build());
     assertThat(settled(8, 0))
         .isEqualTo(
@@ -69,7 +69,7 @@ class CountAggregatorTest {
   }
 
   @Test
-  void ofUsersNothingIsUndelivered() {
+  void countsNothingAsUndeliveredForUsers() {
     sums.add(Slices.second(0).load(10, 9, 0).succeeded(9, 5).build());
     assertThat(sums.settled("load", OptionalLong.empty(), 0, false))
         .isEqualTo(
@@ -82,7 +82,7 @@ class CountAggregatorTest {
   }
 
   @Test
-  void aMistakeInWhatHasAllArrivedShows() {
+  void exposesImbalanceInCompleteData() {
     sums.add(Slices.second(0).load(10, 10, 0).succeeded(9, 5).build());
     assertThat(sums.settled("load", OptionalLong.of(10), 0, true).balanced()).isFalse();
   }

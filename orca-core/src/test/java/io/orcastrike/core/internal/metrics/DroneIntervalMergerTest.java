@@ -55,7 +55,7 @@ class DroneIntervalMergerTest {
   }
 
   @Test
-  void sumToWhatWasSentWhateverComes() {
+  void preservesTotalsForAnyInput() {
     for (int seed = 0; seed < SEEDS; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       int team = 1 + random.nextInt(4);
@@ -160,7 +160,7 @@ class DroneIntervalMergerTest {
   }
 
   @Test
-  void neverOverlapAndAreTenSecondsLongUnlessASliceIsLonger() {
+  void buildsDisjointTenSecondIntervalsUnlessSliceIsLonger() {
     for (int seed = 0; seed < SEEDS; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       int longest = seed % 2 == 0 ? 1 : 1 + random.nextInt(30);
@@ -190,7 +190,7 @@ class DroneIntervalMergerTest {
   }
 
   @Test
-  void aFullIntervalEndsWithItsTenthSecondAndHasTheNumberOfItsLastBatch() {
+  void closesIntervalAtTenthSecondWithLastBatchNumber() {
     DroneIntervalMerger intervals = new DroneIntervalMerger(2, this::close);
     for (int second = 0; second < 25; second++) {
       intervals.add(1, second + 1, Slices.second(second).load(1, 1, 0).build(), true);
@@ -205,7 +205,7 @@ class DroneIntervalMergerTest {
   }
 
   @Test
-  void whatComesAfterTheEndOfADroneStandsForItself() {
+  void emitsDataAfterDroneEndSeparately() {
     DroneIntervalMerger intervals = new DroneIntervalMerger(1, this::close);
     intervals.add(0, 1, Slices.second(0).succeeded(1, 1).build(), true);
     intervals.finish(0);
@@ -219,7 +219,7 @@ class DroneIntervalMergerTest {
   }
 
   @Test
-  void tellsWhatRunsAtTheEndAndTheWorstOfAllSeconds() {
+  void reportsFinalInFlightCountAndWorstHealth() {
     DroneIntervalMerger intervals = new DroneIntervalMerger(1, this::close);
     DroneHealth hot = new DroneHealth(0.9, 0.1, 64);
     intervals.add(

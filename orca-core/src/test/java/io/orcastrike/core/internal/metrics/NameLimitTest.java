@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class NameLimitTest {
 
   @Test
-  void keepsTheFirstNamesAndPutsTheRestUnderOne() {
+  void keepsFirstNamesAndGroupsTheRest() {
     NameLimit limit = new NameLimit(2, Set.of());
 
     assertThat(limit.admit("a")).isEqualTo("a");
@@ -28,7 +28,7 @@ class NameLimitTest {
   }
 
   @Test
-  void alwaysKeepsTheNamesOfThresholds() {
+  void alwaysKeepsNamesUsedByThresholds() {
     NameLimit limit = new NameLimit(1, Set.of("judged"));
     limit.admit("a");
     limit.admit("b");
@@ -38,7 +38,7 @@ class NameLimitTest {
   }
 
   @Test
-  void clipsNamesThatAreTooLong() {
+  void truncatesLongNames() {
     NameLimit limit = new NameLimit(2, Set.of());
     String name = limit.admit("x".repeat(1_000_000));
 
@@ -48,7 +48,7 @@ class NameLimitTest {
   }
 
   @Test
-  void neverSplitsANameThatManyThreadsBringAtOnce() throws Exception {
+  void mapsNameConsistentlyUnderConcurrency() throws Exception {
     NameLimit limit = new NameLimit(100, Set.of());
     Set<String> kept = ConcurrentHashMap.newKeySet();
     try (ExecutorService threads = Executors.newFixedThreadPool(4)) {

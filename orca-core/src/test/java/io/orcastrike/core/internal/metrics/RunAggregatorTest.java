@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class RunAggregatorTest {
 
   @Test
-  void addsExactlyWhateverTheOrder() {
+  void aggregatesExactlyInAnyOrder() {
     MetricsSnapshot one =
         Slices.second(0).load(5, 5, 0).succeeded(3, 10).check("a", "ok", 1, 2).build();
     MetricsSnapshot two =
@@ -43,7 +43,7 @@ class RunAggregatorTest {
   }
 
   @Test
-  void ofManyDronesIsBitForBitTheHistogramOfOne() {
+  void mergesManyDronesIntoSameHistogramAsOne() {
     List<List<MetricsSnapshot>> sent = sent(7, 3);
     RunAggregator many = new RunAggregator(7);
     RunAggregator one = new RunAggregator(1);
@@ -64,7 +64,7 @@ class RunAggregatorTest {
   }
 
   @Test
-  void waitsForTheResultsOfADroneNoLongerThanAMinuteAndAHalf() {
+  void waitsAtMostNinetySecondsForDroneResults() {
     RunAggregator aggregation = new RunAggregator(2);
     for (int second = 0; second < 100; second++) {
       aggregation.add(0, Slices.second(second).load(3, 3, 0).build(), true);
@@ -75,7 +75,7 @@ class RunAggregatorTest {
   }
 
   @Test
-  void noDroneUsesUpTheRoomForNames() {
+  void preventsOneDroneFromExhaustingNameLimit() {
     RunAggregator aggregation = new RunAggregator(2);
     for (int i = 0; i < 1_000; i++) {
       aggregation.add(0, Slices.second(0).series(step("hostile " + i), 1, 1).build(), false);
@@ -95,7 +95,7 @@ class RunAggregatorTest {
   }
 
   @Test
-  void coversASecondWhenEveryDroneHas() {
+  void completesSecondWhenAllDronesReported() {
     RunAggregator aggregation = new RunAggregator(2);
     aggregation.add(0, Slices.second(0).load(3, 3, 0).build(), true);
     aggregation.add(0, Slices.second(1).load(3, 3, 0).build(), true);
@@ -108,7 +108,7 @@ class RunAggregatorTest {
   }
 
   @Test
-  void coversASecondOnlyWithItsLastPart() {
+  void completesSecondOnlyAfterLastPart() {
     RunAggregator aggregation = new RunAggregator(1);
     aggregation.add(0, Slices.second(0).succeeded(5, 1).build(), false);
     assertThat(aggregation.covered()).isZero();
@@ -119,7 +119,7 @@ class RunAggregatorTest {
   }
 
   @Test
-  void waitsNoMoreForADroneThatHasFinished() {
+  void stopsWaitingForFinishedDrone() {
     RunAggregator aggregation = new RunAggregator(3);
     for (int second = 0; second < 5; second++) {
       aggregation.add(0, Slices.second(second).build(), true);
@@ -133,7 +133,7 @@ class RunAggregatorTest {
   }
 
   @Test
-  void coversAtTheEndWhatAnyDroneHasCovered() {
+  void completesAllReportedSecondsAtEnd() {
     RunAggregator aggregation = new RunAggregator(2);
     aggregation.add(0, Slices.of(0, 3).load(1, 1, 0).build(), true);
     aggregation.finish(0);
@@ -144,7 +144,7 @@ class RunAggregatorTest {
   }
 
   @Test
-  void keepsWhatComesLateInItsTotals() {
+  void includesLateDataInTotals() {
     RunAggregator aggregation = new RunAggregator(2);
     aggregation.finish(1);
     aggregation.add(0, Slices.second(0).succeeded(1, 1).build(), true);
@@ -157,7 +157,7 @@ class RunAggregatorTest {
   }
 
   @Test
-  void keepsTwoHundredNamesAndThoseOfThresholds() {
+  void keepsTwoHundredNamesPlusThresholdNames() {
     Plan plan = Slices.plan(Metric.p95("a").step("judged").below(Duration.ofMillis(10)));
     RunAggregator aggregation =
         new RunAggregator(1, Plans.runPlan(plan).thresholdNames(), new RunAggregator.Listener() {});
@@ -180,7 +180,7 @@ class RunAggregatorTest {
   }
 
   @Test
-  void agreesWithWhatADroneSaysItRecorded() {
+  void matchesTotalsReportedByDrone() {
     RunAggregator aggregation = new RunAggregator(1);
     CountAggregator sums = new CountAggregator();
     for (MetricsSnapshot snapshot : sent(1, 5).get(0)) {
@@ -193,7 +193,7 @@ class RunAggregatorTest {
   }
 
   @Test
-  void agreesThoughTheLeaderPutsNamesTogether() {
+  void matchesDroneTotalsWhenNamesAreGrouped() {
     RunAggregator aggregation = new RunAggregator(1);
     Slices snapshots = Slices.second(0);
     for (int i = 0; i < 400; i++) {
@@ -207,7 +207,7 @@ class RunAggregatorTest {
   }
 
   @Test
-  void showsWhatRunsAtTheEndOfASecond() {
+  void reportsInFlightCountAtEndOfSecond() {
     RunAggregator aggregation = new RunAggregator(2);
     for (int drone = 0; drone < 2; drone++) {
       aggregation.add(

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class ShortageTest {
 
   @Test
-  void isFoundBehindWhateverAClientThrows() {
+  void detectsShortageInWrappedExceptions() {
     SocketException files = new SocketException("Too many open files");
 
     assertThat(Shortage.of(files)).contains(Shortage.FILES);
@@ -30,7 +30,7 @@ class ShortageTest {
   }
 
   @Test
-  void isNoneWhereTheTargetFails() {
+  void ignoresTargetFailures() {
     assertThat(Shortage.of(null)).isEmpty();
     assertThat(Shortage.of(new ConnectException("Connection refused"))).isEmpty();
     assertThat(Shortage.of(new IOException("Too many open files, says the server"))).isEmpty();

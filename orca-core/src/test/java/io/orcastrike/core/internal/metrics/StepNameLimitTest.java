@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class StepNameLimitTest {
 
   @Test
-  void doNotCountPartsAgainstTheLimitOfSteps() {
+  void excludesSubStepsFromStepLimit() {
     StepNameLimit names = new StepNameLimit(2, Set.of());
 
     assertThat(names.admit("a > first byte")).isEqualTo("a > first byte");
@@ -22,7 +22,7 @@ class StepNameLimitTest {
   }
 
   @Test
-  void keepPartsInBoundsToo() {
+  void limitsSubSteps() {
     StepNameLimit names = new StepNameLimit(2, Set.of());
     for (int i = 0; i < 16; i++) {
       assertThat(names.admit("a > " + i)).isEqualTo("a > " + i);
@@ -33,7 +33,7 @@ class StepNameLimitTest {
   }
 
   @Test
-  void alwaysKeepWhatThresholdsLookAt() {
+  void alwaysKeepsStepsUsedByThresholds() {
     StepNameLimit names = new StepNameLimit(1, Set.of("pay > first byte"));
     names.admit("a");
 

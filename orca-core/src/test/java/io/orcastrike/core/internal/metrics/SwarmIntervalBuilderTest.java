@@ -41,7 +41,7 @@ class SwarmIntervalBuilderTest {
   }
 
   @Test
-  void areTenSecondsLongButTheLast() {
+  void buildsTenSecondIntervalsExceptLast() {
     List<Interval> seconds = seconds(37);
     List<Interval> closed = through(seconds);
     assertThat(closed).extracting(Interval::fromSecond).containsExactly(0, 10, 20, 30);
@@ -52,7 +52,7 @@ class SwarmIntervalBuilderTest {
   }
 
   @Test
-  void areNotClosedTwice() {
+  void closesEachIntervalOnce() {
     List<Interval> closed = new ArrayList<>();
     SwarmIntervalBuilder intervals = new SwarmIntervalBuilder(closed::add);
     seconds(20).forEach(intervals::add);

@@ -19,7 +19,7 @@ class TimeSeriesAggregatorTest {
   private static final SeriesKey CARD = new SeriesKey("w", "pay", "card", Outcome.FAILED, false);
 
   @Test
-  void keepsSecondsApartAsLongAsThereIsRoom() {
+  void keepsPerSecondResolutionWithinCapacity() {
     TimeSeriesAggregator timeSeries = new TimeSeriesAggregator();
     for (int second = 0; second < 120; second++) {
       timeSeries.add(second, counts(PAY, second));
@@ -35,7 +35,7 @@ class TimeSeriesAggregatorTest {
 
   @Tag("machine")
   @Test
-  void joinsNeighboursAtWholeMultiplesOfTheGrain() {
+  void mergesNeighboursAtAlignedBoundaries() {
     Map<Integer, Integer> grains =
         Map.of(121, 5, 600, 5, 601, 10, 1_200, 10, 1_201, 30, 3_601, 60, 7_201, 300, 86_400, 900);
     MetricsAggregator one = counts(PAY, 1);
@@ -56,7 +56,7 @@ class TimeSeriesAggregatorTest {
   }
 
   @Test
-  void everyValueStandsInExactlyOneBlockHoweverLongTheRun() {
+  void putsEveryValueInExactlyOneBlock() {
     SplittableRandom random = new SplittableRandom(7);
     TimeSeriesAggregator timeSeries = new TimeSeriesAggregator();
     DistributionBuilder pay = new DistributionBuilder();
@@ -84,7 +84,7 @@ class TimeSeriesAggregatorTest {
   }
 
   @Test
-  void whatIsAskedForMeanwhileDoesNotChangeWhatFollows() {
+  void isUnaffectedByIntermediateReads() {
     TimeSeriesAggregator timeSeries = new TimeSeriesAggregator();
     timeSeries.add(0, counts(PAY, 1));
     assertThat(timeSeries.with(Map.of(1, counts(PAY, 2))).getFirst().points()).hasSize(2);

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 class TimelineTest {
 
   @Test
-  void keepsSecondsApartAsLongAsThereIsRoom() {
+  void keepsPerSecondResolutionWithinCapacity() {
     assertThat(timeline(600).intervals()).hasSize(600).allMatch(part -> part.seconds() == 1);
   }
 
   @Test
-  void joinsNeighboursWhenThereIsNoRoomLeft() {
+  void mergesNeighboursWhenFull() {
     List<Interval> intervals = timeline(601).intervals();
 
     assertThat(intervals).hasSize(301);
@@ -26,7 +26,7 @@ class TimelineTest {
   }
 
   @Test
-  void neverExceedsItsLimitAndNeverLosesOrDoublesASecond() {
+  void staysWithinLimitWithoutLosingOrDuplicatingSeconds() {
     for (int seconds : new int[] {1, 599, 600, 601, 1_199, 1_200, 1_201, 2_400, 10_000, 86_400}) {
       List<Interval> intervals = timeline(seconds).intervals();
 
@@ -46,7 +46,7 @@ class TimelineTest {
   }
 
   @Test
-  void tellsTheLastIntervals() {
+  void returnsLatestIntervals() {
     assertThat(timeline(100).last(60))
         .hasSize(60)
         .last()

@@ -10,14 +10,14 @@ class ClockOffsetTest {
   private final ClockOffset offset = new ClockOffset();
 
   @Test
-  void isHalfwayThroughTheRoundTripWithHalfOfItAsBound() {
+  void estimatesOffsetAtRoundTripMidpoint() {
     offset.sample(100 * MILLI, 5_101 * MILLI, 104 * MILLI);
     assertThat(offset.nanos()).isEqualTo(4_999 * MILLI);
     assertThat(offset.bound(104 * MILLI)).isEqualTo(2 * MILLI);
   }
 
   @Test
-  void takesTheShorterOfTwoRoundTrips() {
+  void prefersShorterRoundTrip() {
     offset.sample(0, 500 * MILLI, 2 * MILLI);
     offset.sample(10 * MILLI, 700 * MILLI, 30 * MILLI);
     assertThat(offset.nanos()).isEqualTo(499 * MILLI);
@@ -26,7 +26,7 @@ class ClockOffsetTest {
   }
 
   @Test
-  void aShortRoundTripOfLongAgoIsWorthLessThanOneOfNow() {
+  void prefersRecentRoundTripToOldShortOne() {
     offset.sample(0, 500 * MILLI, 2 * MILLI);
     long later = 60_000 * MILLI; // by now the clocks may have drifted by 6 ms
     offset.sample(later, later + 600 * MILLI, later + 10 * MILLI);
@@ -35,7 +35,7 @@ class ClockOffsetTest {
   }
 
   @Test
-  void knowsNothingOnceForgotten() {
+  void hasNoEstimateAfterReset() {
     offset.sample(0, 500 * MILLI, 2 * MILLI);
     offset.forget();
     assertThat(offset.isKnown()).isFalse();
@@ -43,7 +43,7 @@ class ClockOffsetTest {
   }
 
   @Test
-  void anAnswerFromBeforeItsQuestionTellsNothing() {
+  void ignoresResponseOlderThanRequest() {
     offset.sample(10 * MILLI, 5 * MILLI, 9 * MILLI);
     assertThat(offset.isKnown()).isFalse();
   }

@@ -10,7 +10,7 @@ class CodecFuzzTest {
   private static final int INPUTS = RandomCases.times(6_500);
 
   @Test
-  void hostileBytesAreReadOrRefusedInBoundedMemory() {
+  void decodesOrRejectsHostileInputInBoundedMemory() {
     CodecFuzz fuzz = new CodecFuzz();
     fuzz.run(0, INPUTS);
     // Enough must get in, or only the outermost layer was tried.

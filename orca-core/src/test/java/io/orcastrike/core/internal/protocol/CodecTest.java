@@ -36,7 +36,7 @@ class CodecTest {
   private final ObjectMapper json = new ObjectMapper();
 
   @Test
-  void messagesOfEveryTypeComeBackEqual() throws CodecException {
+  void roundTripsEveryMessageType() throws CodecException {
     Set<Class<?>> seen = new HashSet<>();
     for (Message message : Messages.all()) {
       Envelope envelope = new Envelope(HEADER, message);
@@ -47,7 +47,7 @@ class CodecTest {
   }
 
   @Test
-  void everyJournalEntryIsReadAsItWasWritten() throws CodecException {
+  void roundTripsEveryJournalEntry() throws CodecException {
     Set<Class<?>> seen = new HashSet<>();
     for (JournalEntry entry : Messages.entries()) {
       assertThat(codec.decodeEntry(codec.encode(entry))).isEqualTo(entry);
@@ -58,7 +58,7 @@ class CodecTest {
 
   /** Nine of ten drones of the largest team are lost one by one, and the load is changed often. */
   @Test
-  void theLongestBeatFitsAMessage() throws CodecException {
+  void fitsLargestBeatInOneMessage() throws CodecException {
     List<Loss> losses = new ArrayList<>();
     List<Integer> survivors = new ArrayList<>(IntStream.range(0, 1_000).boxed().toList());
     for (int i = 999; i >= 100; i--) {
@@ -77,7 +77,7 @@ class CodecTest {
   }
 
   @Test
-  void aPlaceBeyondTheLargestTeamIsRefused() throws Exception {
+  void rejectsPositionBeyondMaxTeamSize() throws Exception {
     Message.LeaderHeartbeat heartbeat =
         new Message.LeaderHeartbeat(
             Order.RUN, "", 5L, List.of(new Loss(1, 2, 0, List.of(1_000))), List.of());
@@ -88,7 +88,7 @@ class CodecTest {
   }
 
   @Test
-  void distributionsComeBackBitForBit() throws CodecException {
+  void roundTripsDistributionsExactly() throws CodecException {
     MetricsSnapshot snapshot = Slices.large(1, 5);
     Message.Batch batch = new Message.Batch(1, 1, snapshot, true, null);
     Envelope back = codec.decode(codec.encode(new Envelope(HEADER, batch)));
@@ -98,7 +98,7 @@ class CodecTest {
   }
 
   @Test
-  void fieldsOfALaterVersionArePassedOver() throws Exception {
+  void ignoresUnknownFields() throws Exception {
     for (Message message : Messages.all()) {
       Envelope envelope = new Envelope(HEADER, message);
       JsonNode tree = json.readTree(codec.encode(envelope));
@@ -123,7 +123,7 @@ class CodecTest {
   }
 
   @Test
-  void missingOrNullFieldsAreRefused() throws Exception {
+  void rejectsMissingOrNullFields() throws Exception {
     for (Message message : Messages.all()) {
       byte[] bytes = codec.encode(new Envelope(HEADER, message));
       List<String> pointers = new ArrayList<>();
@@ -181,7 +181,7 @@ class CodecTest {
   }
 
   @Test
-  void unknownTypesAreRefused() {
+  void rejectsUnknownTypes() {
     String text =
         new String(
             codec.encode(new Envelope(HEADER, new Message.Confirm(1))), StandardCharsets.UTF_8);
@@ -193,7 +193,7 @@ class CodecTest {
   }
 
   @Test
-  void anotherVersionIsRefused() {
+  void rejectsOtherVersions() {
     Header later = new Header(2, "run", "leader", "me", 7, -9);
     byte[] bytes = codec.encode(new Envelope(later, new Message.Confirm(1)));
     assertThatThrownBy(() -> codec.decode(bytes))
@@ -203,7 +203,7 @@ class CodecTest {
 
   /** They become parts of channels' names. */
   @Test
-  void idsOfOtherCharactersAreRefused() {
+  void rejectsIdsWithInvalidCharacters() {
     for (String id : List.of("me\nTEXT", "a:b", "\u0661", "x".repeat(65))) {
       byte[] bytes = codec.encode(new Envelope(HEADER.withSender(id), new Message.Confirm(1)));
       assertThatThrownBy(() -> codec.decode(bytes))
@@ -213,7 +213,7 @@ class CodecTest {
   }
 
   @Test
-  void readsFromAJournalWhatIsTooLongForTheTransport() throws Exception {
+  void readsJournalEntriesAboveTransportLimit() throws Exception {
     Envelope refusal =
         new Envelope(HEADER, new Message.Refuse("a", "x".repeat(Codec.MAX_BYTES), false));
 
@@ -224,7 +224,7 @@ class CodecTest {
   }
 
   @Test
-  void bytesAboveTheLimitAreNotLookedAt() {
+  void rejectsOversizedInputWithoutParsing() {
     byte[] bytes = new byte[Codec.MAX_BYTES + 1];
     Arrays.fill(bytes, (byte) '[');
     assertThatThrownBy(() -> codec.decode(bytes))
@@ -233,7 +233,7 @@ class CodecTest {
   }
 
   @Test
-  void truncatedMessagesAreRefused() {
+  void rejectsTruncatedMessages() {
     for (Message message : Messages.all()) {
       byte[] bytes = codec.encode(new Envelope(HEADER, message));
       for (int length = 0; length < bytes.length; length += 3) {
@@ -244,7 +244,7 @@ class CodecTest {
   }
 
   @Test
-  void whatFollowsAMessageIsRefused() {
+  void rejectsTrailingData() {
     byte[] bytes = codec.encode(new Envelope(HEADER, new Message.Confirm(1)));
     byte[] twice = Arrays.copyOf(bytes, 2 * bytes.length);
     System.arraycopy(bytes, 0, twice, bytes.length, bytes.length);
@@ -252,7 +252,7 @@ class CodecTest {
   }
 
   @Test
-  void nestingWithoutEndIsRefused() {
+  void rejectsExcessiveNesting() {
     for (String text : List.of("[", "{\"a\":", "{\"message\":{\"x\":[")) {
       byte[] bytes = text.repeat(20_000).getBytes(StandardCharsets.UTF_8);
       assertThatThrownBy(() -> codec.decode(bytes)).isInstanceOf(CodecException.class);
@@ -260,7 +260,7 @@ class CodecTest {
   }
 
   @Test
-  void flippedBitsNeverThrowAnythingElse() {
+  void handlesFlippedBitsWithoutUnexpectedExceptions() {
     SplittableRandom random = new SplittableRandom(1);
     List<byte[]> originals =
         Messages.all().stream()
@@ -300,7 +300,7 @@ class CodecTest {
   }
 
   @Test
-  void randomBytesNeverThrowAnythingElse() {
+  void handlesRandomBytesWithoutUnexpectedExceptions() {
     SplittableRandom random = new SplittableRandom(2);
     for (int round = 0; round < 2_000; round++) {
       byte[] bytes = new byte[random.nextInt(300)];
@@ -311,7 +311,7 @@ class CodecTest {
 
   /** A distribution of 40 bytes that makes the histogram library take 442 KB. */
   @Test
-  void aMessageOfManySmallDistributionsTakesBoundedMemory() {
+  void decodesManySmallDistributionsInBoundedMemory() {
     String one = Base64.getEncoder().encodeToString(Slices.micros(Long.MAX_VALUE / 2).encoded());
     String series =
         "{\"key\":{\"workload\":\"\",\"scenario\":\"\",\"step\":\"\",\"outcome\":\"SUCCEEDED\","

@@ -27,7 +27,7 @@ class DroneLeadersTest extends DroneFixture {
   }
 
   @Test
-  void leavesAYoungerRunForAnOlderOne() {
+  void switchesToOlderRun() {
     joined();
     run = OLDER;
     leader = "older-leader";
@@ -48,42 +48,42 @@ class DroneLeadersTest extends DroneFixture {
   }
 
   @Test
-  void leavesAYoungerRunWhileItStillPrepares() {
+  void switchesToOlderRunWhilePreparing() {
     announced();
     run = OLDER;
     assertThat(only(announced(), Effect.Prepare.class)).hasSize(1);
   }
 
   @Test
-  void doesNotLeaveAnOlderRunForAYoungerOne() {
+  void doesNotSwitchToNewerRun() {
     joined();
     run = "20270101-000000-0001";
     assertThat(announced()).isEmpty();
   }
 
   @Test
-  void staysOnceItHasConfirmedTheStart() {
+  void staysAfterConfirmingStart() {
     armed();
     run = OLDER;
     assertThat(announced()).isEmpty();
   }
 
   @Test
-  void isFreeWhenItIsNotNeededAlthoughArmed() {
+  void becomesIdleWhenArmedButNotNeeded() {
     armed();
     assertThat(only(answered(Membership.NOT_NEEDED, 1), Effect.Release.class)).hasSize(1);
     assertThat(announced()).isEmpty();
   }
 
   @Test
-  void isFreeWhenItIsRefused() {
+  void becomesIdleWhenRefused() {
     joined();
     assertThat(only(answered(Membership.REFUSED, 1), Effect.Release.class)).hasSize(1);
     assertThat(announced()).isEmpty();
   }
 
   @Test
-  void joinsARunAgainThatOnlyDidNotAnswer() {
+  void rejoinsRunThatDidNotRespond() {
     joined();
     passAlone(30);
     assertThat(only(announced(), Effect.Prepare.class)).hasSize(1);
@@ -100,7 +100,7 @@ class DroneLeadersTest extends DroneFixture {
   }
 
   @Test
-  void keepsWhatNobodyAcknowledgesAndGoesOnSendingIt() {
+  void keepsResendingUnacknowledgedBatches() {
     leftWithData();
     List<Effect> effects = passAlone(60);
     assertThat(sent(effects, Message.Batch.class)).isNotEmpty();
@@ -113,7 +113,7 @@ class DroneLeadersTest extends DroneFixture {
   }
 
   @Test
-  void givesUpWhatNobodyAcknowledgesAfterTenMinutes() {
+  void abandonsUnacknowledgedBatchesAfterTenMinutes() {
     leftWithData();
     assertThat(only(passAlone(599), Effect.SaveUnsent.class)).isEmpty();
     List<Effect.SaveUnsent> kept = only(passAlone(2), Effect.SaveUnsent.class);
@@ -123,7 +123,7 @@ class DroneLeadersTest extends DroneFixture {
   }
 
   @Test
-  void keepsOnlyOneRemainder() {
+  void keepsUnsentDataOfOneRunOnly() {
     leftWithData();
     run = "second run";
     announced();
@@ -133,7 +133,7 @@ class DroneLeadersTest extends DroneFixture {
   }
 
   @Test
-  void servesAnotherRunWhileItKeepsARemainder() {
+  void servesNextRunWhileHoldingUnsentData() {
     leftWithData();
     run = "second run";
     running();

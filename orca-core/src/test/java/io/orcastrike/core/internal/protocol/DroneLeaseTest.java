@@ -26,7 +26,7 @@ class DroneLeaseTest extends DroneFixture {
   }
 
   @Test
-  void aSilentLeaderEndsTheLoadAfterThirtySeconds() {
+  void stopsLoadAfterThirtySecondsOfLeaderSilence() {
     running();
     pass(10);
     assertThat(passAlone(29)).noneMatch(Effect.Abort.class::isInstance);
@@ -35,7 +35,7 @@ class DroneLeaseTest extends DroneFixture {
   }
 
   @Test
-  void isFreeOnceItsLoadHasEndedAndNobodyAnswers() {
+  void becomesIdleAfterLoadWhenLeaderIsSilent() {
     running();
     pass(10);
     passAlone(31);
@@ -47,14 +47,14 @@ class DroneLeaseTest extends DroneFixture {
   }
 
   @Test
-  void aDroneWithoutLoadIsFreeAfterThirtySecondsWithoutAnAnswer() {
+  void becomesIdleAfterThirtySecondsOfSilenceWithoutLoad() {
     joined();
     assertThat(only(passAlone(29), Effect.Release.class)).isEmpty();
     assertThat(only(passAlone(1), Effect.Release.class)).hasSize(1);
   }
 
   @Test
-  void theLeaseCountsFromWhenTheAnswerWasSent() {
+  void measuresLeaseFromResponseSendTime() {
     running();
     times.pass(20_000);
     long delayed = times.in(-12_000);
@@ -63,7 +63,7 @@ class DroneLeaseTest extends DroneFixture {
   }
 
   @Test
-  void theLeaseCountsByTheLeadersClock() {
+  void measuresLeaseByLeaderClock() {
     announced();
     drone.prepared(io.orcastrike.core.internal.protocol.Times.PLAN, 0, times.now());
     long ahead = 400 * SECOND;
@@ -76,7 +76,7 @@ class DroneLeaseTest extends DroneFixture {
   }
 
   @Test
-  void anOldAnswerTakesNothingFromTheLease() {
+  void doesNotShortenLeaseOnStaleResponse() {
     running();
     times.pass(5_000);
     answered(1);
@@ -85,7 +85,7 @@ class DroneLeaseTest extends DroneFixture {
   }
 
   @Test
-  void aBroadcastNeverRenewsTheLease() {
+  void doesNotRenewLeaseOnBroadcast() {
     long t0 = running();
     for (int i = 0; i < 29; i++) {
       times.pass(1_000);
@@ -98,14 +98,14 @@ class DroneLeaseTest extends DroneFixture {
   }
 
   @Test
-  void aLapsedLeaseIsNeverRenewed() {
+  void neverRenewsExpiredLease() {
     running();
     passAlone(31);
     assertThat(only(pass(10), Effect.Lease.class)).isEmpty();
   }
 
   @Test
-  void beginsInTheLeadersProcessAfterAFreezeAtTheStart() {
+  void startsInLeaderProcessAfterInitialFreeze() {
     drone =
         new DroneStateMachine(
             DRONE, "north", ProtocolTiming.IN_PROCESS, Times.CHANNELS, new Codec());
@@ -116,7 +116,7 @@ class DroneLeaseTest extends DroneFixture {
   }
 
   @Test
-  void doesNotBeginWithoutALease() {
+  void doesNotStartWithoutLease() {
     long t0 = armed();
     times.pass(29_900); // its process stood still
     hear(start(times.in(300)));
@@ -126,7 +126,7 @@ class DroneLeaseTest extends DroneFixture {
   }
 
   @Test
-  void lapsesWhenNothingIsAcknowledgedForAMinute() {
+  void expiresAfterOneMinuteWithoutAcknowledgement() {
     running();
     tick();
     drone.recorded(Slices.of(0, 1, 5), times.now());
@@ -135,13 +135,13 @@ class DroneLeaseTest extends DroneFixture {
   }
 
   @Test
-  void doesNotLapseWhileThereIsNothingToAcknowledge() {
+  void doesNotExpireWithNothingToAcknowledge() {
     running();
     assertThat(aborts(pass(200))).isEmpty();
   }
 
   @Test
-  void lapsesWhenItsClocksGoApart() {
+  void expiresWhenClocksDiverge() {
     running();
     times.stepWall(4_900);
     assertThat(aborts(tick())).isEmpty();
@@ -150,14 +150,14 @@ class DroneLeaseTest extends DroneFixture {
   }
 
   @Test
-  void lapsesWhenItsClockWasSetBackToo() {
+  void expiresWhenClockIsSetBack() {
     running();
     times.stepWall(-5_100);
     assertThat(aborts(tick())).hasSize(1);
   }
 
   @Test
-  void lapsesWhenTheLeaderGaveItUp() {
+  void expiresWhenDroppedByLeader() {
     running();
     List<Effect> effects = answered(Membership.PUT_OUT, 1);
     assertThat(aborts(effects)).containsExactly("the leader gave it up as lost");
@@ -166,21 +166,21 @@ class DroneLeaseTest extends DroneFixture {
   }
 
   @Test
-  void lapsesWhenItFindsItselfAmongTheLost() {
+  void expiresWhenListedAsLost() {
     long t0 = running();
     assertThat(aborts(go(t0, new Loss(1, 40 * SECOND, 0, List.of(0)))))
         .containsExactly("the leader gave it up as lost");
   }
 
   @Test
-  void lapsesWhenAStarterFoundTheLeaseRunOut() {
+  void expiresWhenDriverDetectsExpiredLease() {
     running();
     assertThat(aborts(drone.lapsed("too late", times.now()))).containsExactly("too late");
     assertThat(drone.lapsed("too late", times.now())).isEmpty();
   }
 
   @Test
-  void aClockThatStepsBeforeTheStartIsMeasuredAnew() {
+  void resynchronizesAfterClockJumpBeforeStart() {
     long t0 = armed();
     times.stepWall(10_000);
     assertThat(only(go(t0), Effect.Begin.class)).isEmpty();
@@ -197,7 +197,7 @@ class DroneLeaseTest extends DroneFixture {
   }
 
   @Test
-  void saysHowLongItHasRun() {
+  void reportsElapsedTime() {
     running();
     times.pass(10_000);
     assertThat(sent(tick(), Message.DroneHeartbeat.class).getFirst().elapsedNanos())

@@ -25,7 +25,7 @@ class DroneLossesTest extends DroneFixture {
   }
 
   @Test
-  void takesInEachLossOnce() {
+  void appliesEachLossOnce() {
     assertThat(takenOver(FIRST)).containsExactly(FIRST);
     assertThat(takenOver(FIRST, NEXT)).containsExactly(NEXT);
     assertThat(sent(pass(1), Message.DroneHeartbeat.class))
@@ -35,7 +35,7 @@ class DroneLossesTest extends DroneFixture {
   }
 
   @Test
-  void lapsesAtOnceWhenItFindsItselfAmongTheLost() {
+  void expiresLeaseImmediatelyWhenListedAsLost() {
     assertThat(aborts(go(t0, FIRST, new Loss(1, 90 * SECOND, 0, List.of(3)))))
         .containsExactly("the leader gave it up as lost");
     assertThat(only(answered(Membership.WELCOME, 1), Effect.Lease.class)).isEmpty();

@@ -24,18 +24,18 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void ignoresAnAnnouncementThatIsOver() {
+  void ignoresExpiredAnnouncement() {
     assertThat(hear(Times.announce(1, 1, times.in(-1)))).isEmpty();
   }
 
   @Test
-  void repeatsItsJoinEachSecond() {
+  void resendsJoinEverySecond() {
     joined();
     assertThat(sent(pass(10), Message.Join.class)).hasSize(10);
   }
 
   @Test
-  void startOnlyArms() {
+  void armsWithoutStartingOnStartMessage() {
     joined();
     long t0 = times.in(3_000);
     List<Effect> effects =
@@ -47,7 +47,7 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void doesNotArmBeforeItKnowsTheLeadersClock() {
+  void doesNotArmBeforeClockSync() {
     announced();
     drone.prepared(PLAN, 0, times.now());
     assertThat(hear(start(times.in(3_000)))).isEmpty();
@@ -56,14 +56,14 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void repeatsItsConfirmationUntilItGoes() {
+  void resendsConfirmationUntilGo() {
     armed();
     times.pass(250);
     assertThat(sent(tick(), Message.Confirm.class)).hasSize(1);
   }
 
   @Test
-  void beginsOnceThoughGoIsRepeated() {
+  void startsOnceWhenGoIsRepeated() {
     long t0 = armed();
     times.pass(1_000);
     List<Effect> effects = new ArrayList<>(go(t0));
@@ -77,7 +77,7 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void beginsAtTheLeadersInstantByItsOwnMonotonicClock() {
+  void startsAtLeaderInstantUsingMonotonicClock() {
     announced();
     drone.prepared(PLAN, 0, times.now());
     // The leader's wall clock is 5 s ahead: its answers say so.
@@ -95,14 +95,14 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void doesNotBeginForAnotherInstantThanItArmedFor() {
+  void ignoresGoForDifferentInstant() {
     long t0 = armed();
     assertThat(only(go(t0 + 1), Effect.Begin.class)).isEmpty();
     assertThat(only(go(t0), Effect.Begin.class)).hasSize(1);
   }
 
   @Test
-  void beginsUpToTwoSecondsLate() {
+  void startsUpToTwoSecondsLate() {
     long t0 = armed();
     times.pass(4_900);
     tick();
@@ -111,7 +111,7 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void neverBeginsLaterThanThat() {
+  void doesNotStartMoreThanTwoSecondsLate() {
     long t0 = armed();
     times.pass(5_100);
     assertThat(only(go(t0), Effect.Begin.class)).isEmpty();
@@ -120,7 +120,7 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void doesNotBeginJustToBeReleased() {
+  void doesNotStartWhenAlreadyReleased() {
     long t0 = armed();
     List<Effect> effects = order(Order.RELEASE, t0);
     assertThat(only(effects, Effect.Begin.class)).isEmpty();
@@ -128,7 +128,7 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void ignoresAStartThatIsPastButJoinsAtOnceForTheNext() {
+  void ignoresPastStartAndRejoinsImmediately() {
     joined();
     pass(1);
     assertThat(tick()).isEmpty();
@@ -139,7 +139,7 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void ignoresAStartOfOtherProcesses() {
+  void ignoresStartForOtherProcesses() {
     joined();
     assertThat(
             hear(
@@ -149,7 +149,7 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void ignoresAnotherLeaderOfItsRun() {
+  void ignoresOtherLeaderOfSameRun() {
     joined();
     leader = "another-leader";
     number += 100;
@@ -158,7 +158,7 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void ignoresTheMessagesOfAnotherRun() {
+  void ignoresMessagesOfOtherRuns() {
     joined();
     run = "another run";
     assertThat(hear(new Message.Start(List.of(new TeamMember(DRONE, "name", 0)), times.in(3_000))))
@@ -167,7 +167,7 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void dropsOrdersThatAreNotNewer() {
+  void ignoresStaleCommands() {
     long t0 = running();
     assertThat(only(order(Order.STOP, t0), Effect.Stop.class)).hasSize(1);
     assertThat(
@@ -184,7 +184,7 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void stopsThenAbortsButNeverTheOtherWayRound() {
+  void escalatesFromStopToAbortOnly() {
     long t0 = running();
     assertThat(only(order(Order.STOP, t0), Effect.Stop.class)).hasSize(1);
     assertThat(order(Order.STOP, t0)).isEmpty();
@@ -194,7 +194,7 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void beginsAndStopsAtOnceWhenItHearsOfBothTogether() {
+  void startsAndStopsWhenBothArriveTogether() {
     long t0 = armed();
     List<Effect> effects = order(Order.STOP, t0);
     assertThat(effects).hasSize(2);
@@ -203,7 +203,7 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void givesASignOfLifeEachSecondWhateverItSends() {
+  void sendsHeartbeatEverySecond() {
     running();
     tick();
     drone.recorded(Slices.of(0, 1, 5), times.now());
@@ -214,7 +214,7 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void repeatsBatchesUntilTheyAreAcknowledged() {
+  void resendsBatchesUntilAcknowledged() {
     running();
     Seconds snapshots = new Seconds();
     List<Message.Batch> first =
@@ -235,7 +235,7 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void hasNoRoomForMoreThanThirtyTwoBatches() {
+  void buffersAtMostThirtyTwoBatches() {
     running();
     Seconds snapshots = new Seconds();
     for (int i = 0; i < 32; i++) {
@@ -248,7 +248,7 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void saysStoppedOnceItsLoadHasEnded() {
+  void reportsStoppedAfterLoadEnds() {
     running();
     Message.FinalReport last = Slices.last(Slices.sums());
     List<Effect> effects = drone.ended(Slices.of(0, 1, 5), last, times.now());
@@ -271,13 +271,13 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void keepsRunningWhateverAnOldAnswerSays() {
+  void keepsRunningOnStaleResponse() {
     running();
     assertThat(hear(new Message.Acknowledgement(Membership.NOT_NEEDED, "", 1, 0, 1))).isEmpty();
   }
 
   @Test
-  void saysReleasedAgainWhenTheLeaderRepeatsItself() {
+  void confirmsRepeatedRelease() {
     long t0 = running();
     drone.ended(Slices.of(0, 1), Slices.last(Slices.sums()), times.now());
     List<Effect> effects = order(Order.RELEASE, t0);
@@ -290,7 +290,7 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void interruptsItsLoadWhenReleasedBeforeItsEnd() {
+  void interruptsLoadWhenReleasedEarly() {
     long t0 = running();
     List<Effect> effects = order(Order.RELEASE, t0);
     assertThat(only(effects, Effect.Abort.class)).hasSize(1);
@@ -299,7 +299,7 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void isReleasedWhileItStillPrepares() {
+  void acceptsReleaseWhilePreparing() {
     announced();
     assertThat(only(order(Order.RELEASE, 0), Effect.Release.class)).hasSize(1);
     assertThat(drone.prepared(PLAN, 0, times.now())).isEmpty();
@@ -307,7 +307,7 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void saysWhyItRefusesAndIsFree() {
+  void reportsRefusalReasonAndBecomesIdle() {
     announced();
     List<Effect> effects = drone.refused("policy", true, times.now());
     assertThat(sent(effects, Message.Refuse.class))
@@ -316,7 +316,7 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void saysWhyItRefusesAgainWhenAnnouncedAgain() {
+  void repeatsRefusalWhenAnnouncedAgain() {
     announced();
     drone.refused("policy", true, times.now());
     assertThat(sent(announced(), Message.Refuse.class))
@@ -326,7 +326,7 @@ class DroneStateMachineTest extends DroneFixture {
   }
 
   @Test
-  void servesSeveralRunsInARow() {
+  void servesConsecutiveRuns() {
     for (int i = 0; i < 3; i++) {
       run = "run " + i;
       leader = "leader " + i;

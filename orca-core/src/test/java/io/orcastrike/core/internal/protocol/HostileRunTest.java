@@ -10,7 +10,7 @@ class HostileRunTest {
   private static final int SEEDS = RandomCases.times(65);
 
   @Test
-  void aHostileDroneSpoilsItsOwnNumbersAndNothingElse() {
+  void hostileDroneCorruptsOnlyItsOwnResults() {
     int went = 0;
     for (long seed = 0; seed < SEEDS; seed++) {
       try {

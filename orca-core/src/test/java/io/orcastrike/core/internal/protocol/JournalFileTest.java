@@ -40,7 +40,7 @@ class JournalFileTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void saysWhereTheDiskIsFull() throws Exception {
+  void reportsPathWhenDiskIsFull() throws Exception {
     try (JournalFile journal = JournalFile.open(Path.of("/dev/full"))) {
       assertThatThrownBy(() -> journal.append(new byte[1]))
           .isInstanceOf(FileSystemException.class)
@@ -49,7 +49,7 @@ class JournalFileTest {
   }
 
   @Test
-  void entriesCanBeReadBack() throws IOException {
+  void roundTripsEntries() throws IOException {
     Path file = folder.resolve("journal");
     byte[] large = new byte[256 * 1024];
     large[7] = 7;
@@ -66,7 +66,7 @@ class JournalFileTest {
   }
 
   @Test
-  void aJournalThatExistsIsRefusedAndStays() throws IOException {
+  void refusesToOverwriteExistingJournal() throws IOException {
     Path file = Files.writeString(folder.resolve("journal"), "of another run");
     assertThatThrownBy(() -> JournalFile.create(file))
         .isInstanceOf(IOException.class)
@@ -75,7 +75,7 @@ class JournalFileTest {
   }
 
   @Test
-  void nobodyElseCanLockTheFileMeanwhile() throws IOException {
+  void holdsExclusiveLockWhileOpen() throws IOException {
     Path file = folder.resolve("journal");
     try (FileChannel other = open(JournalFile.create(file), file)) {
       assertThatThrownBy(other::tryLock).isInstanceOf(OverlappingFileLockException.class);
@@ -83,7 +83,7 @@ class JournalFileTest {
   }
 
   @Test
-  void theLockIsGivenBack() throws IOException {
+  void releasesLockOnClose() throws IOException {
     Path file = folder.resolve("journal");
     JournalFile journal = JournalFile.create(file);
     journal.close();
@@ -97,7 +97,7 @@ class JournalFileTest {
   }
 
   @Test
-  void whatIsWrittenToAClosedJournalFails() throws IOException {
+  void rejectsWritesAfterClose() throws IOException {
     JournalFile journal = JournalFile.create(folder.resolve("journal"));
     journal.append(new byte[] {1});
     journal.close();

@@ -84,7 +84,7 @@ class JournalReaderTest {
   }
 
   @Test
-  void isReadAsItWasWritten() throws IOException {
+  void roundTripsIntervals() throws IOException {
     assertThat(JournalReader.isIn(folder)).isFalse();
     write(ofDrone(9), ofSwarm(1), ofDrone(10));
     assertThat(JournalReader.isIn(folder)).isTrue();
@@ -94,7 +94,7 @@ class JournalReaderTest {
   }
 
   @Test
-  void isReadWhileItIsWrittenEachIntervalOnceItIsWhole() throws IOException {
+  void readsCompleteIntervalsDuringWriting() throws IOException {
     write(ofDrone(1), ofSwarm(0));
     byte[] whole = Files.readAllBytes(file());
     int first = 8 + ofDrone(1).length;
@@ -117,7 +117,7 @@ class JournalReaderTest {
   }
 
   @Test
-  void whatIsDamagedEndsItAndIsToldOfARunThatHasEnded() throws IOException {
+  void stopsAtCorruptEntryAndReportsItAfterRunEnds() throws IOException {
     write(ofDrone(1), ofSwarm(0), ofDrone(2));
     byte[] content = Files.readAllBytes(file());
     content[8 + ofDrone(1).length + 20] ^= 1;
@@ -137,7 +137,7 @@ class JournalReaderTest {
   }
 
   @Test
-  void aTornEndIsToldOfARunThatHasEnded() throws IOException {
+  void reportsTruncatedEntryAfterRunEnds() throws IOException {
     write(ofDrone(1), ofSwarm(0));
     byte[] content = Files.readAllBytes(file());
     Files.write(file(), Arrays.copyOf(content, content.length - 1));
@@ -145,7 +145,7 @@ class JournalReaderTest {
   }
 
   @Test
-  void anEntryThatIsNoIntervalIsAnError() throws IOException {
+  void rejectsEntryThatIsNotInterval() throws IOException {
     write(codec.encode(new JournalEntry.Steered(1, "", "", true, "")));
     assertThatThrownBy(this::read)
         .isInstanceOf(IOException.class)

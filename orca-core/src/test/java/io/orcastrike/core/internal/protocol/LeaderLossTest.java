@@ -16,7 +16,7 @@ class LeaderLossTest extends LeaderFixture {
   private static final long SECOND = 1_000_000_000L;
 
   @Test
-  void losesADroneThatGivesNoSignOfLife() {
+  void marksDroneLostWithoutHeartbeat() {
     running();
     pass(14, "a");
     assertThat(leader.isHeard(1)).isFalse();
@@ -32,7 +32,7 @@ class LeaderLossTest extends LeaderFixture {
   }
 
   @Test
-  void losesADroneThatNeverBeganAlthoughItSpeaks() {
+  void marksResponsiveDroneLostIfItNeverStarted() {
     running();
     for (int i = 0; i < 16; i++) {
       pass(1, "a");
@@ -42,7 +42,7 @@ class LeaderLossTest extends LeaderFixture {
   }
 
   @Test
-  void losesADroneThatIsFreeBeforeItsDataHasArrived() {
+  void marksDroneLostIfIdleBeforeDataArrived() {
     running();
     hear("b", new Message.DroneHeartbeat(Phase.RELEASED, 0, 0, 0, 0, 0, 0));
     pass(1, "a");
@@ -52,7 +52,7 @@ class LeaderLossTest extends LeaderFixture {
   }
 
   @Test
-  void losesADroneWhoseFinalBatchTellsOfAFailure() {
+  void marksDroneLostIfFinalBatchReportsFailure() {
     running();
     List<Effect> effects = hear("b", failedBatch(1, "its lease had run out"));
     assertThat(only(effects, Effect.Lost.class))
@@ -64,14 +64,14 @@ class LeaderLossTest extends LeaderFixture {
   }
 
   @Test
-  void aDroneThatBreaksOffOnAnOrderIsNotLost() {
+  void doesNotMarkAbortedDroneLost() {
     running();
     leader.order(Order.ABORT, "by hand", times.now());
     assertThat(only(hear("b", failedBatch(1, "interrupted")), Effect.Lost.class)).isEmpty();
   }
 
   @Test
-  void losesNobodyWhileItsOwnBeatsDoNotReturn() {
+  void marksNoDroneLostWhileOwnBeatsAreMissing() {
     running();
     transportWorks = false;
     pass(57);
@@ -86,7 +86,7 @@ class LeaderLossTest extends LeaderFixture {
   }
 
   @Test
-  void anOldBeatThatComesBackTwiceCountsOnce() {
+  void countsDuplicateBeatOnce() {
     running();
     Effect.Send heartbeat =
         only(pass(1, "a", "b"), Effect.Send.class).stream()
@@ -101,7 +101,7 @@ class LeaderLossTest extends LeaderFixture {
   }
 
   @Test
-  void endsARunWhoseTransportIsAwayForAMinute() {
+  void endsRunAfterOneMinuteTransportOutage() {
     running();
     transportWorks = false;
     pass(61);
@@ -110,7 +110,7 @@ class LeaderLossTest extends LeaderFixture {
   }
 
   @Test
-  void endsThoughAnAbortedDroneNeverSendsItsLast() {
+  void endsWithoutFinalBatchOfAbortedDrone() {
     running();
     leader.order(Order.ABORT, "by hand", times.now());
     pass(120, "a", "b");
@@ -120,7 +120,7 @@ class LeaderLossTest extends LeaderFixture {
   }
 
   @Test
-  void tellsALostDroneThatItIsPutOut() {
+  void notifiesLostDroneOfRemoval() {
     losses = new LossPolicy(LossPolicy.Kind.CARRY_ON, 0.5);
     running();
     pass(16, "a");
@@ -131,7 +131,7 @@ class LeaderLossTest extends LeaderFixture {
   }
 
   @Test
-  void mergesWhatALostDroneStillSends() {
+  void mergesLateDataFromLostDrone() {
     losses = new LossPolicy(LossPolicy.Kind.CARRY_ON, 0.5);
     running();
     pass(16, "a");
@@ -139,7 +139,7 @@ class LeaderLossTest extends LeaderFixture {
   }
 
   @Test
-  void carriesOnWithoutALostDroneAndWritesSoBeforeItSaysSo() {
+  void journalsLossBeforeAnnouncingItAndContinues() {
     losses = new LossPolicy(LossPolicy.Kind.CARRY_ON, 0.5);
     running();
     List<Effect> effects = pass(16, "a");
@@ -155,7 +155,7 @@ class LeaderLossTest extends LeaderFixture {
   }
 
   @Test
-  void endsOnceMoreThanTheToleratedShareIsLost() {
+  void endsWhenLossesExceedToleratedShare() {
     losses = new LossPolicy(LossPolicy.Kind.CARRY_ON, 0.4);
     running();
     pass(16, "a");
@@ -163,7 +163,7 @@ class LeaderLossTest extends LeaderFixture {
   }
 
   @Test
-  void doesNotCarryOnWithoutAnybody() {
+  void endsWhenAllDronesAreLost() {
     losses = new LossPolicy(LossPolicy.Kind.CARRY_ON, 0.99);
     running();
     pass(16);
@@ -172,7 +172,7 @@ class LeaderLossTest extends LeaderFixture {
   }
 
   @Test
-  void handsTheLoadOnOnlyAfterTheLostDroneHasSurelyStopped() {
+  void redistributesLoadOnlyAfterLostDroneHasStopped() {
     losses = new LossPolicy(LossPolicy.Kind.RESPREAD, 0.5);
     running("a", "b", "c");
     List<Effect> effects = pass(16, "a", "c");
@@ -183,7 +183,7 @@ class LeaderLossTest extends LeaderFixture {
   }
 
   @Test
-  void handsNothingOnToADroneThatHasEnded() {
+  void assignsNoLoadToFinishedDrone() {
     losses = new LossPolicy(LossPolicy.Kind.RESPREAD, 0.5);
     running("a", "b", "c");
     hear("c", lastBatch(1, 1));
@@ -192,7 +192,7 @@ class LeaderLossTest extends LeaderFixture {
   }
 
   @Test
-  void aSignOfLifeCountsThoughBatchesOvertakeIt() {
+  void acceptsHeartbeatOvertakenByBatches() {
     running();
     for (int i = 1; i <= 20; i++) {
       long before = ++number;
@@ -207,7 +207,7 @@ class LeaderLossTest extends LeaderFixture {
   }
 
   @Test
-  void aWallClockThatIsSetMovesNothing() {
+  void ignoresWallClockChanges() {
     running();
     long t0 = times.now().wall();
     times.stepWall(-40_000);
@@ -218,7 +218,7 @@ class LeaderLossTest extends LeaderFixture {
   }
 
   @Test
-  void asksTheDronesHowLongTheRunHasLasted() {
+  void takesElapsedTimeFromDrones() {
     losses = new LossPolicy(LossPolicy.Kind.RESPREAD, 0.5);
     running();
     hear(

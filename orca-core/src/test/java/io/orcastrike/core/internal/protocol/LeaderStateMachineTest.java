@@ -30,7 +30,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void sendsTheTestOnceForAllThatWaitForItAndAgainOnlyAfterAWhile() {
+  void sendsBundleOnceForAllWaitingDronesAndThrottlesResends() {
     hear("a", new Message.Preparing("a", true));
     hear("b", new Message.Preparing("b", true));
     assertThat(only(pass(1), Effect.SendBundle.class)).hasSize(1);
@@ -42,7 +42,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void answersEveryMessageOnTheDronesOwnChannel() {
+  void repliesOnDroneChannel() {
     List<Effect> effects = join("a");
     Effect.Send answer = only(effects, Effect.Send.class).getFirst();
     assertThat(answer.channel()).isEqualTo(CHANNELS.drone(RUN, "a"));
@@ -52,7 +52,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void doesNotAnswerMessagesOfAnotherRun() {
+  void ignoresMessagesOfOtherRuns() {
     tick();
     Header other = new Header(Header.VERSION, "another run", LEADER, "a", 1, 0);
     Message join = new Message.Join("a", PlanDigest.of(PLAN), 0);
@@ -60,7 +60,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void refusesAPlanThatDiffersWithTheFirstLineThatDoes() {
+  void rejectsDifferentPlanWithFirstDifferingLine() {
     List<String> theirs = List.of("plan shop", "load shoppers at 6/s", "due 0 at 0");
     Message.Acknowledgement answer = answerTo("a", new Message.Join("a", PlanDigest.of(theirs), 0));
     assertThat(answer.view()).isEqualTo(Membership.REFUSED);
@@ -70,7 +70,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void refusesAPlanThatIsLongerOrShorter() {
+  void rejectsLongerOrShorterPlan() {
     List<String> longer = new ArrayList<>(PLAN);
     longer.add("due 1 at 200000000");
     assertThat(answerTo("a", new Message.Join("a", PlanDigest.of(longer), 0)).view())
@@ -80,7 +80,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void formsTheTeamOnceTheQuorumIsThere() {
+  void formsTeamWhenQuorumIsReached() {
     assertThat(sent(join("b"), Message.Start.class)).isEmpty();
     Message.Start start = sent(join("a"), Message.Start.class).getFirst();
     assertThat(start.team()).extracting(TeamMember::process).containsExactly("a", "b");
@@ -95,7 +95,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void countsAJoinForFiveSeconds() {
+  void expiresJoinAfterFiveSeconds() {
     join("a");
     pass(6);
     join("b");
@@ -105,7 +105,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void repeatsStartUntilAllHaveConfirmedAndOnlyThenGoes() {
+  void resendsStartUntilAllConfirmThenSendsGo() {
     long t0 = started("a", "b");
     times.pass(250);
     assertThat(sent(tick(), Message.Start.class)).hasSize(2);
@@ -125,20 +125,20 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void writesWhatItOrdersAndTheEndToo() {
+  void journalsCommandsAndEnd() {
     List<Effect> effects = leader.order(Order.ABORT, "by hand", times.now());
     assertThat(logged(effects, Message.LeaderHeartbeat.class).getFirst().reason())
         .isEqualTo("by hand");
   }
 
   @Test
-  void writesStartBeforeItSaysSo() {
+  void journalsStartBeforeSending() {
     join("a");
     assertThat(logged(join("b"), Message.Start.class)).hasSize(1);
   }
 
   @Test
-  void repeatsGoOftenUntilTheStartAndThenInEachBeat() {
+  void resendsGoFrequentlyUntilStartThenInEveryBeat() {
     long t0 = started("a", "b");
     hear("a", new Message.Confirm(t0));
     hear("b", new Message.Confirm(t0));
@@ -154,7 +154,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void doesNotGoWhenAConfirmationComesTooLate() {
+  void withholdsGoAfterLateConfirmation() {
     long t0 = started("a", "b");
     hear("a", new Message.Confirm(t0));
     times.pass(10_000); // the leader's process stood still
@@ -162,7 +162,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void formsTheTeamAnewWithoutTheSilent() {
+  void rebuildsTeamWithoutSilentDrones() {
     leader = leader(2, 2);
     long t0 = started("a", "b");
     join("c");
@@ -178,7 +178,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void keepsSparesUntilTheTeamGoes() {
+  void keepsSparesUntilGo() {
     long t0 = started("a", "b");
     assertThat(answerTo("c", new Message.Join("c", PlanDigest.of(PLAN), 0)).view())
         .isEqualTo(Membership.WELCOME);
@@ -190,7 +190,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void saysGoOnlyOnceItGoes() {
+  void doesNotSendGoPrematurely() {
     started("a", "b");
     List<Effect> effects = leader.order(Order.ABORT, "by hand", times.now());
     assertThat(sent(effects, Message.LeaderHeartbeat.class))
@@ -200,7 +200,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void namesWhoJoinedAndWhoRefusedAndWhy() {
+  void reportsJoinedAndRefusingDronesWithReasons() {
     leader = leader(3, 3);
     hear("a", new Message.Refuse("north", "policy forbids shop", false));
     hear("b", new Message.Join("south", PlanDigest.of(List.of("plan other")), 0));
@@ -228,7 +228,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void namesADroneThatJoinedAndNeverConfirmed() {
+  void reportsDroneThatNeverConfirmed() {
     started("a", "b");
     pass(60, "a");
     assertThat(leader.failure().orElseThrow())
@@ -237,7 +237,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void startsOnAMachineThatIsSlowerThanTheFirstLead() {
+  void startsWhenMachineIsSlowerThanInitialLeadTime() {
     LeaderSettings local =
         LeaderSettingsBuilder.builder(role(LEADER, 1, 1, 1))
             .timing(ProtocolTiming.IN_PROCESS)
@@ -253,7 +253,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void namesWhoStillPreparesTheTestWhenTimeIsUp() {
+  void reportsDronesStillPreparingAtTimeout() {
     leader = leader(3, 3, 3);
     hear("a", new Message.Preparing("gone", false));
     hear("c", new Message.Preparing("late", false));
@@ -268,7 +268,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void doesNotGiveUpBecauseManyRefuseAsLongAsOthersMayJoin() {
+  void keepsWaitingDespiteRefusalsWhileOthersMayJoin() {
     hear("a", new Message.Refuse("a", "policy", false));
     hear("b", new Message.Refuse("b", "policy", false));
     hear("c", new Message.Refuse("c", "policy", false));
@@ -276,7 +276,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void givesUpOnceTooManyOfAllRefuse() {
+  void givesUpWhenTooManyDronesRefuse() {
     leader = leader(2, 2, 3);
     hear("a", new Message.Refuse("a", "policy", false));
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.ANNOUNCING);
@@ -286,7 +286,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void freesWhoHasJoinedWhenItGivesUp() {
+  void releasesJoinedDronesWhenGivingUp() {
     leader = leader(2, 2, 2);
     join("a");
     List<Effect> effects = hear("b", new Message.Refuse("b", "policy", false));
@@ -299,14 +299,14 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void countsARefusalWithoutAReasonAsARefusal() {
+  void countsRefusalWithoutReason() {
     hear("a", new Message.Refuse("a", "", false));
     join("b");
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.ANNOUNCING);
   }
 
   @Test
-  void tellsWhenPrepareFailed() {
+  void reportsPrepareFailure() {
     hear("a", new Message.Refuse("a", "prepare failed: no target", true));
     assertThat(leader.prepareFailed()).isTrue();
   }
@@ -327,7 +327,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void mergesNothingOfADroneOutsideTheTeam() {
+  void ignoresBatchesFromOutsideTeam() {
     running();
     assertThat(only(hear("stranger", batch(1, 1)), Effect.Merge.class)).isEmpty();
     join("c");
@@ -335,7 +335,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void neverCallsAGapComplete() {
+  void neverReportsCompleteWithMissingBatch() {
     running();
     hear("a", batch(1, 1));
     assertThat(only(hear("a", batch(4, 4)), Effect.Merge.class)).hasSize(1);
@@ -346,7 +346,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void releasesOnceAllHasArrivedUntilAllHaveSaidReleased() {
+  void resendsReleaseAfterAllDataUntilConfirmed() {
     running();
     assertThat(leader.isContiguous(0)).isFalse();
     hear("a", lastBatch(1, 1));
@@ -368,7 +368,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void waitsForReleasedOnlySoLong() {
+  void timesOutWaitingForReleaseConfirmation() {
     running();
     hear("a", lastBatch(1, 1));
     hear("b", lastBatch(1, 1));
@@ -381,7 +381,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void ordersStopThenAbortButNeverBack() {
+  void escalatesFromStopToAbortOnly() {
     running();
     List<Effect> stop = leader.order(Order.STOP, "by hand", times.now());
     assertThat(sent(stop, Message.LeaderHeartbeat.class).getFirst().order()).isEqualTo(Order.STOP);
@@ -395,7 +395,7 @@ class LeaderStateMachineTest extends LeaderFixture {
   }
 
   @Test
-  void whoFloodsItWithDronesDoesNotKeepOthersOutForLong() {
+  void recoversFromJoinFlood() {
     for (int i = 0; i < 3_000; i++) {
       hear("flood-" + i, new Message.Refuse("x".repeat(200), "no", false));
     }

@@ -96,7 +96,7 @@ class MessageLimitsTest {
   }
 
   @Test
-  void rejectsUnfinishedIterationsThatAreInconsistent() {
+  void rejectsInconsistentUnfinishedIterations() {
     Distribution one = Slices.micros(5);
     SeriesKey key = STUCK.iterations().key();
     for (Unfinished wrong :

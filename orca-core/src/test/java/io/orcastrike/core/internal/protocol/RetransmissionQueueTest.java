@@ -33,7 +33,7 @@ class RetransmissionQueueTest {
   }
 
   @Test
-  void saysWhichBatchIsTheOldestItHolds() {
+  void reportsOldestPendingBatch() {
     outbox.add(Slices.of(0, 1, 5), null, 0);
     outbox.add(Slices.of(1, 2, 5), null, 0);
     assertThat(due(0)).allMatch(batch -> batch.oldestHeld() == 1);
@@ -46,7 +46,7 @@ class RetransmissionQueueTest {
   }
 
   @Test
-  void repeatsLessAndLessOften() {
+  void backsOffBetweenRetries() {
     outbox.add(Slices.of(0, 1, 5), null, 0);
     List<Long> sentAt = new ArrayList<>();
     for (long second = 0; second < 64; second++) {
@@ -58,7 +58,7 @@ class RetransmissionQueueTest {
   }
 
   @Test
-  void doesNotLetTheNextWaitLongOnceThereIsProgress() {
+  void resetsBackoffOnProgress() {
     outbox.add(Slices.of(0, 1, 5), null, 0);
     outbox.add(Slices.of(1, 2, 5), null, 0);
     for (long second = 0; second < 16; second++) {
@@ -72,7 +72,7 @@ class RetransmissionQueueTest {
   }
 
   @Test
-  void sendsTheOldestEverySecondWhileTheLeaderAnswersAndMissesIt() {
+  void resendsOldestEverySecondWhileLeaderReportsItMissing() {
     outbox.add(Slices.of(0, 1, 5), null, 0);
     List<Long> sentAt = new ArrayList<>();
     for (long second = 0; second < 7; second++) {
@@ -85,7 +85,7 @@ class RetransmissionQueueTest {
   }
 
   @Test
-  void anAnswerToWhatWasSaidBeforeTheOldestWasSentHastensNothing() {
+  void doesNotResendEarlyOnStaleResponse() {
     outbox.add(Slices.of(0, 1, 5), null, 0);
     due(0);
     due(SECOND);
@@ -95,7 +95,7 @@ class RetransmissionQueueTest {
   }
 
   @Test
-  void anOldAcknowledgementTakesNothingBack() {
+  void ignoresStaleAcknowledgement() {
     outbox.add(Slices.of(0, 1, 5), null, 0);
     outbox.acknowledge(2);
     outbox.acknowledge(1);
@@ -103,7 +103,7 @@ class RetransmissionQueueTest {
   }
 
   @Test
-  void splitsWhateverIsTooLargeIntoMessagesThatAddUpToTheSame() throws CodecException {
+  void splitsOversizedBatchesWithoutLoss() throws CodecException {
     MetricsSnapshot large = Slices.large(1, 250);
     outbox.add(large, Slices.last(Slices.sums(large)), 0);
     List<Message.Batch> batches = due(0);

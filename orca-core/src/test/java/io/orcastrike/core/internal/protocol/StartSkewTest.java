@@ -36,7 +36,7 @@ class StartSkewTest extends DroneFixture {
   }
 
   @Test
-  void isToldByWhatIsKnownOfTheLeadersClockAfterTheStart() {
+  void usesClockOffsetMeasuredAfterStart() {
     join();
     answer(90, 10); // as if the leader's clock were 40 ms ahead: 50 ms of bound
     begin();
@@ -47,7 +47,7 @@ class StartSkewTest extends DroneFixture {
   }
 
   @Test
-  void hasTheBoundOfTheStartWhereNothingBetterIsMeasured() {
+  void fallsBackToErrorBoundAtStart() {
     join();
     answer(2, 2);
     begin();
@@ -58,7 +58,7 @@ class StartSkewTest extends DroneFixture {
   }
 
   @Test
-  void isNotToldByClocksThatHaveDriftedSince() {
+  void ignoresLaterClockDrift() {
     join();
     answer(20, 20);
     begin();

@@ -16,21 +16,21 @@ class ErrorReaderTest {
   private final ErrorReader reader = new ErrorReader("com.acme.shop.ShopTest", text -> text);
 
   @Test
-  void tellsTheMessageAsItCame() {
+  void preservesOriginalMessage() {
     assertThat(reader.message(new IOException("order 17 after 230 ms")))
         .isEqualTo("IOException: order 17 after 230 ms");
     assertThat(reader.message(new NullPointerException())).isEqualTo("NullPointerException");
   }
 
   @Test
-  void leavesOutTheTypeOfWhatSaysByItselfWhatItIs() {
+  void omitsTypeOfSelfDescribingExceptions() {
     assertThat(reader.message(new RequirementException("status is 200")))
         .isEqualTo("required: status is 200");
     assertThat(reader.message(new Refused(503, "busy"))).isEqualTo("refused with 503");
   }
 
   @Test
-  void tellsWhatCausesAddAndNotWhatWrappersRepeat() {
+  void includesCausesWithoutRepeatingWrappers() {
     IOException cause = new IOException("reset");
 
     assertThat(reader.message(new ExecutionException(cause))).isEqualTo("IOException: reset");
@@ -43,7 +43,7 @@ class ErrorReaderTest {
   }
 
   @Test
-  void knowsTheResponseOfAnExceptionThatWasWrapped() {
+  void extractsResponseFromWrappedException() {
     Throwable thrown = new RuntimeException(new IllegalStateException("no", new Refused(503, "b")));
 
     assertThat(reader.key("a", "", thrown).status()).isEqualTo(503);
@@ -73,12 +73,12 @@ class ErrorReaderTest {
         "status 4711 | 0",
         "no number | 0",
       })
-  void findsTheStatusInTheMessageOfOtherClients(String message, int status) {
+  void parsesStatusFromMessagesOfOtherClients(String message, int status) {
     assertThat(reader.key("a", "", new IOException(message)).status()).isEqualTo(status);
   }
 
   @Test
-  void placesAnErrorInTheAuthorsOwnCodeHoweverDeepItWasThrown() {
+  void locatesErrorInTestCodeAtAnyDepth() {
     Throwable thrown =
         at(
             new IOException("no"),
@@ -93,7 +93,7 @@ class ErrorReaderTest {
   }
 
   @Test
-  void placesAnErrorWhereItsCauseWasIfThatIsKnown() {
+  void prefersLocationOfCause() {
     Throwable ofAuthor = at(new IOException("no"), "com.squareup.Client", "com.acme.shop.ShopTest");
     Throwable ofPool = at(new IOException("no"), "java.lang.Thread", "com.squareup.Worker");
 
@@ -106,7 +106,7 @@ class ErrorReaderTest {
   }
 
   @Test
-  void knowsATestWithoutAPackage() {
+  void handlesTestInDefaultPackage() {
     ErrorReader ofSource = new ErrorReader("Calls", text -> text);
     Throwable thrown = at(new IOException("no"), "okhttp3.Call", "Calls$Helper", "Calls");
 
@@ -114,7 +114,7 @@ class ErrorReaderTest {
   }
 
   @Test
-  void isBounded() {
+  void limitsSize() {
     Throwable deep = new IOException("x".repeat(1_000_000));
     for (int i = 0; i < 10_000; i++) {
       deep = new IOException("y" + i, deep);
@@ -126,7 +126,7 @@ class ErrorReaderTest {
   }
 
   @Test
-  void survivesAnExceptionThatThrowsWhenAsked() {
+  void handlesExceptionWhoseAccessorsThrow() {
     assertThat(reader.message(new Rude()))
         .isEqualTo("(its message cannot be had: StackOverflowError)");
     assertThat(reader.key("a", "", new Rude()).status()).isZero();
@@ -134,7 +134,7 @@ class ErrorReaderTest {
   }
 
   @Test
-  void hidesSecretsBeforeTheyAreClipped() {
+  void masksSecretsBeforeTruncating() {
     UnaryOperator<String> mask = text -> text.replace("hunter2", "***");
     ErrorReader masking = new ErrorReader("ShopTest", mask);
 

@@ -18,7 +18,7 @@ class ErrorRecorderTest {
       new ErrorRecorder(new ErrorReader("com.acme.ShopTest", text -> text));
 
   @Test
-  void countsApartByScenarioStepTypeStatusAndLine() {
+  void groupsByScenarioStepTypeStatusAndLine() {
     log.add("a", "", thrown(500, 1), "");
     log.add("a", "", thrown(500, 1), "");
     log.add("a", "", thrown(503, 1), "");
@@ -39,7 +39,7 @@ class ErrorRecorderTest {
   }
 
   @Test
-  void tellsMessagesAndResponseOnce() {
+  void reportsMessagesAndResponseOnce() {
     log.add("a", "", thrown(500, 1), "4bf9");
     log.add("a", "", thrown(500, 1), "77aa");
 
@@ -76,7 +76,7 @@ class ErrorRecorderTest {
   }
 
   @Test
-  void putsGroupsAboveTheLimitUnderOther() {
+  void groupsOverflowAsOther() {
     for (int i = 0; i < 10_000; i++) {
       log.add("a", "", thrown(500, i % 200), "");
     }
@@ -89,7 +89,7 @@ class ErrorRecorderTest {
   }
 
   @Test
-  void sumsOverDronesAndTimeAreBoundedTooAndMostFrequentFirst() {
+  void boundsMergedErrorsAndSortsByFrequency() {
     ErrorAggregator sums = new ErrorAggregator();
     for (int i = 0; i < 500; i++) {
       String sample = "sample" + "x".repeat(i / 200) + " " + i;

@@ -27,7 +27,7 @@ class MetricsRecorderTest {
   private final WorkloadRecorder load = recorder.workload("load");
 
   @Test
-  void placesStartsAtTheirStartAndEndsAtTheirEnd() {
+  void recordsStartsAndEndsInTheirOwnSeconds() {
     load.planned(false, at(900));
     load.started(false, at(1_100));
     scenario.ended(Outcome.SUCCEEDED, false, at(2_200), millis(1_300), millis(1_100), 0);
@@ -41,14 +41,14 @@ class MetricsRecorderTest {
   }
 
   @Test
-  void placesWhatIsBeforeTheStartInTheFirstSecond() {
+  void recordsEarlyEventsInFirstSecond() {
     load.started(false, at(-50));
 
     assertThat(cut(1).workloads()).contains(load(0, 1));
   }
 
   @Test
-  void putsWhatIsRecordedLateIntoTheNextSlice() {
+  void movesLateRecordsToNextSlice() {
     cut(1);
     scenario.ended(Outcome.FAILED, false, at(999), millis(1), millis(1), 0);
     load.dropped(false, Cause.LIMIT, at(999), 3);
@@ -62,7 +62,7 @@ class MetricsRecorderTest {
   }
 
   @Test
-  void keepsTheSecondUnderWayAndGivesAllAtTheEnd() {
+  void holdsBackCurrentSecondUntilEnd() {
     scenario.ended(Outcome.SUCCEEDED, false, at(1_005), millis(1), millis(1), 0);
     load.started(false, at(1_001));
     recorder.lag(at(1_001), millis(2));
@@ -84,7 +84,7 @@ class MetricsRecorderTest {
   }
 
   @Test
-  void countsDropsByTheirCause() {
+  void countsDropsByCause() {
     load.dropped(false, Cause.LIMIT, at(0), 1);
     load.dropped(false, Cause.GENERATOR, at(0), 2);
     load.dropped(true, Cause.LATE, at(0), 3);
@@ -96,7 +96,7 @@ class MetricsRecorderTest {
   }
 
   @Test
-  void keepsOutcomesStepsAndWarmUpApart() {
+  void separatesOutcomesStepsAndWarmUp() {
     for (Outcome outcome : Outcome.values()) {
       for (boolean warm : new boolean[] {true, false}) {
         scenario.ended(outcome, warm, at(0), 0, 0, 0);
@@ -108,7 +108,7 @@ class MetricsRecorderTest {
   }
 
   @Test
-  void countsNoChecksOfTheWarmUp() {
+  void ignoresChecksDuringWarmUp() {
     scenario.check("c", true, true);
     scenario.check("c", true, false);
     scenario.check("c", false, false);
@@ -143,7 +143,7 @@ class MetricsRecorderTest {
   }
 
   @Test
-  void staysSmallWithAMillionDifferentNames() {
+  void boundsMemoryWithMillionDistinctNames() {
     for (int i = 0; i < 1_000_000; i++) {
       scenario.step("step " + i, Outcome.SUCCEEDED, false, at(0), millis(1));
       if (i % 100 == 0) {
@@ -167,7 +167,7 @@ class MetricsRecorderTest {
   }
 
   @Test
-  void tellsHowTheDroneDid() {
+  void reportsDroneHealth() {
     MetricsSnapshot snapshot = recorder.cut(1, new DroneHealth(0.5, 0.1, 99), 12, 3_000);
 
     assertThat(snapshot.drone().health().cpuShare()).isEqualTo(0.5);
@@ -178,7 +178,7 @@ class MetricsRecorderTest {
 
   @ParameterizedTest
   @CsvSource({"-1, 0", "1, 0", "0, 2000000000"})
-  void cutsNoSliceOfSecondsThatNoRunHas(int from, int to) {
+  void rejectsInvalidSliceRange(int from, int to) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Slices.of(from, to).build())
         .withMessageContaining("a snapshot's seconds must be in order");
@@ -201,7 +201,7 @@ class MetricsRecorderTest {
   }
 
   @Test
-  void hasOneRecorderOfALoad() {
+  void usesOneRecorderPerWorkload() {
     assertThat(recorder.workload("load")).isSameAs(load);
     assertThat(List.of(recorder.workload("b"))).doesNotContain(load);
   }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 class SecondCounterTest {
 
   @Test
-  void givesASliceWhatHappenedInItsSeconds() {
+  void assignsCountsToSliceBySecond() {
     SecondCounter counter = new SecondCounter();
     counter.add(0, 1);
     counter.add(1, 10);
@@ -29,7 +29,7 @@ class SecondCounterTest {
   }
 
   @Test
-  void keepsWhatHappenedInTheSecondUnderWay() {
+  void holdsBackCurrentSecond() {
     SecondCounter counter = new SecondCounter();
     counter.add(5, 1);
     counter.add(6, 2);
@@ -41,7 +41,7 @@ class SecondCounterTest {
   }
 
   @Test
-  void putsWhatComesLateIntoTheNextSliceHoweverLate() {
+  void movesLateCountsToNextSlice() {
     for (int late = 1; late <= 20; late++) {
       SecondCounter counter = new SecondCounter();
       counter.add(30, 1);
@@ -52,7 +52,7 @@ class SecondCounterTest {
   }
 
   @Test
-  void givesALongSliceAllOfItsSeconds() {
+  void includesAllSecondsInLongSlice() {
     for (int length = 1; length <= 12; length++) {
       SecondCounter counter = new SecondCounter();
       for (int second = 0; second <= length; second++) {
@@ -64,7 +64,7 @@ class SecondCounterTest {
   }
 
   @Test
-  void givesASliceItsSecondsAfterAnyGap() {
+  void assignsCountsCorrectlyAfterGap() {
     for (long seed = 0; seed < 500; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       SecondCounter counter = new SecondCounter();
@@ -89,7 +89,7 @@ class SecondCounterTest {
   }
 
   @Test
-  void losesNothingThatManyThreadsCount() throws Exception {
+  void losesNoCountsUnderConcurrency() throws Exception {
     SecondCounter counter = new SecondCounter();
     AtomicInteger second = new AtomicInteger();
     AtomicLong cut = new AtomicLong();

@@ -22,7 +22,7 @@ class SeriesRecorderTest {
   private final SeriesRecorder cell = new SeriesRecorder(Slices.key("a", "", Outcome.SUCCEEDED));
 
   @Test
-  void givesASliceWhatWasRecordedInItsSeconds() {
+  void assignsValuesToSliceBySecond() {
     cell.record(0, 20, 10, 1);
     cell.record(1, 40, 30, 2);
 
@@ -35,7 +35,7 @@ class SeriesRecorderTest {
   }
 
   @Test
-  void putsWhatComesLateIntoTheNextSlice() {
+  void movesLateValuesToNextSlice() {
     cell.record(3, 0, 30, 0);
     cell.record(1, 0, 10, 0);
 
@@ -45,7 +45,7 @@ class SeriesRecorderTest {
   }
 
   @Test
-  void keepsWhatWasRecordedInTheSecondUnderWay() {
+  void holdsBackCurrentSecond() {
     cell.record(2, 0, 10, 0);
 
     assertThat(cell.cut(2).count()).isZero();
@@ -53,7 +53,7 @@ class SeriesRecorderTest {
   }
 
   @Test
-  void holdsNoResponseOfSteps() {
+  void recordsNoResponseTimeForSteps() {
     SeriesRecorder step = new SeriesRecorder(Slices.key("a", "step", Outcome.SUCCEEDED));
     step.record(0, 99, 10, 0);
 
@@ -61,7 +61,7 @@ class SeriesRecorderTest {
   }
 
   @Test
-  void losesNothingThatManyThreadsRecord() throws Exception {
+  void losesNoValuesUnderConcurrency() throws Exception {
     int writers = 4;
     int each = 50_000;
     AtomicInteger second = new AtomicInteger();

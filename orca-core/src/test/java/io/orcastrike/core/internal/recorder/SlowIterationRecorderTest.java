@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class SlowIterationRecorderTest {
 
   @Test
-  void admitsOnlyWhatIsAmongTheSlowest() {
+  void keepsOnlySlowestIterations() {
     SlowIterationRecorder log = new SlowIterationRecorder();
     assertThat(log.admits(0)).isTrue();
     for (int i = 1; i <= SlowIteration.MAX_OF_A_SCENARIO; i++) {
@@ -30,7 +30,7 @@ class SlowIterationRecorderTest {
   }
 
   @Test
-  void tellsOfEachOnce() {
+  void reportsEachIterationOnce() {
     SlowIterationRecorder log = new SlowIterationRecorder();
     log.add(slow(1, 10));
 
@@ -41,7 +41,7 @@ class SlowIterationRecorderTest {
   }
 
   @Test
-  void whatDronesSendHoldsTheSlowestOfAll() {
+  void preservesOverallSlowestAcrossDrones() {
     SplittableRandom random = new SplittableRandom(5);
     for (int round = 0; round < 200; round++) {
       List<SlowIteration> all = new ArrayList<>();
@@ -74,7 +74,7 @@ class SlowIterationRecorderTest {
   }
 
   @Test
-  void theSumIsBoundWhateverScenariosThereAre() {
+  void boundsMergedSizeForAnyNumberOfScenarios() {
     SlowIterationAggregator sums = new SlowIterationAggregator();
     SlowIteration some = slow(1, 1);
     List<SlowIteration> many = new ArrayList<>();

@@ -18,7 +18,7 @@ class StepRecorderTest {
   }
 
   @Test
-  void tellsStepsInTheOrderInWhichTheyBegan() {
+  void listsStepsInStartOrder() {
     StepRecorder.Mark outer = trail.begin("outer", 10 * MILLI);
     StepRecorder.Mark inner = trail.begin("inner", 12 * MILLI);
     trail.end(inner, Outcome.FAILED, 15 * MILLI);
@@ -34,7 +34,7 @@ class StepRecorderTest {
   }
 
   @Test
-  void keepsATraceWithTheStepThatIsOpen() {
+  void attachesTraceToOpenStep() {
     trail.trace("of all");
     StepRecorder.Mark outer = trail.begin("outer", 0);
     trail.trace("taken back");
@@ -53,7 +53,7 @@ class StepRecorderTest {
   }
 
   @Test
-  void tellsOfTheStepInWhichTheIterationWasCut() {
+  void reportsInterruptedStep() {
     trail.end(trail.begin("done", 6 * MILLI), Outcome.SUCCEEDED, 7 * MILLI);
     trail.begin("hangs", 8 * MILLI);
     trail.trace("abc");
@@ -81,7 +81,7 @@ class StepRecorderTest {
   }
 
   @Test
-  void keepsWhatOtherThreadsDoWithoutLosingAny() throws Exception {
+  void recordsStepsFromOtherThreads() throws Exception {
     List<Thread> others =
         IntStream.range(0, 8)
             .mapToObj(
@@ -109,7 +109,7 @@ class StepRecorderTest {
   }
 
   @Test
-  void clipsTexts() {
+  void truncatesLongTexts() {
     trail.trace("x".repeat(5_000));
     trail.end(trail.begin("y".repeat(5_000), 0), Outcome.SUCCEEDED, 1);
 

@@ -30,7 +30,7 @@ class DefaultThresholdsTest {
   }
 
   @Test
-  void applyUnlessThePlanHasItsOwn() {
+  void appliesUnlessOverriddenByPlan() {
     assertThat(defaults(Slices.plan()))
         .containsExactly(
             "errorRate(a) < 5%",
@@ -49,7 +49,7 @@ class DefaultThresholdsTest {
   }
 
   @Test
-  void letNoScenarioOrWorkloadHideBehindAnOverallThreshold() {
+  void checksEachScenarioAndWorkloadDespiteOverallThreshold() {
     assertThat(defaults(Slices.plan(Metric.errorRate().below(0.01))))
         .startsWith("errorRate(a) < 30%", "errorRate(b) < 30%", "errorRate(c) < 30%");
     assertThat(defaults(Slices.plan(Metric.errorRate().below(0.8))))
@@ -59,7 +59,7 @@ class DefaultThresholdsTest {
   }
 
   @Test
-  void limitDropsOfUsersOnlyWithPacing() {
+  void limitsUserDropsOnlyWithPacing() {
     assertThat(defaults(ScriptedRun.plan(USERS, Metric.errorRate().below(0.01))))
         .containsExactly("failedTime(load) < 20%", "slowdown < 2");
     assertThat(defaults(ScriptedRun.plan(USERS.pacing(ofSeconds(1)))))
@@ -67,7 +67,7 @@ class DefaultThresholdsTest {
   }
 
   @Test
-  void failAStarvedSmallWorkload() {
+  void failsStarvedSmallWorkload() {
     RunReport report =
         ScriptedRun.of()
             .second(
@@ -90,7 +90,7 @@ class DefaultThresholdsTest {
   }
 
   @Test
-  void failAFewTimeoutsThatTakeMuchOfTheUsersTime() {
+  void failsFewTimeoutsThatConsumeMuchUserTime() {
     assertThat(timeouts(3).verdict()).isEqualTo(Verdict.PASSED);
     assertThat(timeouts(5).report().reasons())
         .containsExactly("threshold failedTime(load) < 20% by default was broken: 25%");
@@ -105,7 +105,7 @@ class DefaultThresholdsTest {
   }
 
   @Test
-  void failAStepThatNeverSucceededFromThreeFailuresOn() {
+  void failsAlwaysFailingStepAfterThreeFailures() {
     assertThat(payments(0, 2).verdict()).isEqualTo(Verdict.PASSED);
     assertThat(payments(0, 3).verdict()).isEqualTo(Verdict.FAILED);
     assertThat(payments(1, 99).report().reasons())
@@ -115,7 +115,7 @@ class DefaultThresholdsTest {
   }
 
   @Test
-  void onlyWarnOfAStepThatFailsMoreOftenThanNot() {
+  void onlyWarnsAboutMostlyFailingStep() {
     assertThat(payments(5, 5).report().warnings()).isEmpty();
     assertThat(payments(4, 6).verdict()).isEqualTo(Verdict.PASSED);
     assertThat(payments(4, 6).report().warnings())
@@ -128,7 +128,7 @@ class DefaultThresholdsTest {
   }
 
   @Test
-  void failACheckThatNeverPassedFromThreeFailuresOn() {
+  void failsAlwaysFailingCheckAfterThreeFailures() {
     assertThat(checks(2).verdict()).isEqualTo(Verdict.PASSED);
     assertThat(checks(3).report().reasons())
         .containsExactly(
@@ -137,7 +137,7 @@ class DefaultThresholdsTest {
   }
 
   @Test
-  void giveWayToThresholdsThatAllowEveryFailure() {
+  void yieldsToThresholdsThatAllowAllFailures() {
     assertThat(
             List.of(
                 payments(0, 50, Metric.errorRate("a").step("pay").atMost(1)),
@@ -158,7 +158,7 @@ class DefaultThresholdsTest {
   }
 
   @Test
-  void failATargetThatFellBehindAndGiveTheRateItServed() {
+  void failsSaturatedTargetAndReportsServedRate() {
     ScriptedRun run = slowingDown(ScriptedRun.plan(ARRIVALS));
 
     assertThat(run.verdict()).isEqualTo(Verdict.FAILED);
@@ -171,7 +171,7 @@ class DefaultThresholdsTest {
   }
 
   @Test
-  void passCallsThatAreAlwaysSlow() {
+  void passesConsistentlySlowCalls() {
     ScriptedRun run = ScriptedRun.of(ARRIVALS).idle(3).seconds(60, s -> s.iterations(10, 0, 3_000));
 
     assertThat(run.verdict()).isEqualTo(Verdict.PASSED);
@@ -180,7 +180,7 @@ class DefaultThresholdsTest {
   }
 
   @Test
-  void allowASlowdownIfThePlanLimitsTheTimeItself() {
+  void allowsSlowdownIfPlanLimitsLatency() {
     for (Threshold own :
         List.of(
             Metric.p95("a").below(ofSeconds(5)),
@@ -192,7 +192,7 @@ class DefaultThresholdsTest {
   }
 
   @Test
-  void failASlowdownThatThePlansThresholdsCouldMiss() {
+  void failsSlowdownThatPlanThresholdsCouldMiss() {
     for (Threshold own :
         List.of(
             Metric.p95("b").below(ofSeconds(5)),

@@ -130,7 +130,7 @@ class MetricValuesTest {
   }
 
   @Test
-  void leavesWarmUpAndGracePeriodOutOfEveryRate() {
+  void excludesWarmUpAndGracePeriodFromRates() {
     SeriesKey warm = new SeriesKey("load", "a", "", Outcome.SUCCEEDED, true);
     LoadProfile profile =
         LoadProfile.arrivalRate(perSecond(10)).hold(ofSeconds(18)).warmUp(ofSeconds(8));
@@ -147,7 +147,7 @@ class MetricValuesTest {
   }
 
   @Test
-  void doesNotBlameTheTargetForDropsOfTheGenerator() {
+  void doesNotBlameTargetForGeneratorDrops() {
     content = s -> s.load("load", 100, 85, 10, 5);
 
     assertThat(value(Metric.dropped().below(0.05))).isEqualTo(0.15);
@@ -217,7 +217,7 @@ class MetricValuesTest {
 
   @ParameterizedTest
   @CsvSource({"50, 2", "90, 10", "95, 20", "99, 100", "99.9, 1000"})
-  void notesWhenAPercentileIsJustTheSlowestValue(double percent, long enough) {
+  void notesWhenPercentileEqualsMaximum(double percent, long enough) {
     Threshold threshold = Metric.percentile(percent).below(BOUND);
     content = s -> s.succeeded(enough, 1);
     assertThat(run(threshold).result().explanation()).isEmpty();

@@ -68,7 +68,7 @@ class RunResultsTest {
   }
 
   @Test
-  void givesTheSameReportWhateverTheOrderOfTheDrones() {
+  void producesSameReportForAnyDroneOrder() {
     for (int seed = 0; seed < RandomCases.times(5); seed++) {
       int team = 1 + seed % 5;
       List<Integer> turns = new ArrayList<>();

@@ -127,7 +127,7 @@ class ThresholdsTest {
   }
 
   @Test
-  void skipsWindowsThatReachIntoTheWarmUp() {
+  void skipsWindowsOverlappingWarmUp() {
     ScriptedRun run = new ScriptedRun(Slices.plan(ofSeconds(5), WINDOWED), 1);
 
     assertThat(run.seconds(7, SLOW).result().firstBreach()).isEmpty();
@@ -154,7 +154,7 @@ class ThresholdsTest {
   }
 
   @Test
-  void failsATrickleOfErrorsTooThinForAnyWindow() {
+  void failsErrorsTooSparseForAnyWindow() {
     ScriptedRun run = ScriptedRun.of(ERRORS.over(ofSeconds(5)));
     for (int i = 0; i < 20; i++) {
       run.seconds(3, s -> s.iterations(1, 0, 1)).seconds(2, s -> s.iterations(0, 1, 1));
@@ -165,7 +165,7 @@ class ThresholdsTest {
   }
 
   @Test
-  void treatsAStandstillAsLowThroughputButNotTheEndOfTheLoad() {
+  void treatsStallButNotEndOfLoadAsLowThroughput() {
     Threshold minimum = Metric.throughput().above(perSecond(50)).over(ofSeconds(2));
     ScriptedRun standing =
         ScriptedRun.of(minimum).seconds(6, GOOD).seconds(4, s -> s.load(100, 100, 0));
@@ -190,7 +190,7 @@ class ThresholdsTest {
   }
 
   @Test
-  void neverAbortsForWhatTheGeneratorMayHaveCaused() {
+  void neverAbortsForPossibleGeneratorLag() {
     ScriptedRun run =
         ScriptedRun.of(WINDOWED.abort())
             .seconds(3, s -> s.succeeded(100, 150).late(60))
@@ -237,7 +237,7 @@ class ThresholdsTest {
   }
 
   @Test
-  void leavesOutAsManyBadSecondsAsHoldingForAllows() {
+  void excludesBadSecondsUpToHoldingFor() {
     Threshold threshold = P95.holdingFor(ofSeconds(3));
     ScriptedRun run = ScriptedRun.of(threshold).seconds(16, GOOD).seconds(3, SLOW);
 

@@ -35,7 +35,7 @@ class UnfinishedIterationsTest {
   }
 
   @Test
-  void failsThoseStuckInOneStepForTheWholeGracePeriod() {
+  void failsIterationsStuckInOneStepForWholeGracePeriod() {
     ScriptedRun run = afterSuccessesOf(4_000).second(s -> s.unfinished("pay", 25, 6_000));
 
     assertCounts(run, 25, 0);
@@ -47,7 +47,7 @@ class UnfinishedIterationsTest {
   }
 
   @Test
-  void failsThoseThreeTimesOlderThanTheSlowestSuccess() {
+  void failsIterationsThreeTimesOlderThanSlowestSuccess() {
     ScriptedRun run =
         afterSuccessesOf(2_000).second(s -> s.unfinished("", 2, 6_100).unfinished("", 3, 5_900));
 
@@ -59,7 +59,7 @@ class UnfinishedIterationsTest {
   }
 
   @Test
-  void failsThoseFromTheFirstHalfOfTheLoadIfNoneSucceeded() {
+  void failsIterationsFromFirstHalfIfNoneSucceeded() {
     assertCounts(
         ScriptedRun.of(LOAD)
             .idle(14)

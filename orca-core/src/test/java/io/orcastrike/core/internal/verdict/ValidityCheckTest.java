@@ -96,7 +96,7 @@ class ValidityCheckTest {
   }
 
   @Test
-  void toleratesDropsAtTheLimitAndTwoOfTheDrones() {
+  void toleratesDropsAtLimitAndTwoGeneratorDrops() {
     drone(Slices.second(0).load("load", 1_000, 200, 800, 0));
     drone(Slices.second(0).load("load", 40, 38, 0, 2));
 
@@ -104,7 +104,7 @@ class ValidityCheckTest {
   }
 
   @Test
-  void reportsAShortageWithItsRemedy() {
+  void reportsShortageWithSuggestedFix() {
     drone(Slices.second(0).load(100, 100, 0).lacking(Map.of(Shortage.FILES, 30L)));
 
     assertThat(reasons())
@@ -112,7 +112,7 @@ class ValidityCheckTest {
   }
 
   @Test
-  void blamesADroneForANameOnlyIfAnotherKnowsIt() {
+  void blamesDroneForDnsFailureOnlyIfAnotherResolvesHost() {
     drone(Slices.second(0).load(100, 100, 0).lacking(Map.of(Shortage.NAME, 100L)));
     assertThat(reasons()).isEmpty();
     assertThat(ValidityCheck.unresolved(received())).isZero();
@@ -149,7 +149,7 @@ class ValidityCheckTest {
   }
 
   @Test
-  void warnsOfABusyMachineWithoutBlamingTheRun() {
+  void warnsAboutBusyMachineWithoutInvalidatingRun() {
     drone(
         Slices.second(0)
             .succeeded(1_000, 5)

@@ -76,7 +76,7 @@ class VerdictRulesTest {
   }
 
   @Test
-  void whatEndedTheRunComesFirst() {
+  void givesPrecedenceToStopReason() {
     everythingIsWrong();
     for (Verdict verdict :
         List.of(
@@ -91,7 +91,7 @@ class VerdictRulesTest {
   }
 
   @Test
-  void notCompletedComesBeforeInvalid() {
+  void ranksNotCompletedAboveInvalid() {
     everythingIsWrong();
     assertThat(judgement().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(judgement().reasons())
@@ -100,21 +100,21 @@ class VerdictRulesTest {
   }
 
   @Test
-  void notCompletedComesBeforeAnAbortByAThreshold() {
+  void ranksNotCompletedAboveThresholdAbort() {
     everythingIsWrong();
     ends(Verdict.FAILED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
   }
 
   @Test
-  void missingDataIsNotCompleted() {
+  void reportsNotCompletedForMissingData() {
     complete = false;
     assertThat(judgement().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(judgement().reasons()).containsExactly("data of a drone is missing");
   }
 
   @Test
-  void countsThatDoNotBalanceAreNotCompleted() {
+  void reportsNotCompletedForUnbalancedCounts() {
     totals =
         TotalsBuilder.builder()
             .planned(10)
@@ -129,7 +129,7 @@ class VerdictRulesTest {
   }
 
   @Test
-  void whatIsUndeliveredAlthoughNobodyWasLostIsNotCompleted() {
+  void reportsNotCompletedForUndeliveredIterationsWithoutLostDrone() {
     totals =
         TotalsBuilder.builder()
             .planned(10)
@@ -144,7 +144,7 @@ class VerdictRulesTest {
   }
 
   @Test
-  void invalidComesBeforeFailed() {
+  void ranksInvalidAboveFailed() {
     invalid = List.of("north was late");
     thresholds(State.FAILED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
@@ -155,7 +155,7 @@ class VerdictRulesTest {
 
   /** A deviation from measuring.md: missing samples do not excuse what failed for certain. */
   @Test
-  void failedComesBeforeInconclusive() {
+  void ranksFailedAboveInconclusive() {
     thresholds(State.INCONCLUSIVE, State.FAILED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
     thresholds(State.INCONCLUSIVE, State.NO_DATA);
@@ -163,7 +163,7 @@ class VerdictRulesTest {
   }
 
   @Test
-  void inconclusiveComesBeforePassed() {
+  void ranksInconclusiveAbovePassed() {
     thresholds(State.PASSED, State.INCONCLUSIVE);
     assertThat(judgement().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(judgement().reasons())
@@ -171,7 +171,7 @@ class VerdictRulesTest {
   }
 
   @Test
-  void anUndecidedThresholdIsInvalidAndSaysWhatToDo() {
+  void reportsInvalidWithAdviceForUndecidedThreshold() {
     thresholds(State.UNDECIDED, State.PASSED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
     assertThat(judgement().reasons())
@@ -183,7 +183,7 @@ class VerdictRulesTest {
   }
 
   @Test
-  void noFaultOfTheDronesExcusesATargetThatFailsMostOfTheTime() {
+  void failsMostlyFailingTargetDespiteDroneProblems() {
     invalid = List.of("north was late");
     mostFailed = true;
     assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
@@ -192,7 +192,7 @@ class VerdictRulesTest {
   }
 
   @Test
-  void nothingMeasuredIsNeverAPass() {
+  void neverPassesWithoutMeasurements() {
     measured = 0;
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
     assertThat(judgement().reasons())
@@ -200,14 +200,14 @@ class VerdictRulesTest {
   }
 
   @Test
-  void noDataIsNeverAPass() {
+  void neverPassesThresholdWithoutData() {
     thresholds(State.NO_DATA);
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
     assertThat(judgement().reasons()).containsExactly("threshold p95 < 5 ms had no data: because");
   }
 
   @Test
-  void anAbortByAThresholdFailsThoughItsWindowIsForgotten() {
+  void failsAfterThresholdAbortEvenIfWindowWasDiscarded() {
     ends(Verdict.FAILED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
   }

@@ -78,8 +78,7 @@ class WarningsTest {
   }
 
   @Test
-  void warnsBesideTheVerdictOfALongStall() {
-    RunReport report = stall(100, 6, 0);
+void warnsAboutLongStall() { RunReport report = stall(100, 6, 0);
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(report.reasons())
@@ -95,7 +94,7 @@ class WarningsTest {
   }
 
   @Test
-  void reportsNoStallThatIsShortOrUsualOrTheGenerators() {
+  void ignoresShortTypicalOrGeneratorStalls() {
     assertThat(stall(100, 4, 0).warnings()).isEmpty();
     assertThat(stall(3_000, 20, 0).warnings()).isEmpty();
     assertThat(stall(100, 20, 5_000).warnings()).isEmpty();

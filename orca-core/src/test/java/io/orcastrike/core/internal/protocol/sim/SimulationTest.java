@@ -18,7 +18,7 @@ class SimulationTest {
   private static final int MAX_SEEDS = 500;
 
   @Test
-  void everyInvariantHoldsWhateverGoesWrong() {
+  void preservesInvariantsUnderFaults() {
     Tally counts = Simulation.run(0, SEEDS);
     // Enough must have happened, or nothing was tried.
     assertThat(counts.went).isGreaterThan(SEEDS / 2);
@@ -49,7 +49,7 @@ class SimulationTest {
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   @Tag("long")
-  void findsEachPlantedMistake(Mistake mistake) {
+  void detectsEveryInjectedBug(Mistake mistake) {
     assertThatThrownBy(() -> Simulation.run(mistake.from(), MAX_SEEDS, mistake))
         .hasCauseInstanceOf(Violation.class)
         .hasMessageStartingWith("seed ");

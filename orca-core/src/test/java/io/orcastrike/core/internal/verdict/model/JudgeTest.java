@@ -24,7 +24,7 @@ class JudgeTest {
   @Tag("machine")
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  void findsAPlantedMistake(Mistake mistake) {
+  void detectsInjectedBug(Mistake mistake) {
     LongStream seeds =
         LongStream.range(0, 1_000).filter(seed -> ModelRun.familyOf(seed) == mistake.showsIn);
 
@@ -40,7 +40,7 @@ class JudgeTest {
         "p95 NaN ms",
         "lag p99 0 ms  cpu max 3%  -> load made, partly late"
       })
-  void findsImpossibleOutput(String text) {
+  void detectsImpossibleOutput(String text) {
     assertThat(Judge.checkText(text)).isPresent();
   }
 }
