@@ -39,7 +39,7 @@ class AccessTest {
       page.run(page.block("sh", 1));
       Service drone = page.start(page.block("sh service", 1), "waiting for runs");
       assertThat(page.run(page.block("sh", 2))).contains("PASSED  shop");
-      assertThat(drone.log()).contains("made its load").doesNotContain("WARN");
+      assertThat(drone.log()).contains("finished generating load").doesNotContain("WARN");
 
       assertStrangersAreRefused(page, on);
       String users = Files.readString(folder.resolve("access/users.acl"));

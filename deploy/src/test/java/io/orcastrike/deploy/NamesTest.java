@@ -38,7 +38,7 @@ class NamesTest {
           "Ready to accept connections");
       Service drone = page.start(page.block("sh service", 0), "waiting for runs");
       assertThat(page.run(page.block("sh", 0))).contains("PASSED  shop");
-      assertThat(drone.log()).contains("made its load");
+      assertThat(drone.log()).contains("finished generating load");
       assertThat(page.count("sh") + page.count("sh service")).as("all were run").isEqualTo(2);
     }
   }

@@ -74,7 +74,7 @@ public record ArrivalRate(
    */
   public ArrivalRate steps(int count, Rate increment, Duration each) {
     if (count < 1) {
-      throw new IllegalArgumentException("steps must be >= 1, were " + count);
+      throw new IllegalArgumentException("steps must be >= 1, was " + count);
     }
     Stage[] steps = new Stage[2 * count];
     for (int i = 0; i < count; i++) {

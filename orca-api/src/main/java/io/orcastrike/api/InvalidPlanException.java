@@ -11,7 +11,7 @@ public final class InvalidPlanException extends IllegalArgumentException {
         "plan \"%s\" has %s:\n  - %s"
             .formatted(
                 plan,
-                mistakes.size() == 1 ? "1 mistake" : mistakes.size() + " mistakes",
+                mistakes.size() == 1 ? "1 error" : mistakes.size() + " errors",
                 String.join("\n  - ", mistakes)));
     this.mistakes = List.copyOf(mistakes);
   }

@@ -20,8 +20,8 @@ record Mistakes(List<String> found, String place) {
     return at("%s \"%s\"".formatted(what, name));
   }
 
-  void rule(boolean kept, String mistake) {
-    if (!kept) {
+  void rule(boolean condition, String mistake) {
+    if (!condition) {
       add(mistake);
     }
   }
@@ -31,10 +31,10 @@ record Mistakes(List<String> found, String place) {
   }
 
   void checkName(String what, String name) {
-    rule(!name.isBlank(), "name of a %s must not be blank, was \"%s\"".formatted(what, name));
+    rule(!name.isBlank(), "%s name must not be blank, was \"%s\"".formatted(what, name));
     rule(
         name.length() <= MAX_NAME_LENGTH,
-        "name of a %s must have at most %s characters, had %s"
+        "%s name must be at most %s characters long, was %s"
             .formatted(what, MAX_NAME_LENGTH, name.length()));
   }
 

@@ -48,7 +48,7 @@ public final class Parameters {
         .orElseThrow(
             () ->
                 new ParameterException(
-                    "parameter \"%s\" has no default and must be given, as in --param %s=..."
+                    "parameter \"%s\" is required; set it with --param %s=..."
                         .formatted(name, name)));
   }
 
@@ -72,7 +72,7 @@ public final class Parameters {
    * @throws ParameterException if it is not an integer
    */
   public int integer(String name, int otherwise) {
-    String type = "a whole number such as 200, at most " + Integer.MAX_VALUE;
+    String type = "an integer no greater than " + Integer.MAX_VALUE;
     return parsed(name, otherwise, type, Integer::valueOf);
   }
 
@@ -82,7 +82,7 @@ public final class Parameters {
    * @throws ParameterException if it is not a duration
    */
   public Duration duration(String name, Duration otherwise) {
-    String type = "a time such as 250ms, 2s, 1.5m, 1h or PT2S";
+    String type = "a duration such as 250ms, 2s, 1.5m, 1h or PT2S";
     return parsed(name, otherwise, type, ValueFormat::parse);
   }
 
@@ -113,8 +113,7 @@ public final class Parameters {
                 .orElseThrow(
                     () ->
                         new ParameterException(
-                            "secret \"%s\" is not set, or empty, where the test runs"
-                                .formatted(key))));
+                            "secret \"%s\" is missing or empty".formatted(key))));
   }
 
   /** Returns every value given, sorted by name; secrets are not among them. */

@@ -67,7 +67,7 @@ public final class Plan {
     private final List<Target> targets = new ArrayList<>();
     private final List<Workload> workloads = new ArrayList<>();
     private final List<Threshold> thresholds = new ArrayList<>();
-    private final List<String> mistaken = new ArrayList<>();
+    private final List<String> orderErrors = new ArrayList<>();
 
     private Builder(String name) {
       this.name = name;
@@ -83,7 +83,7 @@ public final class Plan {
       try {
         targets.add(Target.of(target));
       } catch (IllegalArgumentException e) {
-        mistaken.add(String.valueOf(e.getMessage()));
+        orderErrors.add(String.valueOf(e.getMessage()));
       }
       return this;
     }
@@ -102,7 +102,7 @@ public final class Plan {
     /** Adds a scenario to the most recently added workload. */
     public Builder scenario(String name, int weight, Scenario.Body body) {
       if (workloads.isEmpty()) {
-        mistaken.add("a scenario must follow its load(...), was \"%s\"".formatted(name));
+        orderErrors.add("scenario \"%s\" has no workload; call load(...) first".formatted(name));
         return this;
       }
       List<Scenario> mix = new ArrayList<>(lastWorkload().scenarios());
@@ -113,7 +113,7 @@ public final class Plan {
     /** Adds a feeder to the most recently added scenario. */
     public Builder feed(Feeder<?> feeder) {
       if (workloads.isEmpty() || lastWorkload().scenarios().isEmpty()) {
-        mistaken.add("feed(...) must follow its scenario(...), was " + feeder);
+        orderErrors.add("call scenario(...) before feed(...) for " + feeder);
         return this;
       }
       List<Scenario> mix = new ArrayList<>(lastWorkload().scenarios());
@@ -137,7 +137,7 @@ public final class Plan {
      */
     public Plan build() {
       Plan plan = new Plan(name, targets, workloads, thresholds);
-      List<String> mistakes = new ArrayList<>(mistaken);
+      List<String> mistakes = new ArrayList<>(orderErrors);
       PlanRules.check(plan, new Mistakes(mistakes, ""));
       if (!mistakes.isEmpty()) {
         throw new InvalidPlanException(name, mistakes);

@@ -22,18 +22,17 @@ final class PlanRules {
     mistakes.checkName("plan", plan.name());
     Set<Target> targets = new HashSet<>();
     for (Target target : plan.targets()) {
-      mistakes.rule(targets.add(target), "targets must differ, %s appears twice".formatted(target));
+      mistakes.rule(targets.add(target), "duplicate target: %s".formatted(target));
     }
-    mistakes.rule(!plan.workloads().isEmpty(), "a plan must have at least one load(...), had none");
+    mistakes.rule(!plan.workloads().isEmpty(), "the plan has no workloads; add one with load(...)");
     Set<String> names = new HashSet<>();
     Map<Feeder<?>, String> owners = new HashMap<>();
     int number = 0;
     for (Workload workload : plan.workloads()) {
       String name = workload.name();
-      mistakes.at("load " + ++number).checkName("load", name);
-      mistakes.rule(
-          names.add(name), "names of loads must differ, \"%s\" appears twice".formatted(name));
-      Mistakes ofLoad = mistakes.at("load", name);
+      mistakes.at("workload " + ++number).checkName("workload", name);
+      mistakes.rule(names.add(name), "duplicate workload name \"%s\"".formatted(name));
+      Mistakes ofLoad = mistakes.at("workload", name);
       PlanRules.check(workload.profile(), ofLoad);
       checkMix(workload, ofLoad);
       for (Scenario scenario : workload.scenarios()) {
@@ -47,32 +46,30 @@ final class PlanRules {
 
   private static void checkMix(Workload workload, Mistakes mistakes) {
     mistakes.rule(
-        !workload.scenarios().isEmpty(), "a load must have at least one scenario(...), had none");
+        !workload.scenarios().isEmpty(),
+        "the workload has no scenarios; add one with scenario(...)");
     Set<String> names = new HashSet<>();
     long sum = 0;
     for (Scenario scenario : workload.scenarios()) {
       String name = scenario.name();
       mistakes.checkName("scenario", name);
-      mistakes.rule(
-          names.add(name), "names of scenarios must differ, \"%s\" appears twice".formatted(name));
+      mistakes.rule(names.add(name), "duplicate scenario name \"%s\"".formatted(name));
       int weight = scenario.weight();
       mistakes.at("scenario", name).rule(weight >= 1, "weight must be >= 1, was " + weight);
       sum += Math.max(0, weight);
     }
     mistakes.rule(
-        sum <= MAX_WEIGHT, "weights must sum to at most %s, were %s".formatted(MAX_WEIGHT, sum));
+        sum <= MAX_WEIGHT, "total weight must be at most %s, was %s".formatted(MAX_WEIGHT, sum));
   }
 
   private static void checkFeeders(
       Scenario scenario, String load, Map<Feeder<?>, String> owners, Mistakes mistakes) {
     Set<Feeder<?>> declared = new HashSet<>();
     for (Feeder<?> feeder : scenario.feeders()) {
-      mistakes.rule(
-          declared.add(feeder),
-          "a scenario must declare a feeder once, %s appears twice".formatted(feeder));
+      mistakes.rule(declared.add(feeder), "%s is declared twice".formatted(feeder));
       mistakes.rule(
           !(feeder.source() instanceof Feeder.Source.Rows<?> made && made.rows().isEmpty()),
-          "a feeder must have at least one row, %s had none".formatted(feeder));
+          "%s has no rows".formatted(feeder));
       String once =
           switch (feeder.order()) {
             case ONCE -> "once()";
@@ -81,12 +78,12 @@ final class PlanRules {
           };
       mistakes.rule(
           once.isEmpty() || !feeder.isSameOnEveryDrone(),
-          "a feeder must not be both %s and sameOnEveryDrone(): a row would be given out by every drone, %s is"
-              .formatted(once, feeder));
+          "%s cannot combine %s with sameOnEveryDrone(): every drone would use the same rows"
+              .formatted(feeder, once));
       String owner = owners.putIfAbsent(feeder, load);
       mistakes.rule(
           owner == null || owner.equals(load),
-          "a feeder must belong to one load, so that rows never collide; %s is used in \"%s\" too"
+          "%s is already used by workload \"%s\"; workloads cannot share a feeder"
               .formatted(feeder, owner));
     }
   }
@@ -104,7 +101,7 @@ final class PlanRules {
     Duration duration = profile.duration();
     mistakes.rule(
         !duration.isPositive() || bounds.warmUp().compareTo(duration) < 0,
-        "warmUp must be shorter than the load of %s, was %s"
+        "warmUp must be shorter than the workload (%s), was %s"
             .formatted(ValueFormat.text(duration), ValueFormat.text(bounds.warmUp())));
   }
 
@@ -136,7 +133,7 @@ final class PlanRules {
   private static void checkMaxDuration(Duration maximum, Mistakes mistakes) {
     mistakes.rule(
         maximum.isPositive() && maximum.compareTo(MAX_DURATION) <= 0,
-        "maxDuration must be above 0 s and at most 30 days, was " + ValueFormat.text(maximum));
+        "maxDuration must be positive and at most 30 days, was " + ValueFormat.text(maximum));
   }
 
   /** The starting value and stages of a load profile. */
@@ -157,17 +154,15 @@ final class PlanRules {
       }
       mistakes.rule(
           start != 0 || stages.stream().anyMatch(stage -> stage.target() != 0),
-          what + " must be above 0 somewhere, was 0 throughout");
+          what + " is 0 in every stage");
       checkTotal(Stage.total(stages), mistakes);
     }
 
     private static void checkTotal(Duration total, Mistakes mistakes) {
-      mistakes.rule(
-          !total.isZero(),
-          "a load must last longer than 0 s, was 0 s; add rampTo(...) or hold(...)");
+      mistakes.rule(!total.isZero(), "the workload has no duration; add rampTo(...) or hold(...)");
       mistakes.rule(
           total.compareTo(MAX_DURATION) <= 0,
-          "a load must last at most 30 days, was " + ValueFormat.text(total));
+          "workload duration must be at most 30 days, was " + ValueFormat.text(total));
     }
   }
 }

@@ -25,7 +25,7 @@ public record Row(Map<String, String> fields) {
     String value = fields.get(field);
     if (value == null) {
       throw new IllegalArgumentException(
-          "a row has the fields %s, was asked for \"%s\"".formatted(fields.keySet(), field));
+          "unknown field \"%s\"; available fields: %s".formatted(field, fields.keySet()));
     }
     return value;
   }
@@ -41,7 +41,7 @@ public record Row(Map<String, String> fields) {
       return Long.parseLong(value.strip());
     } catch (NumberFormatException e) {
       throw new IllegalArgumentException(
-          "field \"%s\" must be a whole number, was \"%s\"".formatted(field, value), e);
+          "field \"%s\" is not an integer: \"%s\"".formatted(field, value), e);
     }
   }
 }

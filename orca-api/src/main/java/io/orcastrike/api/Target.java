@@ -32,11 +32,11 @@ public record Target(String host, int port) {
     host = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
     if (!host.contains(":") && !NAME.matcher(host).matches()) {
       throw new IllegalArgumentException(
-          "the host of a target must be a name or an address, was \"%s\"".formatted(host));
+          "target host must be a host name or IP address, was \"%s\"".formatted(host));
     }
     if (port < 1 || port > 65_535) {
       throw new IllegalArgumentException(
-          "the port of a target must be 1 to 65535, was %s (host %s)".formatted(port, host));
+          "target port must be between 1 and 65535, was %s (host %s)".formatted(port, host));
     }
   }
 
@@ -55,7 +55,7 @@ public record Target(String host, int port) {
       }
     }
     throw new IllegalArgumentException(
-        "a target must be a URL such as https://shop.example, or host:port, was \"%s\""
+        "target must be a URL such as https://shop.example, or host:port, was \"%s\""
             .formatted(text));
   }
 
@@ -73,7 +73,7 @@ public record Target(String host, int port) {
       return InetAddress.getByName(address).getHostAddress();
     } catch (UnknownHostException e) {
       throw new IllegalArgumentException(
-          "the host of a target must be a name or an address, was \"%s\"".formatted(address), e);
+          "target host must be a host name or IP address, was \"%s\"".formatted(address), e);
     }
   }
 

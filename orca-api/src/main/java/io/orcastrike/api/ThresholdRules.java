@@ -28,7 +28,7 @@ final class ThresholdRules {
       case Metric.Latency latency -> {
         checkStatistic(latency.statistic());
         checkSelector(latency.of());
-        checkNotNegative("a time");
+        checkNotNegative("a duration");
       }
       case Metric.ErrorRate errorRate -> {
         checkSelector(errorRate.of());
@@ -65,13 +65,13 @@ final class ThresholdRules {
             hasArrivals(slowdown.of()::covers)
                 || plan.workloads().stream().noneMatch(slowdown.of()::covers),
             "slowdown needs a scenario with an arrival rate; use a percentile for users");
-        checkBound(threshold.bound() > 1, "a factor to stay below must be > 1");
+        checkBound(threshold.bound() > 1, "slowdown limit must be > 1");
         checkWholeRun();
       }
     }
     double bound = threshold.bound();
-    mistakes.rule(Double.isFinite(bound), "a bound must be finite, was " + bound);
-    threshold.over().ifPresent(window -> checkTime("a window", window, 1));
+    mistakes.rule(Double.isFinite(bound), "limit must be finite, was " + bound);
+    threshold.over().ifPresent(window -> checkTime("window", window, 1));
     checkTime("holdingFor", threshold.holdingFor(), 0);
   }
 
@@ -83,9 +83,7 @@ final class ThresholdRules {
   private void checkWorkload(String name) {
     List<String> known = plan.workloads().stream().map(Workload::name).toList();
     mistakes.rule(
-        known.contains(name),
-        "a threshold must name a workload of the plan, one of %s, was \"%s\""
-            .formatted(known, name));
+        known.contains(name), "unknown workload \"%s\"; expected one of %s".formatted(name, known));
   }
 
   private void checkWholeRun() {
@@ -98,12 +96,12 @@ final class ThresholdRules {
   private void checkTime(String what, Duration time, int minSeconds) {
     mistakes.rule(
         time.toSeconds() >= minSeconds && time.toNanosPart() == 0,
-        "%s must be whole seconds >= %s s, was %s"
+        "%s must be a whole number of seconds >= %s s, was %s"
             .formatted(what, minSeconds, ValueFormat.text(time)));
     Duration run = plan.duration();
     mistakes.rule(
         time.compareTo(run) <= 0 || !run.isPositive(),
-        "%s must fit into the run of %s, was %s"
+        "%s must not be longer than the run (%s), was %s"
             .formatted(what, ValueFormat.text(run), ValueFormat.text(time)));
   }
 
@@ -111,31 +109,32 @@ final class ThresholdRules {
     if (statistic instanceof Statistic.Percentile(double percent)) {
       mistakes.rule(
           percent > 0 && percent <= 100,
-          "a percentile must be above 0 and at most 100, was " + ValueFormat.text(percent));
+          "percentile must be greater than 0 and at most 100, was " + ValueFormat.text(percent));
     }
   }
 
   private void checkShare() {
-    checkNotNegative("a share");
+    checkNotNegative("a ratio");
     switch (threshold.comparison()) {
-      case BELOW -> checkBound(threshold.bound() <= 1, "a share to stay below must be <= 1");
-      case ABOVE -> checkBound(threshold.bound() < 1, "a share to stay above must be < 1");
-      case AT_MOST, AT_LEAST -> checkBound(threshold.bound() <= 1, "a share must be <= 1");
+      case BELOW -> checkBound(threshold.bound() <= 1, "upper limit of a ratio must be <= 1");
+      case ABOVE -> checkBound(threshold.bound() < 1, "lower limit of a ratio must be < 1");
+      case AT_MOST, AT_LEAST -> checkBound(threshold.bound() <= 1, "limit of a ratio must be <= 1");
     }
   }
 
   /** Rejects a bound that a non-negative metric would always pass or always fail. */
   private void checkNotNegative(String what) {
     switch (threshold.comparison()) {
-      case BELOW -> checkBound(threshold.bound() > 0, what + " to stay below must be > 0");
-      case ABOVE -> checkBound(threshold.bound() >= 0, what + " to stay above must be >= 0");
-      case AT_MOST, AT_LEAST -> checkBound(threshold.bound() >= 0, what + " must be >= 0");
+      case BELOW -> checkBound(threshold.bound() > 0, "upper limit of " + what + " must be > 0");
+      case ABOVE -> checkBound(threshold.bound() >= 0, "lower limit of " + what + " must be >= 0");
+      case AT_MOST, AT_LEAST ->
+          checkBound(threshold.bound() >= 0, "limit of " + what + " must be >= 0");
     }
   }
 
-  private void checkBound(boolean kept, String rule) {
+  private void checkBound(boolean condition, String rule) {
     double bound = threshold.bound();
-    mistakes.rule(kept || !Double.isFinite(bound), rule + ", was " + ValueFormat.text(bound));
+    mistakes.rule(condition || !Double.isFinite(bound), rule + ", was " + ValueFormat.text(bound));
   }
 
   private void checkSelector(Selector selector) {
@@ -147,8 +146,7 @@ final class ThresholdRules {
     String scenario = selector.scenario().orElse("");
     mistakes.rule(
         selector.scenario().isEmpty() || known.contains(scenario),
-        "a threshold must name a scenario of the plan, one of %s, was \"%s\""
-            .formatted(known, scenario));
+        "unknown scenario \"%s\"; expected one of %s".formatted(scenario, known));
     selector.step().ifPresent(step -> mistakes.checkName("step", step));
   }
 }

@@ -26,25 +26,25 @@ class ArrivalRateTest {
   }
 
   @Test
-  void holdsTheRateItStartsWith() {
+  void holdsInitialRate() {
     assertThat(arrivalRate(perSecond(5)).hold(MINUTE).stages()).containsExactly(stage(5, MINUTE));
   }
 
   @Test
-  void holdsTheRateThatTheRampReached() {
+  void holdsRateAfterRamp() {
     assertThat(
             arrivalRate(perSecond(0)).rampTo(perMinute(120), ofSeconds(10)).hold(MINUTE).stages())
         .containsExactly(stage(2, ofSeconds(10)), stage(2, MINUTE));
   }
 
   @Test
-  void jumpsUpAndBackInASpike() {
+  void returnsToPreviousRateAfterSpike() {
     assertThat(arrivalRate(perSecond(5)).spike(perSecond(50), MINUTE).hold(MINUTE).stages())
         .containsExactly(stage(50, ZERO), stage(50, MINUTE), stage(5, ZERO), stage(5, MINUTE));
   }
 
   @Test
-  void jumpsAndHoldsAtEachStep() {
+  void holdsRateAtEachStep() {
     assertThat(arrivalRate(perSecond(10)).steps(2, perSecond(5), MINUTE).stages())
         .containsExactly(stage(15, ZERO), stage(15, MINUTE), stage(20, ZERO), stage(20, MINUTE));
     assertThat(arrivalRate(perSecond(10)).steps(1, perSecond(5), MINUTE).stages())
@@ -62,14 +62,14 @@ class ArrivalRateTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, -1})
-  void refusesFewerThanOneStep(int count) {
+  void rejectsFewerThanOneStep(int count) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> arrivalRate(perSecond(1)).steps(count, perSecond(1), MINUTE))
-        .withMessage("steps must be >= 1, were " + count);
+        .withMessage("steps must be >= 1, was " + count);
   }
 
   @Test
-  void lastsAsLongAsItsStagesButNoLongerThanItsMaximum() {
+  void capsDurationAtMaxDuration() {
     ArrivalRate profile = arrivalRate(perSecond(1)).hold(MINUTE).spike(perSecond(2), MINUTE);
 
     assertThat(profile.duration()).isEqualTo(ofMinutes(2));
@@ -78,7 +78,7 @@ class ArrivalRateTest {
   }
 
   @Test
-  void isEvenUnlimitedAndDroppingByDefault() {
+  void defaultsToEvenSpacingNoLimitAndDropping() {
     assertThat(arrivalRate(perSecond(1)).hold(MINUTE))
         .isEqualTo(
             new ArrivalRate(
@@ -91,7 +91,7 @@ class ArrivalRateTest {
   }
 
   @Test
-  void keepsEverySettingWhateverTheOrder() {
+  void keepsSettingsInAnyCallOrder() {
     ArrivalRate oneOrder =
         arrivalRate(perSecond(1))
             .poisson()
@@ -118,7 +118,7 @@ class ArrivalRateTest {
   }
 
   @Test
-  void isNotChangedByWhatIsMadeOfIt() {
+  void isImmutable() {
     ArrivalRate base = arrivalRate(perSecond(1)).hold(MINUTE);
 
     base.rampTo(perSecond(9), MINUTE);

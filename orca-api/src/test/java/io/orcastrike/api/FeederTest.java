@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class FeederTest {
 
   @Test
-  void saysWhereItsRowsComeFrom() {
+  void exposesRowSource() {
     assertThat(Feeder.csv("users.csv").source()).isEqualTo(new Source.Csv("users.csv"));
     assertThat(Feeder.jsonLines("users.jsonl").source())
         .isEqualTo(new Source.JsonLines("users.jsonl"));
@@ -20,13 +20,13 @@ class FeederTest {
   }
 
   @Test
-  void isNamedAfterItsResource() {
+  void usesResourceAsName() {
     assertThat(Feeder.csv("users.csv")).hasToString("feeder \"users.csv\"");
     assertThat(Feeder.of("users", List.of(1)).once().name()).isEqualTo("users");
   }
 
   @Test
-  void givesEachDroneItsOwnRowsInACircleByDefault() {
+  void defaultsToCircularOrderPartitionedByDrone() {
     Feeder<Row> users = Feeder.csv("users.csv");
 
     assertThat(users.order()).isEqualTo(Order.CIRCULAR);
@@ -34,7 +34,7 @@ class FeederTest {
   }
 
   @Test
-  void changesItsOrderAndKeepsTheRest() {
+  void keepsOtherSettingsWhenOrderChanges() {
     Feeder<Row> users = Feeder.csv("users.csv").sameOnEveryDrone();
 
     assertThat(users.once().order()).isEqualTo(Order.ONCE);
@@ -47,7 +47,7 @@ class FeederTest {
   }
 
   @Test
-  void keepsTheRowsItWasMadeOf() {
+  void copiesRowsDefensively() {
     List<String> names = new ArrayList<>(List.of("Ann"));
     Feeder<String> feeder = Feeder.of("names", names);
 
@@ -57,7 +57,7 @@ class FeederTest {
   }
 
   @Test
-  void isToldApartByIdentity() {
+  void usesIdentityEquality() {
     assertThat(Feeder.csv("users.csv")).isNotEqualTo(Feeder.csv("users.csv"));
   }
 }

@@ -19,7 +19,7 @@ class IterationTest {
   private int calls;
 
   @Test
-  void stepReturnsWhatItsActionReturned() throws Exception {
+  void returnsResultOfStepAction() throws Exception {
     String page = iteration.step("catalog", () -> "items");
 
     assertThat(page).isEqualTo("items");
@@ -27,7 +27,7 @@ class IterationTest {
   }
 
   @Test
-  void stepRunsAnActionThatReturnsNothing() throws Exception {
+  void runsVoidStepAction() throws Exception {
     iteration.step(
         "statement",
         () -> {
@@ -44,14 +44,14 @@ class IterationTest {
   }
 
   @Test
-  void stepTakesMethodReferencesThatReturnAValue() throws Exception {
+  void acceptsMethodReferenceAsStepAction() throws Exception {
     int length = iteration.step("length", "four"::length);
 
     assertThat(length).isEqualTo(4);
   }
 
   @Test
-  void stepCountsAndPassesOnWhatItsActionThrows() {
+  void recordsAndRethrowsStepException() {
     assertThatExceptionOfType(IOException.class)
         .isThrownBy(
             () ->
@@ -74,14 +74,14 @@ class IterationTest {
   }
 
   @Test
-  void requireCountsAsACheckAndLetsTheIterationGoOn() {
+  void recordsCheckAndContinuesWhenRequirePasses() {
     iteration.require("has items", true);
 
     assertThat(iteration.events).containsExactly("check has items true");
   }
 
   @Test
-  void requireCountsAsACheckAndEndsTheIteration() {
+  void recordsCheckAndEndsIterationWhenRequireFails() {
     assertThatThrownBy(() -> iteration.require("has items", false))
         .isInstanceOf(RequirementException.class)
         .hasMessage("required: has items");
@@ -90,7 +90,7 @@ class IterationTest {
   }
 
   @Test
-  void scenarioBodiesRunOnAFakeIteration() throws Exception {
+  void runsScenarioBodyOnFakeIteration() throws Exception {
     Scenario.Body body =
         it -> {
           String page = it.step("catalog", () -> "items");

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 class IterationsTest {
 
   @Test
-  void areRunByOneUserForTenMinutesAtMostByDefault() {
+  void defaultsToOneUserAndTenMinuteLimit() {
     assertThat(iterations(100).users()).isEqualTo(1);
     assertThat(iterations(100).duration()).isEqualTo(ofMinutes(10));
   }
 
   @Test
-  void keepEverySettingWhateverTheOrder() {
+  void keepsSettingsInAnyCallOrder() {
     Iterations profile =
         iterations(100)
             .maxDuration(ofMinutes(30))

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class LoadTestTest {
 
   @Test
-  void needsAPlanOnly() throws Exception {
+  void requiresOnlyPlanMethod() throws Exception {
     LoadTest test = parameters -> Plans.with(Plans.FINE).build();
     Parameters none = Parameters.of(Map.of());
 

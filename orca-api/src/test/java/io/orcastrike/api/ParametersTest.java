@@ -24,7 +24,7 @@ class ParametersTest {
   }
 
   @Test
-  void givesValuesWithTheirTypes() {
+  void parsesTypedValues() {
     assertThat(p(" as it is ").text("p")).isEqualTo(" as it is ");
     assertThat(p("x").text("p", "y")).isEqualTo("x");
     assertThat(p(" 0.5 ").number("p", 1)).isEqualTo(0.5);
@@ -34,7 +34,7 @@ class ParametersTest {
   }
 
   @Test
-  void givesDefaultsForWhatWasNotGiven() {
+  void returnsDefaultsForMissingParameters() {
     assertThat(none.text("p", "y")).isEqualTo("y");
     assertThat(none.number("p", 200)).isEqualTo(200);
     assertThat(none.integer("p", 7)).isEqualTo(7);
@@ -54,22 +54,22 @@ class ParametersTest {
     "PT1M2S, PT1M2S",
     "PT-5S, PT-5S",
   })
-  void readsTimesAsPeopleWriteThem(String text, Duration expected) {
+  void parsesDurations(String text, Duration expected) {
     assertThat(p(text).duration("p", Duration.ofDays(1))).isEqualTo(expected);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "2", "2 days", "-2s", "s", "999999999h", "1.5.2s"})
-  void refusesWhatIsNoTime(String text) {
+  void rejectsInvalidDuration(String text) {
     refuses(
         () -> p(text).duration("p", Duration.ZERO),
-        "parameter \"p\" must be a time such as 250ms, 2s, 1.5m, 1h or PT2S, was \"%s\""
+        "parameter \"p\" must be a duration such as 250ms, 2s, 1.5m, 1h or PT2S, was \"%s\""
             .formatted(text));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "fast", "NaN", "Infinity", "1e999", "1,5"})
-  void refusesWhatIsNoFiniteNumber(String text) {
+  void rejectsNonFiniteNumber(String text) {
     refuses(
         () -> p(text).number("p", 1),
         "parameter \"p\" must be a number such as 200 or 0.5, was \"%s\"".formatted(text));
@@ -77,30 +77,28 @@ class ParametersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "0.5", "2147483648", "1e3"})
-  void refusesWhatIsNoWholeNumber(String text) {
+  void rejectsInvalidInteger(String text) {
     refuses(
         () -> p(text).integer("p", 1),
-        "parameter \"p\" must be a whole number such as 200, at most 2147483647, was \"%s\""
+        "parameter \"p\" must be an integer no greater than 2147483647, was \"%s\""
             .formatted(text));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "yes", "TRUE", "1"})
-  void refusesWhatIsNeitherTrueNorFalse(String text) {
+  void rejectsInvalidBoolean(String text) {
     refuses(
         () -> p(text).flag("p", true),
         "parameter \"p\" must be true or false, was \"%s\"".formatted(text));
   }
 
   @Test
-  void refusesToInventATextThatWasNotGiven() {
-    refuses(
-        () -> none.text("url"),
-        "parameter \"url\" has no default and must be given, as in --param url=...");
+  void rejectsMissingRequiredParameter() {
+    refuses(() -> none.text("url"), "parameter \"url\" is required; set it with --param url=...");
   }
 
   @Test
-  void listsWhatWasGivenAndWhatWasAskedForByName() {
+  void listsGivenAndRequestedParametersByName() {
     Parameters parameters = Parameters.of(Map.of("b", "2", "a", "1", "typo", "3"));
     parameters.text("b");
     parameters.integer("a", 0);
@@ -111,7 +109,7 @@ class ParametersTest {
   }
 
   @Test
-  void masksSecretsEverywhereButWhereRevealed() {
+  void masksSecretsUnlessRevealed() {
     Parameters parameters = Parameters.of(Map.of("user", "ann"), name -> Optional.of(name + "-42"));
 
     Secret secret = parameters.secret("token");
@@ -126,19 +124,17 @@ class ParametersTest {
   }
 
   @Test
-  void neverTakesASecretFromTheValues() {
+  void neverReadsSecretsFromParameterValues() {
     refuses(
         () -> Parameters.of(Map.of("token", "leaked")).secret("token"),
-        "secret \"token\" is not set, or empty, where the test runs");
+        "secret \"token\" is missing or empty");
   }
 
   @Test
-  void refusesAnEmptySecret() {
+  void rejectsEmptySecret() {
     Parameters parameters = Parameters.of(Map.of(), name -> Optional.of(""));
 
-    refuses(
-        () -> parameters.secret("token"),
-        "secret \"token\" is not set, or empty, where the test runs");
+    refuses(() -> parameters.secret("token"), "secret \"token\" is missing or empty");
     assertThat(parameters.revealed()).isEmpty();
   }
 }

@@ -15,7 +15,7 @@ class PlanRulesTest {
   private final Feeder<String> names = Feeder.of("names", List.of("Ann", "Bob"));
 
   @Test
-  void acceptsTheLongestNames() {
+  void acceptsNamesOfMaximumLength() {
     String longest = "n".repeat(200);
 
     assertThat(mistakes(Plan.named(longest).load(longest, FINE).scenario(longest, Plans::nothing)))
@@ -24,7 +24,7 @@ class PlanRulesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", " ", "\t"})
-  void refusesBlankNames(String blank) {
+  void rejectsBlankNames(String blank) {
     Plan.Builder plan =
         Plan.named(blank)
             .load("shoppers", FINE)
@@ -34,119 +34,120 @@ class PlanRulesTest {
 
     assertThat(mistakes(plan))
         .containsExactly(
-            "name of a plan must not be blank, was \"%s\"".formatted(blank),
-            "name of a load must not be blank, was \"%s\" (load 2)".formatted(blank),
-            "name of a scenario must not be blank, was \"%s\" (load \"%s\")"
+            "plan name must not be blank, was \"%s\"".formatted(blank),
+            "workload name must not be blank, was \"%s\" (workload 2)".formatted(blank),
+            "scenario name must not be blank, was \"%s\" (workload \"%s\")"
                 .formatted(blank, blank));
   }
 
   @Test
-  void refusesNamesThatAreTooLong() {
+  void rejectsOverlongNames() {
     assertThat(mistakes(Plan.named(LONG).load(LONG, FINE).scenario(LONG, Plans::nothing)))
         .containsExactly(
-            "name of a plan must have at most 200 characters, had 201",
-            "name of a load must have at most 200 characters, had 201 (load 1)",
-            "name of a scenario must have at most 200 characters, had 201 (load \"%s\")"
+            "plan name must be at most 200 characters long, was 201",
+            "workload name must be at most 200 characters long, was 201 (workload 1)",
+            "scenario name must be at most 200 characters long, was 201 (workload \"%s\")"
                 .formatted(LONG));
   }
 
   @Test
-  void refusesAPlanWithoutALoad() {
+  void rejectsPlanWithoutWorkload() {
     assertThat(mistakes(Plan.named("shop").scenario("browse", Plans::nothing).feed(names)))
         .containsExactly(
-            "a scenario must follow its load(...), was \"browse\"",
-            "feed(...) must follow its scenario(...), was feeder \"names\"",
-            "a plan must have at least one load(...), had none");
+            "scenario \"browse\" has no workload; call load(...) first",
+            "call scenario(...) before feed(...) for feeder \"names\"",
+            "the plan has no workloads; add one with load(...)");
   }
 
   @Test
-  void refusesALoadWithoutAScenario() {
+  void rejectsWorkloadWithoutScenario() {
     assertThat(mistakes(Plans.with(FINE).load("idle", FINE)))
-        .containsExactly("a load must have at least one scenario(...), had none (load \"idle\")");
+        .containsExactly(
+            "the workload has no scenarios; add one with scenario(...) (workload \"idle\")");
   }
 
   @Test
-  void refusesAFeederBetweenALoadAndItsScenario() {
+  void rejectsFeederDeclaredBeforeScenario() {
     assertThat(mistakes(Plans.with(FINE).load("b", FINE).feed(names).scenario("s", Plans::nothing)))
-        .containsExactly("feed(...) must follow its scenario(...), was feeder \"names\"");
+        .containsExactly("call scenario(...) before feed(...) for feeder \"names\"");
   }
 
   @Test
-  void refusesTwoLoadsOfOneName() {
+  void rejectsDuplicateWorkloadNames() {
     assertThat(mistakes(Plans.with(FINE).load("shoppers", FINE).scenario("s", Plans::nothing)))
-        .containsExactly("names of loads must differ, \"shoppers\" appears twice");
+        .containsExactly("duplicate workload name \"shoppers\"");
   }
 
   @Test
-  void refusesTwoScenariosOfOneNameInALoadButNotInTwo() {
+  void rejectsDuplicateScenarioNamesOnlyWithinWorkload() {
     Plan.Builder plan = Plans.with(FINE).load("b", FINE).scenario("browse", Plans::nothing);
     assertThat(mistakes(plan)).isEmpty();
 
     assertThat(mistakes(plan.scenario("browse", Plans::nothing)))
-        .containsExactly("names of scenarios must differ, \"browse\" appears twice (load \"b\")");
+        .containsExactly("duplicate scenario name \"browse\" (workload \"b\")");
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, -1, Integer.MIN_VALUE})
-  void refusesWeightsBelowOne(int weight) {
+  void rejectsWeightsBelowOne(int weight) {
     assertThat(mistakes(Plans.with(FINE).scenario("buy", weight, Plans::nothing)))
         .containsExactly(
-            "weight must be >= 1, was %s (load \"shoppers\", scenario \"buy\")".formatted(weight));
+            "weight must be >= 1, was %s (workload \"shoppers\", scenario \"buy\")"
+                .formatted(weight));
   }
 
   @Test
-  void refusesWeightsThatSumTooHigh() {
+  void rejectsTotalWeightAboveLimit() {
     assertThat(mistakes(Plans.with(FINE).scenario("buy", 9_999, Plans::nothing))).isEmpty();
 
     assertThat(mistakes(Plans.with(FINE).scenario("buy", 10_000, Plans::nothing)))
-        .containsExactly("weights must sum to at most 10000, were 10001 (load \"shoppers\")");
+        .containsExactly("total weight must be at most 10000, was 10001 (workload \"shoppers\")");
     assertThat(mistakes(Plans.with(FINE).scenario("buy", Integer.MAX_VALUE, Plans::nothing)))
-        .containsExactly("weights must sum to at most 10000, were 2147483648 (load \"shoppers\")");
+        .containsExactly(
+            "total weight must be at most 10000, was 2147483648 (workload \"shoppers\")");
   }
 
   @Test
-  void sharesAFeederAmongScenariosOfOneLoad() {
+  void allowsSharedFeederWithinWorkload() {
     Plan.Builder plan = Plans.with(FINE).feed(names).scenario("buy", Plans::nothing).feed(names);
 
     assertThat(mistakes(plan)).isEmpty();
   }
 
   @Test
-  void refusesAFeederOfTwoLoads() {
+  void rejectsFeederSharedBetweenWorkloads() {
     Plan.Builder plan =
         Plans.with(FINE).feed(names).load("b", FINE).scenario("buy", Plans::nothing).feed(names);
 
     assertThat(mistakes(plan))
         .containsExactly(
-            "a feeder must belong to one load, so that rows never collide;"
-                + " feeder \"names\" is used in \"shoppers\" too (load \"b\", scenario \"buy\")");
+            "feeder \"names\" is already used by workload \"shoppers\"; workloads cannot share a"
+                + " feeder (workload \"b\", scenario \"buy\")");
   }
 
   @Test
-  void refusesAFeederDeclaredTwice() {
+  void rejectsFeederDeclaredTwice() {
     assertThat(mistakes(Plans.with(FINE).feed(names).feed(names)))
         .containsExactly(
-            "a scenario must declare a feeder once, feeder \"names\" appears twice"
-                + " (load \"shoppers\", scenario \"browse\")");
+            "feeder \"names\" is declared twice (workload \"shoppers\", scenario \"browse\")");
   }
 
   @Test
-  void refusesRowsGivenOutOnceByEveryDrone() {
+  void rejectsSingleUseRowsWithSameOnEveryDrone() {
     assertThat(mistakes(Plans.with(FINE).feed(names.once().sameOnEveryDrone())))
         .containsExactly(
-            "a feeder must not be both once() and sameOnEveryDrone(): a row would be given out by"
-                + " every drone, feeder \"names\" is (load \"shoppers\", scenario \"browse\")");
+            "feeder \"names\" cannot combine once() with sameOnEveryDrone(): every drone would use"
+                + " the same rows (workload \"shoppers\", scenario \"browse\")");
     assertThat(mistakes(Plans.with(FINE).feed(names.untilUsedUp().sameOnEveryDrone())))
         .singleElement()
         .asString()
-        .startsWith("a feeder must not be both untilUsedUp() and sameOnEveryDrone()");
+        .startsWith("feeder \"names\" cannot combine untilUsedUp() with sameOnEveryDrone()");
   }
 
   @Test
-  void refusesAFeederWithoutRows() {
+  void rejectsEmptyFeeder() {
     assertThat(mistakes(Plans.with(FINE).feed(Feeder.of("none", List.of()))))
         .containsExactly(
-            "a feeder must have at least one row, feeder \"none\" had none"
-                + " (load \"shoppers\", scenario \"browse\")");
+            "feeder \"none\" has no rows (workload \"shoppers\", scenario \"browse\")");
   }
 }

@@ -19,7 +19,7 @@ class PlanTest {
   private final Feeder<String> names = Feeder.of("names", List.of("Ann", "Bob"));
 
   @Test
-  void keepsLoadsScenariosFeedersAndThresholdsInTheirOrder() {
+  void preservesDeclarationOrder() {
     ArrivalRate shoppers =
         arrivalRate(perSecond(0)).rampTo(perSecond(200), ofMinutes(2)).hold(ofMinutes(10));
     Threshold slow = p95("checkout").below(ofMillis(800));
@@ -52,7 +52,7 @@ class PlanTest {
   }
 
   @Test
-  void lastsAsLongAsItsLongestLoad() {
+  void usesDurationOfLongestWorkload() {
     Plan plan =
         Plans.with(users(1).hold(ofMinutes(3)))
             .load("late", users(1).hold(ofMinutes(9)).maxDuration(ofMinutes(5)))
@@ -65,7 +65,7 @@ class PlanTest {
   }
 
   @Test
-  void reportsEveryMistakeAtOnce() {
+  void reportsAllErrorsAtOnce() {
     Plan.Builder plan =
         Plan.named("shop")
             .feed(names)
@@ -80,33 +80,33 @@ class PlanTest {
         .isThrownBy(plan::build)
         .withMessage(
             """
-            plan "shop" has 9 mistakes:
-              - feed(...) must follow its scenario(...), was feeder "names"
-              - rate must be >= 0 per second, was -5 (load "shoppers", stage 1)
-              - weight must be >= 1, was 0 (load "shoppers", scenario "browse")
-              - names of scenarios must differ, "browse" appears twice (load "shoppers")
-              - a load must last longer than 0 s, was 0 s; add rampTo(...) or hold(...) (load "back office")
-              - a load must have at least one scenario(...), had none (load "back office")
-              - a threshold must name a scenario of the plan, one of [browse], was "chekout" (threshold p95(chekout) < 800 ms)
-              - a share to stay below must be <= 1, was 5 (threshold errorRate < 500% over 120 s)
-              - a window must fit into the run of 60 s, was 120 s (threshold errorRate < 500% over 120 s)\
+            plan "shop" has 9 errors:
+              - call scenario(...) before feed(...) for feeder "names"
+              - rate must be >= 0 per second, was -5 (workload "shoppers", stage 1)
+              - weight must be >= 1, was 0 (workload "shoppers", scenario "browse")
+              - duplicate scenario name "browse" (workload "shoppers")
+              - the workload has no duration; add rampTo(...) or hold(...) (workload "back office")
+              - the workload has no scenarios; add one with scenario(...) (workload "back office")
+              - unknown scenario "chekout"; expected one of [browse] (threshold p95(chekout) < 800 ms)
+              - upper limit of a ratio must be <= 1, was 5 (threshold errorRate < 500% over 120 s)
+              - window must not be longer than the run (60 s), was 120 s (threshold errorRate < 500% over 120 s)\
             """)
         .satisfies(e -> assertThat(e.mistakes()).hasSize(9));
   }
 
   @Test
-  void speaksOfOneMistakeInTheSingular() {
+  void usesSingularForOneError() {
     assertThatExceptionOfType(InvalidPlanException.class)
         .isThrownBy(Plan.named("shop")::build)
         .withMessage(
             """
-            plan "shop" has 1 mistake:
-              - a plan must have at least one load(...), had none\
+            plan "shop" has 1 error:
+              - the plan has no workloads; add one with load(...)\
             """);
   }
 
   @Test
-  void canBeMendedAndBuiltAgain() {
+  void buildsAfterErrorsAreFixed() {
     Plan.Builder builder = Plan.named("shop").load("shoppers", Plans.FINE);
     assertThat(Plans.mistakes(builder)).hasSize(1);
 
@@ -116,7 +116,7 @@ class PlanTest {
   }
 
   @Test
-  void isNotChangedByItsBuilderLater() {
+  void ignoresLaterBuilderChanges() {
     Plan.Builder builder = Plans.with(Plans.FINE);
     Plan plan = builder.build();
 
@@ -127,7 +127,7 @@ class PlanTest {
   }
 
   @Test
-  void refusesAScenarioWithoutABodyWhereItIsAdded() {
+  void rejectsNullScenarioBodyImmediately() {
     Plan.Builder builder = Plan.named("shop").load("shoppers", Plans.FINE);
 
     assertThatNullPointerException()

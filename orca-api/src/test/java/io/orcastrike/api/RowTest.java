@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class RowTest {
 
   @Test
-  void givesFieldsAsTextAndAsWholeNumbers() {
+  void returnsFieldsAsTextAndIntegers() {
     Row row = new Row(Map.of("name", "Ann", "age", " 42 "));
 
     assertThat(row.text("name")).isEqualTo("Ann");
@@ -20,25 +20,25 @@ class RowTest {
   }
 
   @Test
-  void namesItsFieldsInTheirOrderWhenAskedForAnother() {
+  void listsAvailableFieldsForUnknownField() {
     Map<String, String> fields = new LinkedHashMap<>();
     fields.put("name", "Ann");
     fields.put("age", "42");
 
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new Row(fields).text("nmae"))
-        .withMessage("a row has the fields [name, age], was asked for \"nmae\"");
+        .withMessage("unknown field \"nmae\"; available fields: [name, age]");
   }
 
   @Test
-  void refusesANumberThatIsNone() {
+  void rejectsNonNumericField() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new Row(Map.of("age", "4.5")).number("age"))
-        .withMessage("field \"age\" must be a whole number, was \"4.5\"");
+        .withMessage("field \"age\" is not an integer: \"4.5\"");
   }
 
   @Test
-  void keepsWhatItWasMadeOf() {
+  void copiesFieldsDefensively() {
     Map<String, String> fields = new LinkedHashMap<>(Map.of("name", "Ann"));
     Row row = new Row(fields);
 

@@ -23,7 +23,7 @@ class TargetTest {
     "https://[::1], [0:0:0:0:0:0:0:1]:443",
     "[::ffff:127.0.0.1]:80, 127.0.0.1:80",
   })
-  void readsUrlsAndHostsWithPorts(String text, String target) {
+  void parsesUrlsAndHostPortPairs(String text, String target) {
     assertThat(Target.of(text)).hasToString(target).isEqualTo(Target.of(target));
   }
 
@@ -44,21 +44,20 @@ class TargetTest {
         "[::1%x]:80",
         "::1:80",
       })
-  void refusesWhatIsNoPlace(String text) {
+  void rejectsInvalidAddress(String text) {
     assertThatThrownBy(() -> Target.of(text))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("target");
   }
 
   @Test
-  void aPlanDeclaresSomeAndSaysWhichAreWrong() {
+  void validatesTargetsDeclaredInPlan() {
     Plan.Builder plan = Plans.with(Plans.FINE).target("https://a.example").target("b.example:1");
     assertThat(plan.build().targets())
         .containsExactly(new Target("a.example", 443), new Target("b.example", 1));
     assertThat(Plans.mistakes(plan.target("A.example.:443").target("elsewhere")))
         .containsExactly(
-            "a target must be a URL such as https://shop.example, or host:port, was"
-                + " \"elsewhere\"",
-            "targets must differ, a.example:443 appears twice");
+            "target must be a URL such as https://shop.example, or host:port, was \"elsewhere\"",
+            "duplicate target: a.example:443");
   }
 }

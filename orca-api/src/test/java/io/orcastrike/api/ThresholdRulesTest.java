@@ -60,89 +60,86 @@ class ThresholdRulesTest {
 
   @ParameterizedTest
   @MethodSource("fine")
-  void acceptsWhatKeepsTheRules(Threshold threshold) {
+  void acceptsValidThresholds(Threshold threshold) {
     assertThat(Plans.mistakes(Plans.with(FINE).threshold(threshold))).isEmpty();
   }
 
   static Stream<Arguments> broken() {
     return Stream.of(
+        arguments(p50("pay").below(TIME), "unknown scenario \"pay\"; expected one of [browse]"),
         arguments(
-            p50("pay").below(TIME),
-            "a threshold must name a scenario of the plan, one of [browse], was \"pay\""),
+            errorRate("pay").below(0.1), "unknown scenario \"pay\"; expected one of [browse]"),
         arguments(
-            errorRate("pay").below(0.1),
-            "a threshold must name a scenario of the plan, one of [browse], was \"pay\""),
-        arguments(
-            throughput("").above(perSecond(1)),
-            "a threshold must name a scenario of the plan, one of [browse], was \"\""),
+            throughput("").above(perSecond(1)), "unknown scenario \"\"; expected one of [browse]"),
         arguments(
             dropped("browse").below(0.1),
-            "a threshold must name a workload of the plan, one of [shoppers], was \"browse\""),
+            "unknown workload \"browse\"; expected one of [shoppers]"),
         arguments(
             failedTime("staff").below(0.1),
-            "a threshold must name a workload of the plan, one of [shoppers], was \"staff\""),
+            "unknown workload \"staff\"; expected one of [shoppers]"),
         arguments(
             failedTime("shoppers").below(0.1),
             "failedTime needs a workload with users; use errorRate for an arrival rate"),
-        arguments(slowdown().below(1), "a factor to stay below must be > 1, was 1"),
+        arguments(slowdown().below(1), "slowdown limit must be > 1, was 1"),
         arguments(
             slowdown().below(2).over(ofSeconds(5)),
             "slowdown applies to the whole run; remove over, holdingFor and abort"),
         arguments(
             slowdown().below(2).holdingFor(ofSeconds(5)),
             "slowdown applies to the whole run; remove over, holdingFor and abort"),
-        arguments(errorRate().atMost(1.5), "a share must be <= 1, was 1.5"),
-        arguments(checkRate("c").atLeast(-0.1), "a share must be >= 0, was -0.1"),
-        arguments(p95().step(" ").below(TIME), "name of a step must not be blank, was \" \""),
-        arguments(checkRate("").above(0.5), "name of a check must not be blank, was \"\""),
-        arguments(counter("").above(5), "name of a counter must not be blank, was \"\""),
+        arguments(errorRate().atMost(1.5), "limit of a ratio must be <= 1, was 1.5"),
+        arguments(checkRate("c").atLeast(-0.1), "limit of a ratio must be >= 0, was -0.1"),
+        arguments(p95().step(" ").below(TIME), "step name must not be blank, was \" \""),
+        arguments(checkRate("").above(0.5), "check name must not be blank, was \"\""),
+        arguments(counter("").above(5), "counter name must not be blank, was \"\""),
         arguments(
             maxOf("d".repeat(201)).above(5),
-            "name of a distribution must have at most 200 characters, had 201"),
-        arguments(percentile(0).below(TIME), "a percentile must be above 0 and at most 100, was 0"),
+            "distribution name must be at most 200 characters long, was 201"),
+        arguments(
+            percentile(0).below(TIME), "percentile must be greater than 0 and at most 100, was 0"),
         arguments(
             percentile(100.5, "browse").below(TIME),
-            "a percentile must be above 0 and at most 100, was 100.5"),
+            "percentile must be greater than 0 and at most 100, was 100.5"),
         arguments(
             percentileOf("size", Double.NaN).above(1),
-            "a percentile must be above 0 and at most 100, was NaN"),
-        arguments(p95().below(Duration.ZERO), "a time to stay below must be > 0, was 0"),
-        arguments(p95().below(ofSeconds(-5)), "a time to stay below must be > 0, was -5000"),
-        arguments(errorRate().below(0), "a share to stay below must be > 0, was 0"),
-        arguments(errorRate().below(5), "a share to stay below must be <= 1, was 5"),
-        arguments(dropped().below(-0.1), "a share to stay below must be > 0, was -0.1"),
-        arguments(checkRate("c").above(-0.1), "a share to stay above must be >= 0, was -0.1"),
-        arguments(checkRate("c").above(1), "a share to stay above must be < 1, was 1"),
-        arguments(throughput().below(perSecond(0)), "a rate to stay below must be > 0, was 0"),
-        arguments(throughput().above(perSecond(-1)), "a rate to stay above must be >= 0, was -1"),
-        arguments(counter("c").below(Double.NaN), "a bound must be finite, was NaN"),
-        arguments(errorRate().below(Double.NaN), "a bound must be finite, was NaN"),
+            "percentile must be greater than 0 and at most 100, was NaN"),
+        arguments(p95().below(Duration.ZERO), "upper limit of a duration must be > 0, was 0"),
+        arguments(p95().below(ofSeconds(-5)), "upper limit of a duration must be > 0, was -5000"),
+        arguments(errorRate().below(0), "upper limit of a ratio must be > 0, was 0"),
+        arguments(errorRate().below(5), "upper limit of a ratio must be <= 1, was 5"),
+        arguments(dropped().below(-0.1), "upper limit of a ratio must be > 0, was -0.1"),
+        arguments(checkRate("c").above(-0.1), "lower limit of a ratio must be >= 0, was -0.1"),
+        arguments(checkRate("c").above(1), "lower limit of a ratio must be < 1, was 1"),
+        arguments(throughput().below(perSecond(0)), "upper limit of a rate must be > 0, was 0"),
+        arguments(throughput().above(perSecond(-1)), "lower limit of a rate must be >= 0, was -1"),
+        arguments(counter("c").below(Double.NaN), "limit must be finite, was NaN"),
+        arguments(errorRate().below(Double.NaN), "limit must be finite, was NaN"),
         arguments(
             throughput().above(perSecond(Double.POSITIVE_INFINITY)),
-            "a bound must be finite, was Infinity"),
+            "limit must be finite, was Infinity"),
         arguments(
             p95().below(TIME).over(Duration.ZERO),
-            "a window must be whole seconds >= 1 s, was 0 s"),
+            "window must be a whole number of seconds >= 1 s, was 0 s"),
         arguments(
             p95().below(TIME).over(ofMillis(1500)),
-            "a window must be whole seconds >= 1 s, was 1500 ms"),
+            "window must be a whole number of seconds >= 1 s, was 1500 ms"),
         arguments(
             p95().below(TIME).over(ofSeconds(61)),
-            "a window must fit into the run of 60 s, was 61 s"),
+            "window must not be longer than the run (60 s), was 61 s"),
         arguments(
             p95().below(TIME).holdingFor(ofSeconds(-1)),
-            "holdingFor must be whole seconds >= 0 s, was -1 s"),
+            "holdingFor must be a whole number of seconds >= 0 s, was -1 s"),
         arguments(
             p95().below(TIME).holdingFor(ofMillis(500)),
-            "holdingFor must be whole seconds >= 0 s, was 500 ms"),
+            "holdingFor must be a whole number of seconds >= 0 s, was 500 ms"),
         arguments(
             p95().below(TIME).holdingFor(ofSeconds(61)),
-            "holdingFor must fit into the run of 60 s, was 61 s"));
+            "holdingFor must not be longer than the run (60 s), was 61 s"));
   }
 
   @ParameterizedTest
   @MethodSource("broken")
-  void saysRuleValueAndPlace(Threshold threshold, String mistake) {
+  void reportsRuleValueAndLocation(Threshold threshold, String mistake) {
     assertThat(Plans.mistakes(Plans.with(FINE).threshold(threshold)))
         .containsExactly("%s (threshold %s)".formatted(mistake, threshold));
   }
@@ -165,15 +162,15 @@ class ThresholdRulesTest {
   }
 
   @Test
-  void reportsTheUnknownScenarioOfASlowdown() {
+  void reportsUnknownScenarioInSlowdown() {
     assertThat(Plans.mistakes(Plans.with(FINE).threshold(slowdown("pay").below(2))))
         .first()
         .asString()
-        .startsWith("a threshold must name a scenario of the plan");
+        .startsWith("unknown scenario");
   }
 
   @Test
-  void passesAValueEqualToTheBoundOnlyWithAtMostAndAtLeast() {
+  void passesValueAtLimitOnlyForAtMostAndAtLeast() {
     assertThat(Threshold.Comparison.values())
         .filteredOn(comparison -> comparison.passes(1, 1))
         .containsExactly(Threshold.Comparison.AT_MOST, Threshold.Comparison.AT_LEAST);
@@ -182,7 +179,7 @@ class ThresholdRulesTest {
   }
 
   @Test
-  void namesScenariosOfEveryLoadSorted() {
+  void listsScenariosOfAllWorkloadsSorted() {
     Plan.Builder plan =
         Plans.with(FINE)
             .load("back office", FINE)
@@ -191,15 +188,15 @@ class ThresholdRulesTest {
 
     assertThat(Plans.mistakes(plan))
         .containsExactly(
-            "a threshold must name a scenario of the plan, one of [archive, browse], was \"x\""
-                + " (threshold p95(x) < 100 ms)");
+            "unknown scenario \"x\"; expected one of [archive, browse] (threshold p95(x) < 100"
+                + " ms)");
   }
 
   @Test
-  void doesNotJudgeWindowsByARunThatIsWrongItself() {
+  void skipsWindowCheckWhenRunDurationIsInvalid() {
     Plan.Builder plan = Plan.named("shop").threshold(errorRate().below(0.1).over(ofSeconds(30)));
 
     assertThat(Plans.mistakes(plan))
-        .containsExactly("a plan must have at least one load(...), had none");
+        .containsExactly("the plan has no workloads; add one with load(...)");
   }
 }

@@ -72,12 +72,12 @@ class ThresholdTest {
 
   @ParameterizedTest
   @MethodSource("expressions")
-  void readsAsPeopleWriteIt(Threshold threshold, String expression) {
+  void formatsAsExpression(Threshold threshold, String expression) {
     assertThat(threshold).hasToString(expression);
   }
 
   @Test
-  void passesOnTheRightSideOfItsBoundOnly() {
+  void passesOnlyWithinLimit() {
     assertThat(Comparison.BELOW.passes(0.9, 1)).isTrue();
     assertThat(Comparison.BELOW.passes(1, 1)).isFalse();
     assertThat(Comparison.ABOVE.passes(1.1, 1)).isTrue();
@@ -85,13 +85,13 @@ class ThresholdTest {
   }
 
   @Test
-  void neverPassesForWhatIsNoNumber() {
+  void neverPassesForNaN() {
     assertThat(Comparison.BELOW.passes(Double.NaN, 1)).isFalse();
     assertThat(Comparison.ABOVE.passes(Double.NaN, 1)).isFalse();
   }
 
   @Test
-  void judgesTheWholeRunAtItsEndUnlessToldOtherwise() {
+  void evaluatesWholeRunByDefault() {
     Metric metric = p95("pay");
 
     assertThat(p95("pay").below(ofMillis(800)))
@@ -100,7 +100,7 @@ class ThresholdTest {
   }
 
   @Test
-  void takesATimeOfAnyLength() {
+  void acceptsArbitrarilyLongDuration() {
     assertThat(p95().below(FOREVER.getDuration()).bound()).isGreaterThan(9.2e21).isFinite();
   }
 }

@@ -14,25 +14,25 @@ class UsersTest {
   private static final Duration MINUTE = ofMinutes(1);
 
   @Test
-  void holdsTheNumberThatTheRampReached() {
+  void holdsUserCountAfterRamp() {
     assertThat(users(0).rampTo(20, ofSeconds(10)).hold(MINUTE).rampTo(0, MINUTE).stages())
         .containsExactly(new Stage(20, ofSeconds(10)), new Stage(20, MINUTE), new Stage(0, MINUTE));
   }
 
   @Test
-  void holdsTheNumberItStartsWith() {
+  void holdsInitialUserCount() {
     assertThat(users(5).hold(MINUTE).stages()).containsExactly(new Stage(5, MINUTE));
   }
 
   @Test
-  void knowsTheMostUsersOfAnyMoment() {
+  void reportsPeakUserCount() {
     assertThat(users(5).maxUsers()).isEqualTo(5);
     assertThat(users(5).rampTo(20, MINUTE).rampTo(1, MINUTE).maxUsers()).isEqualTo(20);
     assertThat(users(30).rampTo(20, MINUTE).maxUsers()).isEqualTo(30);
   }
 
   @Test
-  void keepsEverySettingWhateverTheOrder() {
+  void keepsSettingsInAnyCallOrder() {
     Users oneOrder =
         users(1)
             .pacing(ofSeconds(4))
@@ -56,7 +56,7 @@ class UsersTest {
   }
 
   @Test
-  void runsAsFastAsItCanByDefault() {
+  void hasNoPacingByDefault() {
     assertThat(users(1).hold(MINUTE).pacing()).isEqualTo(ZERO);
     assertThat(users(1).hold(MINUTE).bounds()).isEqualTo(Bounds.DEFAULT);
   }

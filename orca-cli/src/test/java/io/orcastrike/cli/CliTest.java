@@ -99,12 +99,12 @@ class CliTest {
 
   @Test
   void refusesWrongValues() {
-    refused("drones must be 1 to 1,000, were 0", "run", shop(), "--drones", "0");
-    refused("scale must be above 0, was -1.0", "run", shop(), "--scale=-1");
+    refused("drones must be between 1 and 1,000, was 0", "run", shop(), "--drones", "0");
+    refused("scale must be positive, was -1.0", "run", shop(), "--scale=-1");
     refused("must be a time such as", "run", shop(), "--max-duration", "soon");
     refused("--max-lag", "run", shop(), "--max-lag", "little");
     refused("was \"-1ms\"", "run", shop(), "--max-lag=-1ms");
-    refused("scale must be above 0, was 0.0", "check", shop(), "--scale", "0");
+    refused("scale must be positive, was 0.0", "check", shop(), "--scale", "0");
   }
 
   @Test
@@ -119,7 +119,7 @@ class CliTest {
   @Test
   void refusesAJarThatIsNone() throws Exception {
     Files.writeString(folder.resolve("bad.jar"), "no");
-    refused("this file is not a jar", "run", "bad.jar");
+    refused("not a valid jar file", "run", "bad.jar");
   }
 
   @Test
@@ -187,7 +187,7 @@ class CliTest {
   @Test
   void refusesAPlanThatIsNone() throws Exception {
     write("Null.java", Sources.test("Null", "return null;"));
-    refused("plan() must return a plan, returned null", "run", "Null.java");
+    refused("plan() returned null", "run", "Null.java");
     refused("try: mend it, then orca check Null.java", "check", "Null.java");
   }
 
@@ -215,7 +215,7 @@ class CliTest {
     write("rows.csv", "");
     refused("rows.csv", "run", "Rows.java");
     write("rows.csv", "name\n");
-    refused("at least one row, had 0", "check", "Rows.java");
+    refused("has no rows", "check", "Rows.java");
   }
 
   @Test

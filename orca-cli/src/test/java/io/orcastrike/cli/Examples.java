@@ -179,7 +179,7 @@ public final class Examples {
         .invalid(
             List.of(
                 "drone-1 started iterations late: p99 of the lag is 122.5 ms, allowed are 17.7 ms"
-                    + " (processor up to 98%, gc up to 15%)",
+                    + " (CPU up to 98%, GC up to 15%)",
                 "second reason", "third reason"))
         .build();
   }

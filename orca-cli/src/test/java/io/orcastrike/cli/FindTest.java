@@ -86,8 +86,7 @@ class FindTest {
     JsonNode trial = SwarmResult.parse(console.out()).at("/capacity/trials/0");
     assertThat(trial.path("outcome").asText()).isEqualTo("BROKEN");
     assertThat(trial.path("p95Micros").asLong()).isGreaterThan(500_000);
-    assertThat(trial.path("reason").asText())
-        .startsWith("threshold p95(call) < 200 ms was broken: ");
+    assertThat(trial.path("reason").asText()).startsWith("threshold failed: p95(call) was ");
   }
 
   @Test
@@ -149,12 +148,15 @@ class FindTest {
   void refusesWhatCannotBeSearched() throws Exception {
     write("", "");
     refused("there must be a threshold to keep, the plan has none");
-    refused("a threshold must compare p95 by <, was \"p95 > 1 ms\"", "--threshold", "p95 > 1 ms");
+    refused(
+        "invalid threshold \"p95 > 1 ms\": p95 must be compared with <",
+        "--threshold",
+        "p95 > 1 ms");
     refused(
         "a time of scenario \"call\" must have its unit, was \"p95(call) < 1\"",
         "--threshold",
         "p95(call) < 1");
-    refused("a threshold must name a scenario of the plan", "--threshold", "p95(gone) < 1 ms");
+    refused("unknown scenario", "--threshold", "p95(gone) < 1 ms");
     refused(
         "20/s must give its percentiles enough samples in 1s, which takes 100/s",
         "--threshold",

@@ -103,8 +103,8 @@ class PlanMistakesTest {
         "",
         "");
     String words =
-        "prepare failed: ParameterException: secret \"back-end\" is not set, or empty, where the"
-            + " test runs: set ORCA_SECRET_BACK_END,";
+        "prepare failed: ParameterException: secret \"back-end\" is missing or empty: set"
+            + " ORCA_SECRET_BACK_END,";
 
     assertThat(checkOnce()).isEqualTo(4);
     assertThat(console.err()).contains(words);

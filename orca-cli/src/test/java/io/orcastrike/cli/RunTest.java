@@ -132,7 +132,7 @@ class RunTest {
             .replaceFirst("\\.threshold\\(.*\\)", ""));
     assertThat(console.run("run", "Failing.java")).isEqualTo(99);
     assertThat(console.out())
-        .contains("threshold errorRate(greet) < 5% by default was broken: 100%");
+        .contains("threshold failed: errorRate(greet) was 100% (default limit 5%)");
   }
 
   @Test

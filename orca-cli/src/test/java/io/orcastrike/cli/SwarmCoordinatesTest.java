@@ -100,8 +100,8 @@ class SwarmCoordinatesTest {
         "1 of 3 drones joined (willing)",
         "wary refused: com.acme:calls:1 may not be loaded here",
         "allowed are org.other",
-        "tampered refused: the files of com.acme:calls:1 are not the leader's: org.lib:words:1 has"
-            + " SHA-256",
+        "tampered refused: the files of com.acme:calls:1 do not match the leader's: org.lib:words:1"
+            + " has SHA-256",
         "stranger refused: ",
         "401, with the user of settings.xml");
     assertThat(swarm.target().arrivals()).isEmpty();

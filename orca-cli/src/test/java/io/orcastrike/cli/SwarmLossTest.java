@@ -53,7 +53,7 @@ class SwarmLossTest {
     SwarmResult result = SwarmResult.of(leader);
     assertThat(result.exitCode()).isEqualTo(5);
     assertThat(result.verdict()).isEqualTo("NOT_COMPLETED");
-    assertThat(result.reasons()).contains("drone d2 was lost: no sign of life for");
+    assertThat(result.reasons()).contains("drone d2 was lost: no heartbeat for");
     assertThat(result.isComplete()).isFalse();
     result.assertBalanced();
     result.assertCounts(drones.get(0), target);
@@ -75,7 +75,7 @@ class SwarmLossTest {
     SwarmResult result = SwarmResult.of(leader);
     assertThat(result.exitCode()).isEqualTo(98);
     assertThat(result.verdict()).as(result.reasons()).isEqualTo("INCONCLUSIVE");
-    assertThat(result.warnings()).contains("drone d1 was lost: no sign of life for");
+    assertThat(result.warnings()).contains("drone d1 was lost: no heartbeat for");
     result.assertBalanced();
     result.assertCounts(drones.get(1), target);
     result.assertCounts(drones.get(2), target);
@@ -103,8 +103,8 @@ class SwarmLossTest {
     sleeper.signal("CONT");
     SwarmResult result = SwarmResult.of(leader);
     assertThat(result.exitCode()).isEqualTo(98);
-    assertThat(result.reasons()).contains("the run went on without d3");
-    assertThat(result.warnings()).contains("drone d3 was lost: no sign of life for");
+    assertThat(result.reasons()).contains("the run continued without d3");
+    assertThat(result.warnings()).contains("drone d3 was lost: no heartbeat for");
     result.assertBalanced();
     result.assertCounts(drones.get(0), target);
     result.assertCounts(drones.get(1), target);
@@ -115,7 +115,7 @@ class SwarmLossTest {
     assertThat(target.arrivals(sleeper))
         .as("what it had begun before")
         .allMatch(arrival -> arrival.number() < highest + SwarmTarget.RATE / 2);
-    sleeper.awaitText("made its load, in part: ");
+    sleeper.awaitText("finished generating load with an error: ");
   }
 
   @Test

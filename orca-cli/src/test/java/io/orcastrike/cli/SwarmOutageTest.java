@@ -88,7 +88,7 @@ class SwarmOutageTest {
     }
     for (SwarmProcess drone : drones) {
       drone.awaitEnd();
-      assertThat(drone.err()).contains("were acknowledged by no leader, and are kept in ");
+      assertThat(drone.err()).contains("were not acknowledged and have been saved to ");
     }
     SwarmResult received = reported("left");
     try (Stream<Path> kept = Files.list(swarm.folder().resolve("orca-unsent/private"))) {

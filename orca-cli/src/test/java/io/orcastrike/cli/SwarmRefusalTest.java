@@ -35,7 +35,7 @@ class SwarmRefusalTest {
               3, "1 of 3 drones joined (willing); wary refused: this drone may not run ");
       assertThat(result.json().path("reasons").path(0).asText())
           .endsWith("it may run nothing: see --allow");
-      wary.awaitText("drone wary does not take part: this drone may not run ");
+      wary.awaitText("drone wary cannot join the run: this drone may not run ");
       assertThat(swarm.target().arrivals()).isEmpty();
     }
   }

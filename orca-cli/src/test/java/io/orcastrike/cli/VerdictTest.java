@@ -57,7 +57,7 @@ class VerdictTest {
     assertThat(exit).isEqualTo(99);
     assertThat(console.out())
         .startsWith("FAILED")
-        .contains("threshold errorRate < 1% over 5 s or abort was broken: 100%");
+        .contains("threshold failed: errorRate was 100% (limit 1% over 5 s or abort)");
   }
 
   @Test
@@ -70,7 +70,7 @@ class VerdictTest {
             "");
 
     assertThat(exit).isEqualTo(99);
-    assertThat(console.out()).contains("threshold dropped(buyers) < 5% by default was broken: ");
+    assertThat(console.out()).contains("threshold failed: dropped(buyers) was ");
   }
 
   @Test
@@ -99,7 +99,7 @@ class VerdictTest {
     assertThat(exit).isEqualTo(98);
     assertThat(console.out())
         .startsWith("INVALID")
-        .contains("ran out of open files 20 times: raise its limit (ulimit -n)");
+        .contains("ran out of open files 20 times: raise the limit (ulimit -n)");
   }
 
   @Test

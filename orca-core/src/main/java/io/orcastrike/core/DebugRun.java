@@ -88,7 +88,7 @@ public record DebugRun(
               PlanDigest.refusal(
                   leader.plan().canonical(), PlanDigest.of(drone.plan().canonical()));
           if (failure.isEmpty()) {
-            play(drone, results);
+            runOnce(drone, results);
           }
         } finally {
           drone.cleanUp().ifPresent(warnings::add);
@@ -129,16 +129,16 @@ public record DebugRun(
     }
   }
 
-  private static void play(DroneTestContext test, List<ScenarioResult> results)
+  private static void runOnce(DroneTestContext test, List<ScenarioResult> results)
       throws InterruptedException {
     for (Schedule schedule : test.plan().schedules()) {
       for (int place = 0; place < schedule.workload().scenarios().size(); place++) {
-        results.add(play(schedule, place, test.loaded().classLoader(), test.errors()));
+        results.add(runOnce(schedule, place, test.loaded().classLoader(), test.errors()));
       }
     }
   }
 
-  private static ScenarioResult play(
+  private static ScenarioResult runOnce(
       Schedule schedule, int place, ClassLoader tests, ErrorReader reader)
       throws InterruptedException {
     Scenario scenario = schedule.workload().scenarios().get(place);

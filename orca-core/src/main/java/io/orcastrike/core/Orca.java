@@ -125,7 +125,7 @@ public final class Orca {
     /** Divides the load among that many drones; 1 by default. */
     public Builder drones(int count) {
       if (count < 1 || count > 1_000) {
-        throw new IllegalArgumentException("drones must be 1 to 1,000, were " + count);
+        throw new IllegalArgumentException("drones must be between 1 and 1,000, was " + count);
       }
       drones = count;
       return this;
@@ -143,7 +143,7 @@ public final class Orca {
     /** Lets extra drones join the team, up to this total, if they are ready in time. */
     public Builder maxDrones(int count) {
       if (count < 0 || count > 1_000) {
-        throw new IllegalArgumentException("maxDrones must be 0 to 1,000, was " + count);
+        throw new IllegalArgumentException("maxDrones must be between 0 and 1,000, was " + count);
       }
       maxDrones = count;
       return this;
@@ -185,7 +185,7 @@ public final class Orca {
     /** Scales every workload; 1 by default. */
     public Builder scale(double factor) {
       if (!(factor > 0) || Double.isInfinite(factor)) {
-        throw new IllegalArgumentException("scale must be above 0, was " + factor);
+        throw new IllegalArgumentException("scale must be positive, was " + factor);
       }
       scale = factor;
       return this;
@@ -194,7 +194,7 @@ public final class Orca {
     /** Limits the duration of every workload. */
     public Builder maxDuration(Duration maximum) {
       if (maximum.isNegative() || maximum.isZero()) {
-        throw new IllegalArgumentException("maxDuration must be above 0, was " + maximum);
+        throw new IllegalArgumentException("maxDuration must be positive, was " + maximum);
       }
       maxDuration = Optional.of(maximum);
       return this;

@@ -54,7 +54,7 @@ final class StartedRun implements Run {
   static Run start(Orca.Builder asked) throws TestNotFoundException {
     try (TestBundle found = asked.loader.find(asked.test)) {
       if (asked.lock.isPresent()) {
-        BundleLock.check(found, asked.lock.get(), "the lock's");
+        BundleLock.check(found, asked.lock.get(), "the lock file");
       }
       return start(asked, found);
     }

@@ -60,7 +60,7 @@ public final class TestEnvironment implements Function<String, Optional<String>>
         find(SECRET + name).or(() -> find(variable)).filter(value -> !value.isEmpty());
     if (found.isEmpty()) {
       throw new ParameterException(
-          "secret \"%s\" is not set, or empty, where the test runs: set %s, or %s_FILE to the name of its file"
+          "secret \"%s\" is missing or empty; set %s, or set %s_FILE to a file that contains it"
               .formatted(name, variable, variable));
     }
     return found;
@@ -78,8 +78,7 @@ public final class TestEnvironment implements Function<String, Optional<String>>
     try {
       return content(file);
     } catch (IOException e) {
-      throw new ParameterException(
-          "%s names a file that cannot be read: %s".formatted(variable, e));
+      throw new ParameterException("cannot read the file named by %s: %s".formatted(variable, e));
     }
   }
 

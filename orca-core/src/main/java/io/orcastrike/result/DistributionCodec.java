@@ -63,7 +63,7 @@ final class DistributionCodec {
     } catch (IllegalArgumentException e) {
       throw e;
     } catch (RuntimeException e) {
-      throw new IllegalArgumentException("a distribution must be well-formed, was not: " + e, e);
+      throw new IllegalArgumentException("malformed distribution: " + e, e);
     }
     histogram.setAutoResize(true);
     return histogram;
@@ -71,15 +71,15 @@ final class DistributionCodec {
 
   private static byte[] inflate(byte[] encoded) {
     ByteBuffer header = ByteBuffer.wrap(encoded);
-    rule(encoded.length > 8, "a distribution must have a header, had bytes: ", encoded.length);
-    rule(
-        encoded.length <= MAX_BYTES,
-        "a distribution must not be so large, had bytes: ",
-        encoded.length);
+    rule(encoded.length > 8, "distribution header is missing, length: ", encoded.length);
+    rule(encoded.length <= MAX_BYTES, "distribution is too large, length: ", encoded.length);
     int cookie = header.getInt();
-    rule(cookie == COMPRESSED_COOKIE, "a distribution must be V2 compressed, began with ", cookie);
+    rule(
+        cookie == COMPRESSED_COOKIE,
+        "distribution is not in compressed V2 format, cookie: ",
+        cookie);
     int length = header.getInt();
-    rule(length == encoded.length - 8, "a distribution's length must fit, said ", length);
+    rule(length == encoded.length - 8, "distribution length mismatch, declared: ", length);
     Inflater inflater = new Inflater();
     try {
       inflater.setInput(encoded, 8, length);
@@ -89,20 +89,17 @@ final class DistributionCodec {
         plain = Arrays.copyOf(plain, Math.min(MAX_BYTES, 4 * plain.length));
         size += inflater.inflate(plain, size, plain.length - size);
       }
-      rule(
-          inflater.finished(),
-          "a distribution must be whole and not so large, ended after bytes: ",
-          size);
+      rule(inflater.finished(), "distribution is truncated or too large, bytes read: ", size);
       return Arrays.copyOf(plain, size);
     } catch (DataFormatException e) {
-      throw new IllegalArgumentException("a distribution must be deflated, was not", e);
+      throw new IllegalArgumentException("cannot decompress distribution", e);
     } finally {
       inflater.end();
     }
   }
 
   private static void checkHeader(ByteBuffer header) {
-    rule(header.remaining() >= HEADER, "a distribution is too short: ", header.remaining());
+    rule(header.remaining() >= HEADER, "distribution is too short: ", header.remaining());
     int cookie = header.getInt();
     int payload = header.getInt();
     int offset = header.getInt();
@@ -110,13 +107,17 @@ final class DistributionCodec {
     long lowest = header.getLong();
     long highest = header.getLong();
     double ratio = header.getDouble();
-    rule(cookie == COOKIE, "a distribution must be V2, began with ", cookie);
-    rule(payload == header.remaining(), "a distribution's payload must fit, said ", payload);
-    rule(offset == 0, "a distribution must not be shifted, was by ", offset);
-    rule(digits == DistributionBuilder.DIGITS, "a distribution must have 3 digits, had ", digits);
-    rule(lowest == 1, "a distribution's unit must be 1, was ", lowest);
-    rule(highest >= 2, "a distribution's highest value must be >= 2, was ", highest);
-    rule(ratio == 1.0, "a distribution's ratio must be 1, was ", ratio);
+    rule(cookie == COOKIE, "distribution is not in V2 format, cookie: ", cookie);
+    rule(
+        payload == header.remaining(), "distribution payload length mismatch, declared: ", payload);
+    rule(offset == 0, "distribution index offset must be 0, was ", offset);
+    rule(
+        digits == DistributionBuilder.DIGITS,
+        "distribution precision must be 3 digits, was ",
+        digits);
+    rule(lowest == 1, "distribution unit must be 1, was ", lowest);
+    rule(highest >= 2, "distribution highest value must be >= 2, was ", highest);
+    rule(ratio == 1.0, "distribution conversion ratio must be 1, was ", ratio);
   }
 
   /** Validates the counts. A count of -n encodes n zeros. */
@@ -124,10 +125,10 @@ final class DistributionCodec {
     long sum = 0;
     while (payload.hasRemaining()) {
       long count = zigZag(payload);
-      rule(count >= -MAX_COUNTS, "a distribution has too many zeros: ", -count);
-      rule(count <= MAX_VALUES, "a distribution has too many values: ", count);
+      rule(count >= -MAX_COUNTS, "distribution has too many zeros: ", -count);
+      rule(count <= MAX_VALUES, "distribution has too many values: ", count);
       sum += Math.max(0, count);
-      rule(sum <= MAX_VALUES, "a distribution has too many values: ", sum);
+      rule(sum <= MAX_VALUES, "distribution has too many values: ", sum);
     }
   }
 
@@ -145,8 +146,8 @@ final class DistributionCodec {
     return (bits >>> 1) ^ -(bits & 1);
   }
 
-  private static void rule(boolean kept, String mistake, Number was) {
-    if (!kept) {
+  private static void rule(boolean condition, String mistake, Number was) {
+    if (!condition) {
       throw new IllegalArgumentException(mistake + was);
     }
   }

@@ -39,7 +39,7 @@ public record SlowIteration(
     List<Step> steps,
     long moreSteps) {
   /** The maximum number of slow iterations kept per scenario. */
-  public static final int MAX_OF_A_SCENARIO = 5;
+  public static final int MAX_PER_SCENARIO = 5;
 
   /** The maximum number of steps kept per iteration. */
   public static final int MAX_STEPS = 20;
@@ -68,7 +68,7 @@ public record SlowIteration(
       throw new IllegalArgumentException(
           String.format(
               Locale.ROOT,
-              "a slow iteration must have at most %s steps, had %,d",
+              "step count of a slow iteration must be at most %s, was %,d",
               MAX_STEPS,
               steps.size()));
     }
@@ -94,8 +94,8 @@ public record SlowIteration(
   }
 
   /** Returns a copy with the given drone index. */
-  public SlowIteration of(int itsDrone) {
-    return SlowIterationBuilder.builder(this).drone(itsDrone).build();
+  public SlowIteration of(int droneIndex) {
+    return SlowIterationBuilder.builder(this).drone(droneIndex).build();
   }
 
   private static void check(String name, long value) {
@@ -110,7 +110,7 @@ public record SlowIteration(
       throw new IllegalArgumentException(
           String.format(
               Locale.ROOT,
-              "%s of a slow iteration must have at most %s characters, had %,d",
+              "%s of a slow iteration must be at most %s characters long, was %,d",
               name,
               MAX_TEXT_LENGTH,
               text.length()));

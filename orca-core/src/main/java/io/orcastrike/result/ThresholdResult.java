@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * @param state the outcome
  * @param observed the evaluated value, in the bound's unit; with windows, the worst one
  * @param bound the bound
- * @param firstBreach the second of the run at which it was first broken
+ * @param firstBreach the second of the run at which it was first breached
  * @param explanation the reason for the state, if the numbers do not show it; may be empty
  */
 public record ThresholdResult(
@@ -116,17 +116,17 @@ public record ThresholdResult(
       return "";
     }
     if (observed.getAsDouble() == bound) {
-      return "equal to the bound";
+      return "equal to the limit";
     }
     double margin = margin().getAsDouble();
     if (margin < -1 && !isMinimum()) {
-      return round(1 - margin, 3) + " times the bound";
+      return round(1 - margin, 3) + " times the limit";
     }
     double percent = Math.abs(margin) * 100;
     String amount = round(percent < 9.95 ? percent : Math.rint(percent), 3) + "%";
     if (margin >= 0) {
       return "margin " + amount;
     }
-    return amount + (isMinimum() ? " below the bound" : " over the bound");
+    return amount + (isMinimum() ? " below the limit" : " over the limit");
   }
 }

@@ -3,19 +3,19 @@ package io.orcastrike.result;
 /** How closely the drones generated the planned load. All reports use this wording. */
 public enum Validity {
   /** All load was generated on time. */
-  AS_PLANNED("load made as planned"),
+  AS_PLANNED("load generated as planned"),
   /**
    * All load was generated, but some timings include drone delays. The report's warnings list them.
    */
-  LATE("load made, partly late"),
+  LATE("load generated with some lag"),
   /** All load was generated, but too late to decide a threshold. */
-  UNDECIDED("too late to decide"),
+  UNDECIDED("too much generator lag to decide"),
   /** The load was lower or higher than planned. */
-  NOT_AS_PLANNED("load not made as planned"),
+  NOT_AS_PLANNED("load not generated as planned"),
   /** Not all data of the drones has arrived. */
   INCOMPLETE("data is missing"),
   /** The run ended early. */
-  PARTIAL("only a part of the run"),
+  PARTIAL("partial run"),
   /** No load was generated. */
   NO_LOAD("no load");
 

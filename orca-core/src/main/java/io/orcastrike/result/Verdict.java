@@ -18,7 +18,7 @@ public enum Verdict {
   INVALID(98),
   /** Lost data could change a threshold's result. */
   INCONCLUSIVE(98),
-  /** A threshold was broken, had no data, or aborted the run; or nothing was measured. */
+  /** A threshold failed, had no data, or aborted the run; or nothing was measured. */
   FAILED(99),
   /** Stopped by an interrupt, with the full result up to then. */
   INTERRUPTED(130),

@@ -37,7 +37,7 @@ public interface Transport extends AutoCloseable {
       throw new IOException(
           String.format(
               Locale.ROOT,
-              "a message must have at most %,d bytes, had %,d (channel %s)",
+              "message too large: the limit is %,d bytes, was %,d (channel %s)",
               MAX_BYTES,
               message.length,
               channel));

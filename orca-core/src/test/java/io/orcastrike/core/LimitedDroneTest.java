@@ -104,8 +104,8 @@ class LimitedDroneTest {
     assertThat(report.drones().getFirst().results())
         .containsEntry(
             "refused",
-            "load must go to *.test.example here (--target of this drone), was to go to"
-                + " www.example:443");
+            "target www.example:443 is not allowed; this drone's --target allows only"
+                + " *.test.example");
   }
 
   @Test
@@ -116,10 +116,9 @@ class LimitedDroneTest {
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons())
         .containsExactly(
-            "0 of 1 drones joined; d1 refused: load must go to *.test.example here (--target of the"
-                + " drone), would go to shop.example:443; name that to the drone if it is meant;"
-                + " a run's rate must be at most 60/s here (--max-rate of the drone), reaches"
-                + " 90/s; --scale makes it less");
+            "0 of 1 drones joined; d1 refused: the drone's --target allows only *.test.example, but"
+                + " the plan targets shop.example:443; add the target to the drone to allow it; the"
+                + " drone's --max-rate is 60/s, but the plan reaches 90/s; reduce it with --scale");
     assertThat(prepared).hasValue(0);
   }
 
@@ -135,8 +134,7 @@ class LimitedDroneTest {
     assertThat(tooFast)
         .isEqualTo(
             SteeringResponse.no(
-                "the rate must be at most 2.00 times the plan's on drone d1 (its --max-rate), was"
-                    + " to be 2.1 times"));
+                "rate factor must be at most 2.00 (--max-rate of drone d1), was 2.1"));
     assertThat(fast.accepted()).as("%s", fast).isTrue();
   }
 
@@ -155,8 +153,8 @@ class LimitedDroneTest {
       assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
       assertThat(report.reasons())
           .containsExactly(
-              "drone d2 was lost: its load was to go at 3.0 times the plan's rate, its --max-rate"
-                  + " permits 2.00 times");
+              "drone d2 was lost: it was asked for 3.0 times the planned rate, but its --max-rate"
+                  + " allows 2.00 times");
       deceived.close();
       assertThat(deceived.await()).isFalse();
     }

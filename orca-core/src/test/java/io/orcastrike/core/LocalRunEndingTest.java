@@ -153,7 +153,7 @@ class LocalRunEndingTest {
     free.set(true);
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons())
-        .contains("1 iterations of load \"load\" did not end, not even when interrupted");
+        .contains("1 iterations of workload \"load\" did not stop when interrupted");
     assertThat(report.totals().failed()).isEqualTo(1);
     assertThat(report.totals().balanced()).isTrue();
     assertThat(report.complete()).isTrue();

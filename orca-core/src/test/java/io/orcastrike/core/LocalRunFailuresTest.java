@@ -150,7 +150,7 @@ class LocalRunFailuresTest {
       RunReport report =
           script.run().secrets(name -> Optional.of("sesame")).drones(2).start().await();
       assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
-      assertThat(report.reasons().getFirst()).contains("setUp must not return a secret");
+      assertThat(report.reasons().getFirst()).contains("setUp returned a secret");
       assertThat(report.toString()).doesNotContain("sesame");
       assertThat(script.calls()).containsExactly("setUp", "tearDown");
     }
@@ -165,7 +165,7 @@ class LocalRunFailuresTest {
     assertThat(report.reasons().getFirst()).contains("setUp", "null", "url");
     RunReport nothing = new Script().setUp(parameters -> null).run().start().await();
     assertThat(nothing.verdict()).isEqualTo(Verdict.NOT_PREPARED);
-    assertThat(nothing.reasons().getFirst()).contains("setUp must not return null");
+    assertThat(nothing.reasons().getFirst()).contains("setUp returned null");
   }
 
   @Test

@@ -106,7 +106,7 @@ class LocalRunSinksTest {
     assertThat(failing.calls).startsWith("started").endsWith("ended", "closed");
     assertThat(other.calls).startsWith("started").endsWith("ended", "closed");
     assertThat(report.warnings())
-        .allMatch(text -> text.startsWith("sink failing failed at the run's "))
+        .allMatch(text -> text.startsWith("sink failing failed on "))
         .anyMatch(text -> text.endsWith("disk full at started"))
         .anyMatch(text -> text.endsWith("disk full at progressed"))
         .anyMatch(text -> text.endsWith("disk full at ended"))

@@ -139,8 +139,7 @@ class LocalRunTest {
     RunReport report =
         script.run().parameter("asked in prepare", "1").parameter("raet", "2").start().await();
     assertThat(report.warnings())
-        .containsExactly(
-            "parameter \"raet\" was given, but the test asks only for [asked in prepare]");
+        .containsExactly("parameter \"raet\" is not used; the test reads only [asked in prepare]");
   }
 
   @Test

@@ -85,7 +85,7 @@ class SteeredRunTest {
             .start();
     begun.await();
     SteeringResponse pause = run.steer(new SteeringCommand.Pause(), "a test");
-    refused(run, new SteeringCommand.Pause(), "paused already");
+    refused(run, new SteeringCommand.Pause(), "already paused");
     paused.await();
     SteeringResponse resume = run.steer(new SteeringCommand.Resume(), "a test");
     RunReport report = run.await();
@@ -117,10 +117,10 @@ class SteeredRunTest {
   @Test
   void rejectsRateChangeForUsers() throws Exception {
     Run run = running(users(2).pacing(Duration.ofMillis(20)).hold(LONG));
-    refused(run, new SteeringCommand.Rate(2), "no arrival rate");
+    refused(run, new SteeringCommand.Rate(2), "no workload with an arrival rate");
     accepted(run, new SteeringCommand.Pause());
     accepted(run, new SteeringCommand.Stop());
-    refused(run, new SteeringCommand.Stop(), "ends already");
+    refused(run, new SteeringCommand.Stop(), "already stopping");
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons()).contains("stopped by a test");

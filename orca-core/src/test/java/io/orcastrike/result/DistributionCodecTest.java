@@ -47,11 +47,7 @@ class DistributionCodecTest {
   }
 
   @Test
-  void rejectsInvalidHeader() {
-    refuses(compressed(header(0x1c849303, 1, 0, 3, 1, 1_000, 1.0), 2), "must be V2, began");
-    refuses(compressed(header(COOKIE, 7, 0, 3, 1, 1_000, 1.0), 2), "payload must fit, said 7");
-    refuses(compressed(header(COOKIE, 1, 1, 3, 1, 1_000, 1.0), 2), "shifted, was by 1");
-    refuses(compressed(header(COOKIE, 1, 0, 5, 1, 1_000, 1.0), 2), "3 digits, had 5");
+void rejectsInvalidHeader() { refuses(compressed(header(0x1c849303, 1, 0, 3, 1, 1_000, 1.0), 2), "not in V2 format"); refuses( compressed(header(COOKIE, 7, 0, 3, 1, 1_000, 1.0), 2), "payload length mismatch, declared: 7"); refuses(compressed(header(COOKIE, 1, 1, 3, 1, 1_000, 1.0), 2), "offset must be 0, was 1"); refuses(compressed(header(COOKIE, 1, 0, 5, 1, 1_000, 1.0), 2), "3 digits, was 5");
     refuses(compressed(header(COOKIE, 1, 0, 3, 1L << 50, 1L << 60, 1.0), 2), "unit must be 1, was");
     refuses(compressed(header(COOKIE, 1, 0, 3, 1, 1, 1.0), 2), "highest value must be >= 2, was 1");
     refuses(compressed(header(COOKIE, 1, 0, 3, 1, -1, 1.0), 2), "must be >= 2, was -1");
@@ -61,18 +57,15 @@ class DistributionCodecTest {
   }
 
   @Test
-  void rejectsInvalidEnvelope() {
-    refuses(new byte[0], "must have a header, had bytes: 0");
-    refuses(new byte[8], "must have a header, had bytes: 8");
-    refuses(new byte[100], "must be V2 compressed, began with 0");
+void rejectsInvalidEnvelope() { refuses(new byte[0], "header is missing, length: 0"); refuses(new byte[8], "header is missing, length: 8"); refuses(new byte[100], "not in compressed V2 format, cookie: 0");
     byte[] valid = random(3).encoded();
-    refuses(Arrays.copyOf(valid, valid.length - 1), "length must fit");
-    refuses(Arrays.copyOf(valid, valid.length + 1), "length must fit");
-    refuses(enveloped(new byte[] {1, 2, 3, 4}), "must be deflated, was not");
-    refuses(enveloped(deflated(new byte[20_000_000])), "so large, ended after bytes");
+    refuses(Arrays.copyOf(valid, valid.length - 1), "length mismatch");
+    refuses(Arrays.copyOf(valid, valid.length + 1), "length mismatch");
+    refuses(enveloped(new byte[] {1, 2, 3, 4}), "cannot decompress");
+    refuses(enveloped(deflated(new byte[20_000_000])), "too large, bytes read");
     byte[] cut = deflated(header(COOKIE, 0, 0, 3, 1, 1_000, 1.0));
-    refuses(enveloped(Arrays.copyOf(cut, cut.length - 6)), "must be whole");
-    refuses(new byte[150_000_000], "so large, had bytes: 150000000");
+    refuses(enveloped(Arrays.copyOf(cut, cut.length - 6)), "truncated");
+    refuses(new byte[150_000_000], "too large, length: 150000000");
   }
 
   @Test
@@ -81,7 +74,7 @@ class DistributionCodecTest {
     refuses(counts(-1, -1, -1, -1, -1, -1, -1, -1, -1), "too many zeros");
     refuses(counts(-2, -1, -1, -1, -1, -1, -1, -1, -1), "too many values");
     refuses(counts(-1, -1, -1, -1, 127), "too many zeros");
-    refuses(counts(-1), "must be well-formed, was not");
+    refuses(counts(-1), "malformed distribution");
     byte[] many = new byte[9 * 2_000];
     for (int i = 0; i < many.length; i++) {
       many[i] = (byte) (i % 9 == 0 ? 0x80 : i % 9 == 7 ? 0x88 : i % 9 == 8 ? 0 : 0x80);
@@ -94,7 +87,7 @@ class DistributionCodecTest {
     byte[] counts = new byte[5_000];
     Arrays.fill(counts, (byte) 2);
 
-    refuses(counts(counts), "must be well-formed, was not");
+    refuses(counts(counts), "malformed distribution");
   }
 
   @Test
@@ -147,7 +140,7 @@ class DistributionCodecTest {
     try {
       read = Distribution.decode(bytes);
     } catch (IllegalArgumentException e) {
-      assertThat(e).hasMessageContaining("a distribution");
+      assertThat(e).hasMessageContaining("distribution");
       return false;
     }
     assertThat(read.count()).isBetween(0L, 1L << 53);

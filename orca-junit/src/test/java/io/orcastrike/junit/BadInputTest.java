@@ -88,7 +88,7 @@ class BadInputTest {
     RunReport report = LoadTestRunner.run(Truth.runAnywhere(plan));
 
     assertThat(report).isBalanced().isComplete().hasVerdict(Verdict.FAILED);
-    assertThat(report).hasError("no answer during the whole grace period");
+    assertThat(report).hasError("no response within the grace period");
     assertThat(report).failed().isEqualTo(50);
   }
 
@@ -102,7 +102,7 @@ class BadInputTest {
 
       assertThat(report)
           .hasVerdict(Verdict.NOT_COMPLETED)
-          .hasReason("3 iterations of load \"load\" did not end, not even when interrupted");
+          .hasReason("3 iterations of workload \"load\" did not stop when interrupted");
       assertThat(report).failed().isEqualTo(3);
     } finally {
       over.set(true);
@@ -133,7 +133,7 @@ class BadInputTest {
 
       assertThatThrownBy(() -> LoadTestRunner.run(Truth.runAnywhere(plan)))
           .isInstanceOf(IllegalArgumentException.class)
-          .hasMessageContaining("must have at least one row")
+          .hasMessageContaining("has no rows")
           .hasMessageContaining(feeder.name());
     }
   }

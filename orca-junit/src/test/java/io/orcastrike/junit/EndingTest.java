@@ -38,7 +38,7 @@ class EndingTest {
       Duration last = Duration.ofNanos(Truth.elapsedNanos(log, log.size() - 1));
       Duration broken = Duration.ofSeconds(report.thresholds().get(0).firstBreach().orElseThrow());
       Figures.state("broken at, last request at", broken + ", " + last);
-      assertThat(report).hasVerdict(Verdict.FAILED).hasReason("was broken").isBalanced();
+      assertThat(report).hasVerdict(Verdict.FAILED).hasReason("threshold failed").isBalanced();
       assertThat(broken).isBetween(Duration.ofSeconds(2), Duration.ofSeconds(4));
       assertThat(last).isLessThan(broken.plusSeconds(2));
       assertThat(report.totals().notReached()).isPositive();

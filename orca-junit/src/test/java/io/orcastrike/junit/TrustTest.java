@@ -89,7 +89,7 @@ class TrustTest {
 
     assertThat(report)
         .hasVerdict(Verdict.INVALID)
-        .hasReason("give the drones more processor time")
+        .hasReason("give the drones more CPU")
         .isBalanced();
     assertThat(report.thresholds().getFirst())
         .extracting(ThresholdResult::expression, ThresholdResult::state)
@@ -109,7 +109,7 @@ class TrustTest {
 
     assertThat(report)
         .hasVerdict(Verdict.INVALID)
-        .hasReason("threshold p95(nothing) < 100 ms is undecided")
+        .hasReason("threshold undecided: p95(nothing)")
         .hasReason("the generator was up to ");
     assertThat(report).isBalanced().started().isEqualTo(400);
   }

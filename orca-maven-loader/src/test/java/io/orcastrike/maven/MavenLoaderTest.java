@@ -134,7 +134,7 @@ class MavenLoaderTest {
     }
     assertThatThrownBy(() -> loader.load("com.acme:shop:1.2"))
         .isInstanceOf(TestNotFoundException.class)
-        .hasMessageContaining("there are 2 load tests, and none was named");
+        .hasMessageContaining("found 2 load tests; specify which one to run");
   }
 
   @Test

@@ -25,7 +25,7 @@ class SummaryTest {
             "time   ",
             "thresholds",
             "✗  p99.9 < 200 ms",
-            "212 ms  6% over the bound  first broken at 00:41",
+            "212 ms  6% over the limit  first broken at 00:41",
             "load",
             "planned 144 300  started 144 000  finished 144 000  dropped 300",
             "planned 2 004/s  started 2 000/s  throughput 1 996/s, over 72.0 s of measured load",

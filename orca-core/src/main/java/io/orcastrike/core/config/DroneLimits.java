@@ -42,16 +42,13 @@ public record DroneLimits(
   public DroneLimits {
     targets = List.copyOf(targets);
     if (maxRate.isPresent() && !(maxRate.getAsDouble() > 0 && maxRate.getAsDouble() < 1e12)) {
-      throw new IllegalArgumentException(
-          "the highest rate must be above 0/s, was " + maxRate.getAsDouble());
+      throw new IllegalArgumentException("maxRate must be positive, was " + maxRate.getAsDouble());
     }
     if (maxUsers.isPresent() && maxUsers.getAsInt() < 1) {
-      throw new IllegalArgumentException(
-          "the most users must be >= 1, were " + maxUsers.getAsInt());
+      throw new IllegalArgumentException("maxUsers must be >= 1, was " + maxUsers.getAsInt());
     }
     if (maxDuration.isPresent() && !maxDuration.get().isPositive()) {
-      throw new IllegalArgumentException(
-          "the longest load must be above 0 s, was " + maxDuration.get());
+      throw new IllegalArgumentException("maxDuration must be positive, was " + maxDuration.get());
     }
   }
 
@@ -63,8 +60,8 @@ public record DroneLimits(
   public void requirePermitted(Target target) {
     if (!permits(target)) {
       throw new NotPermittedException(
-          "load must go to %s here (--target of this drone), was to go to %s"
-              .formatted(targetsText(), target));
+          "target %s is not allowed; this drone's --target allows only %s"
+              .formatted(target, targetsText()));
     }
   }
 

@@ -27,11 +27,11 @@ public record LossPolicy(Kind kind, double tolerated) {
   public LossPolicy {
     if (!(tolerated >= 0 && tolerated < 1)) {
       throw new IllegalArgumentException(
-          "the tolerated share of lost drones must be from 0 to below 1, was " + tolerated);
+          "tolerated fraction of lost drones must be >= 0 and < 1, was " + tolerated);
     }
   }
 
-  public boolean goesOn(int lost, int team) {
+  public boolean canContinue(int lost, int team) {
     return kind != Kind.STOP && lost < team && lost <= tolerated * team;
   }
 }

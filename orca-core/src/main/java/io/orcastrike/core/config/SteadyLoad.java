@@ -26,11 +26,11 @@ public record SteadyLoad(double perSecond, Duration settle, Duration hold) {
   /** Checks the values. */
   public SteadyLoad {
     if (!(perSecond > 0) || Double.isInfinite(perSecond)) {
-      throw new IllegalArgumentException("a steady rate must be above 0/s, was " + perSecond);
+      throw new IllegalArgumentException("steady rate must be positive, was " + perSecond);
     }
     if (settle.isNegative() || hold.isNegative() || hold.isZero()) {
       throw new IllegalArgumentException(
-          "settle must be at least, and hold above 0 s, were %s and %s".formatted(settle, hold));
+          "settle must be >= 0 and hold must be > 0, were %s and %s".formatted(settle, hold));
     }
     if (settle.toNanosPart() % 1_000_000 != 0 || hold.toNanosPart() % 1_000_000 != 0) {
       throw new IllegalArgumentException(
@@ -64,7 +64,7 @@ public record SteadyLoad(double perSecond, Duration settle, Duration hold) {
   public LoadProfile of(Workload workload, Plan plan) {
     if (highest(plan) == 0) {
       throw new IllegalArgumentException(
-          "a load must have an arrival rate for its rate to be kept, none of plan \"%s\" has one"
+          "cannot hold a steady rate: plan \"%s\" has no workload with an arrival rate"
               .formatted(plan.name()));
     }
     LoadProfile steady =

@@ -33,7 +33,7 @@ public sealed interface SteeringCommand {
         throw new IllegalArgumentException(
             String.format(
                 Locale.ROOT,
-                "a rate must be from %s to %.0f times the plan's, was %s",
+                "rate factor must be between %s and %.0f, was %s",
                 MIN_FACTOR,
                 MAX_FACTOR,
                 factor));
@@ -61,7 +61,7 @@ public sealed interface SteeringCommand {
     SteeringCommand command = words.length == 1 ? named(words[0]) : null;
     if (command == null) {
       throw new IllegalArgumentException(
-          "a command must be pause, resume, rate FACTOR, stop or abort, was \"%s\""
+          "unknown command \"%s\"; expected pause, resume, rate FACTOR, stop or abort"
               .formatted(text.length() > 40 ? text.substring(0, 40) : text));
     }
     return command;
@@ -82,7 +82,7 @@ public sealed interface SteeringCommand {
       return Double.parseDouble(text.startsWith("x") ? text.substring(1) : text);
     } catch (NumberFormatException e) {
       throw new IllegalArgumentException(
-          "a rate must be a number such as 1.5, times the plan's, was \"%s\"".formatted(text), e);
+          "rate factor must be a number such as 1.5, was \"%s\"".formatted(text), e);
     }
   }
 

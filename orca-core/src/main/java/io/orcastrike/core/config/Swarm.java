@@ -31,7 +31,7 @@ public record Swarm(Transport transport, String namespace, ProtocolTiming timing
   public static String requireNamespace(String namespace) {
     if (!NAMESPACE.matcher(namespace).matches()) {
       throw new IllegalArgumentException(
-          "a namespace must be 1 to 64 letters, digits, dots, underscores or hyphens, was \"%s\""
+          "namespace must be 1 to 64 letters, digits, dots, underscores or hyphens, was \"%s\""
               .formatted(namespace));
     }
     return namespace;

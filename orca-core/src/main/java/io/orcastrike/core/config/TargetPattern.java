@@ -28,7 +28,7 @@ public record TargetPattern(String host, boolean below, int port) {
     Matcher parts = FORM.matcher(text);
     if (!parts.matches() || (parts.group(1) != null && isAddress(parts))) {
       throw new IllegalArgumentException(
-          "a permitted target must be host or host:port, such as shop.example or"
+          "allowed target must be host or host:port, such as shop.example or"
               + " *.test.example:443, was \"%s\"".formatted(text));
     }
     String host = parts.group(2) == null ? parts.group(3) : parts.group(2);

@@ -65,7 +65,7 @@ final class SignedMessage {
     try {
       return MessageDigest.isEqual(signature, sign(key, channel, message).signature);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("the key signs what is sent, too", e);
+      throw new IllegalStateException("cannot sign the message", e);
     }
   }
 

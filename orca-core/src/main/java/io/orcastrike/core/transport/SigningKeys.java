@@ -27,7 +27,7 @@ public final class SigningKeys {
     try {
       return KeyPairGenerator.getInstance(ALGORITHM).generateKeyPair();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JDK has Ed25519", e);
+      throw new IllegalStateException("Ed25519 is not available", e);
     }
   }
 
@@ -57,7 +57,7 @@ public final class SigningKeys {
     try {
       return KeyFactory.getInstance(ALGORITHM).generatePrivate(new PKCS8EncodedKeySpec(encoded));
     } catch (GeneralSecurityException e) {
-      throw new IOException("the file must hold an Ed25519 private key: " + file, e);
+      throw new IOException("not an Ed25519 private key: " + file, e);
     }
   }
 
@@ -71,7 +71,7 @@ public final class SigningKeys {
     try {
       return KeyFactory.getInstance(ALGORITHM).generatePublic(new X509EncodedKeySpec(encoded));
     } catch (GeneralSecurityException e) {
-      throw new IOException("the file must hold an Ed25519 public key: " + file, e);
+      throw new IOException("not an Ed25519 public key: " + file, e);
     }
   }
 
@@ -81,12 +81,12 @@ public final class SigningKeys {
     int from = text.indexOf(begin);
     int to = text.indexOf("-----END %s-----".formatted(label));
     if (from < 0 || to < from) {
-      throw new IOException("the file must hold a %s in PEM: %s".formatted(label, file));
+      throw new IOException("no PEM-encoded %s found: %s".formatted(label, file));
     }
     try {
       return Base64.getMimeDecoder().decode(text.substring(from + begin.length(), to));
     } catch (IllegalArgumentException e) {
-      throw new IOException("the file must hold a %s in PEM: %s".formatted(label, file), e);
+      throw new IOException("no PEM-encoded %s found: %s".formatted(label, file), e);
     }
   }
 }

@@ -32,7 +32,7 @@ public final class SigningTransport implements Transport {
     try {
       transport.publish(channel, SignedMessage.sign(key, channel, message).encoded());
     } catch (GeneralSecurityException e) {
-      throw new IOException("a message must be signable with the key given, was not", e);
+      throw new IOException("cannot sign the message with the given key", e);
     }
   }
 

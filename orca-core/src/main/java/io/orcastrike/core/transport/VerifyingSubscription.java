@@ -53,7 +53,7 @@ final class VerifyingSubscription implements Transport.Subscription {
     Optional<SignedMessage> valid =
         seal.filter(each -> channels.contains(each.channel())).filter(trusted);
     if (valid.isEmpty()) {
-      LOG.debug("a message of {} bytes has no signature of a trusted leader", bytes.length);
+      LOG.debug("a message of {} bytes is not signed by a trusted leader", bytes.length);
     }
     return valid.map(SignedMessage::message);
   }

@@ -126,8 +126,8 @@ class SteadyLoadTest {
     assertThatThrownBy(
             () -> RunPlan.of(PLAN, shape(Optional.empty(), unknown), getClass().getClassLoader()))
         .isInstanceOf(InvalidPlanException.class)
-        .hasMessageContaining("a threshold must name a scenario of the plan")
-        .hasMessageContaining("was \"chekout\"");
+        .hasMessageContaining("unknown scenario")
+        .hasMessageContaining("\"chekout\"");
   }
 
   @Test
@@ -137,18 +137,17 @@ class SteadyLoadTest {
     assertThat(SteadyLoad.highest(closed)).isZero();
     assertThatThrownBy(() -> shaped(closed, new SteadyLoad(10, ofSeconds(1), ofSeconds(1))))
         .hasMessage(
-            "a load must have an arrival rate for its rate to be kept, none of plan \"closed\" has"
-                + " one");
+            "cannot hold a steady rate: plan \"closed\" has no workload with an arrival rate");
   }
 
   @Test
   void rejectsInvalidArguments() {
     assertThatThrownBy(() -> new SteadyLoad(0, ofSeconds(1), ofSeconds(1)))
-        .hasMessage("a steady rate must be above 0/s, was 0.0");
+        .hasMessage("steady rate must be positive, was 0.0");
     assertThatThrownBy(() -> new SteadyLoad(Double.NaN, ofSeconds(1), ofSeconds(1)))
-        .hasMessageStartingWith("a steady rate must be above 0/s");
+        .hasMessageStartingWith("steady rate must be positive");
     assertThatThrownBy(() -> new SteadyLoad(1, ofSeconds(1), Duration.ZERO))
-        .hasMessageStartingWith("settle must be at least, and hold above 0 s");
+        .hasMessageStartingWith("settle must be >= 0 and hold must be > 0");
     assertThatThrownBy(() -> new SteadyLoad(1, ofMillis(1).plusNanos(1), ofSeconds(1)))
         .hasMessageStartingWith("settle and hold must be whole milliseconds");
   }

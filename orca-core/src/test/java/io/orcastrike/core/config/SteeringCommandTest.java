@@ -27,13 +27,14 @@ class SteeringCommandTest {
     for (String wrong : List.of("", "faster", "pause now", "rate", "rate 1 2")) {
       assertThatThrownBy(() -> SteeringCommand.parse(wrong))
           .hasMessageContaining(
-              "must be pause, resume, rate FACTOR, stop or abort, was \"" + wrong);
+              "unknown command \"%s\"; expected pause, resume, rate FACTOR, stop or abort"
+                  .formatted(wrong));
     }
     assertThatThrownBy(() -> SteeringCommand.parse("rate much"))
-        .hasMessageContaining("a number such as 1.5, times the plan's, was \"much\"");
+        .hasMessageContaining("a number such as 1.5, was \"much\"");
     for (String wrong : List.of("0", "-1", "101", "NaN", "Infinity")) {
       assertThatThrownBy(() -> SteeringCommand.parse("rate " + wrong))
-          .hasMessageContaining("from 0.01 to 100 times the plan's, was ");
+          .hasMessageContaining("between 0.01 and 100, was ");
     }
   }
 }

@@ -91,7 +91,7 @@ class SteadyRunTest {
     assertThat(trial.outcome()).isEqualTo(Capacity.Outcome.BROKEN);
     assertThat(trial.reason())
         .isEqualTo(
-            "threshold errorRate < 10% was broken: 50%; most often in scenario \"scenario\":"
+            "threshold failed: errorRate was 50% (limit 10%); most often in scenario \"scenario\":"
                 + " required: every other");
     assertThat(trial.errorRate()).isEqualTo(0.5);
     assertThat(trial.achieved()).isEqualTo(100);
@@ -150,7 +150,7 @@ class SteadyRunTest {
     assertThatThrownBy(
             () -> steady(PLANNED, it -> {}, 9, Metric.p95("gone").below(HOLD)).start().await())
         .isInstanceOf(InvalidPlanException.class)
-        .hasMessageContaining("a threshold must name a scenario of the plan");
+        .hasMessageContaining("unknown scenario");
     assertThatThrownBy(
             () ->
                 new Script()
@@ -158,7 +158,7 @@ class SteadyRunTest {
                     .run()
                     .steady(perSecond(9), SETTLE, HOLD)
                     .start())
-        .hasMessageContaining("a load must have an arrival rate");
+        .hasMessageContaining("cannot hold a steady rate");
   }
 
   @Test

@@ -132,7 +132,7 @@ class ReplayTest {
     NotedRecordSink sink = new NotedRecordSink();
     assertThatThrownBy(() -> Replay.of(folder).into(sink))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("a run's record must be whole, is damaged after")
+        .hasMessageContaining("the run record is corrupt after")
         .hasMessageContaining(file.toString());
     assertThat(sink.order()).containsExactly("started", "recorded", "closed");
     assertThat(sink.closes).hasValue(1);

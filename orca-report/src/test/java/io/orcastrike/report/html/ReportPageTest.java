@@ -42,7 +42,7 @@ class ReportPageTest {
         .contains("threshold p99(browse) < 100 ms failed");
     assertThat(sections.item(1).getTextContent())
         .startsWith("Can I trust it?")
-        .contains("Load made, partly late")
+        .contains("Load generated with some lag")
         .contains("Worst of 2 drones: lag p99");
     assertThat(sections.item(2).getTextContent())
         .startsWith("Where did the time go?")

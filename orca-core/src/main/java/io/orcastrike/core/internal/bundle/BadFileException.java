@@ -23,9 +23,9 @@ final class BadFileException extends IOException {
   static BadFileException noJar(Path file, IOException thrown) {
     BadFileException bad =
         new BadFileException(
-            "this file is not a jar",
+            "not a valid jar file",
             file,
-            "a cut download, or another kind of file (%s)".formatted(thrown.getMessage()),
+            "a truncated download or a different file type (%s)".formatted(thrown.getMessage()),
             "jar tf " + file);
     bad.initCause(thrown);
     return bad;
@@ -35,10 +35,10 @@ final class BadFileException extends IOException {
   static BadFileException signature(Path file, SecurityException thrown) {
     BadFileException bad =
         new BadFileException(
-            "the signature of this jar does not fit: " + thrown.getMessage(),
+            "invalid jar signature: " + thrown.getMessage(),
             file,
-            "a jar changed after it was signed, or put together with the signatures of others",
-            "build it without META-INF/*.SF, *.RSA and *.DSA of other jars");
+            "the jar was modified after signing, or contains signature files from other jars",
+            "exclude META-INF/*.SF, *.RSA and *.DSA when merging jars");
     bad.initCause(thrown);
     return bad;
   }

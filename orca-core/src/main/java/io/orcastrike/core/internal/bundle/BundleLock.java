@@ -31,7 +31,8 @@ public final class BundleLock {
       throws TestNotFoundException {
     if (!lines(found.lock()).equals(lines(lock))) {
       throw new TestNotFoundException(
-          "the files of %s are not %s: %s".formatted(found.address(), whose, text(found, lock)));
+          "the files of %s do not match %s: %s"
+              .formatted(found.address(), whose, text(found, lock)));
     }
   }
 
@@ -42,23 +43,23 @@ public final class BundleLock {
 
   private static String text(TestBundle found, List<LockedFile> lock) {
     Map<String, String> here = byName(found.lock());
-    Map<String, String> there = byName(lock);
+    Map<String, String> expected = byName(lock);
     List<String> differences = new ArrayList<>();
-    there.forEach(
+    expected.forEach(
         (name, sha256) -> {
           String other = here.get(name);
           if (other == null) {
-            differences.add(name + " is missing here");
+            differences.add(name + " is missing");
           } else if (!other.equals(sha256)) {
             differences.add(
-                "%s has SHA-256 %s, must have %s".formatted(name, brief(other), brief(sha256)));
+                "%s has SHA-256 %s, expected %s".formatted(name, brief(other), brief(sha256)));
           }
         });
     here.keySet().stream()
-        .filter(name -> !there.containsKey(name))
-        .forEach(name -> differences.add(name + " is here only"));
+        .filter(name -> !expected.containsKey(name))
+        .forEach(name -> differences.add(name + " is unexpected"));
     if (differences.isEmpty()) {
-      return "the same files in another order";
+      return "the files are in a different order";
     }
     int more = differences.size() - NAMED;
     return String.join("; ", differences.subList(0, Math.min(NAMED, differences.size())))

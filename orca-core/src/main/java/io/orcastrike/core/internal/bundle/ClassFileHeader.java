@@ -42,7 +42,7 @@ record ClassFileHeader(String name, List<String> ancestors, int modifiers) {
   }
 
   /** Tells whether the class is public and concrete. */
-  boolean canBeMade() {
+  boolean isInstantiable() {
     return Modifier.isPublic(modifiers)
         && !Modifier.isAbstract(modifiers)
         && !Modifier.isInterface(modifiers);

@@ -42,13 +42,13 @@ final class ConstantPool {
   ConstantPool(byte[] classFile) throws IOException {
     file = ByteBuffer.wrap(classFile);
     if (classFile.length < COUNT_AT + 2 || file.getInt(0) != MAGIC) {
-      throw new IOException("a class file must begin with CAFEBABE");
+      throw new IOException("invalid class file: bad magic number");
     }
     places = new int[Short.toUnsignedInt(file.getShort(COUNT_AT))];
     int at = COUNT_AT + 2;
     for (int i = 1; i < places.length; i++) {
       if (at + 3 > classFile.length) {
-        throw new IOException("a class file must not end within its constants");
+        throw new IOException("invalid class file: truncated constant pool");
       }
       places[i] = at;
       int kind = classFile[at];
@@ -56,7 +56,7 @@ final class ConstantPool {
       i += kind == 5 || kind == 6 ? 1 : 0; // a long or double takes two slots
     }
     if (at > classFile.length) {
-      throw new IOException("a class file must not end within its constants");
+      throw new IOException("invalid class file: truncated constant pool");
     }
     end = at;
   }
@@ -68,7 +68,7 @@ final class ConstantPool {
       case 15 -> 3;
       case 3, 4, 9, METHOD, 11, NAME_AND_TYPE, 17, 18 -> 4;
       case 5, 6 -> 8;
-      default -> throw new IOException("a constant must be of a known kind, was " + kind);
+      default -> throw new IOException("invalid class file: unknown constant pool tag " + kind);
     };
   }
 
@@ -111,7 +111,7 @@ final class ConstantPool {
   /** Returns a UTF-8 constant. */
   String text(int index) throws IOException {
     if (!is(TEXT, index)) {
-      throw new IOException("a name must be in the constant pool");
+      throw new IOException("invalid class file: name not found in the constant pool");
     }
     int from = places[index] + 1;
     return new DataInputStream(new ByteArrayInputStream(file.array(), from, file.capacity() - from))

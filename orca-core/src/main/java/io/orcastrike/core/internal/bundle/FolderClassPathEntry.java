@@ -52,10 +52,9 @@ final class FolderClassPathEntry implements ClassPathEntry {
       List<Path> files = below.filter(Files::isRegularFile).limit(MAX_FILES + 1L).toList();
       if (files.size() > MAX_FILES) {
         throw new BadFileException(
-            String.format(
-                Locale.ROOT, "a folder of a test must have at most %,d files, has more", MAX_FILES),
+            String.format(Locale.ROOT, "the test folder contains more than %,d files", MAX_FILES),
             path,
-            "a folder that is not the test's",
+            "the path points to the wrong folder",
             "ls " + path);
       }
       return new FolderClassPathEntry(path, files);
@@ -118,7 +117,7 @@ final class FolderClassPathEntry implements ClassPathEntry {
       try {
         return file.toUri().toURL();
       } catch (MalformedURLException e) {
-        throw new IllegalStateException("every path has a URL: " + file, e);
+        throw new IllegalStateException("cannot convert path to URL: " + file, e);
       }
     }
 

@@ -22,7 +22,7 @@ public record InlineAddress(String name, long size, String digest) {
     String text = text(name, size, digest);
     if (!FORM.matcher(text).matches()) {
       throw new IllegalArgumentException(
-          "an inline test must be named inline:NAME:SIZE:SHA-256, was \"%s\"".formatted(text));
+          "inline test address must be inline:NAME:SIZE:SHA-256, was \"%s\"".formatted(text));
     }
   }
 

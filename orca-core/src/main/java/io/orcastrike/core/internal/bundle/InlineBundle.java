@@ -114,8 +114,9 @@ public final class InlineBundle {
       throw new IllegalArgumentException(
           String.format(
               Locale.ROOT,
-              "a test that is sent to the drones must have 1 to %,d bytes with its libraries and"
-                  + " data, had %,d or more; publish it with mvn deploy, and name its coordinates",
+              "cannot send the test to the drones: its size with libraries and data must be 1 to"
+                  + " %,d bytes, was at least %,d; publish it with mvn deploy and use its Maven"
+                  + " coordinates",
               MAX_BYTES,
               bytes));
     }

@@ -58,37 +58,36 @@ public final class InlineBundleLoader implements TestLoader {
       }
     } catch (IOException e) {
       throw TestNotFoundException.of(
-          "the test %s cannot be received or unpacked: %s"
-              .formatted(address.name(), e.getMessage()),
+          "cannot receive or unpack test %s: %s".formatted(address.name(), e.getMessage()),
           System.getProperty("java.io.tmpdir"),
-          "its rights, or a full disk",
-          "another java.io.tmpdir",
+          "missing permissions or a full disk",
+          "set java.io.tmpdir to another folder",
           e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw TestNotFoundException.of(
-          "getting %s was interrupted".formatted(address.name()),
+          "interrupted while receiving %s".formatted(address.name()),
           address,
           "the run has ended",
-          "once more",
+          "retry",
           e);
     }
   }
 
   private static TestNotFoundException notSent(InlineAddress address) {
     return TestNotFoundException.of(
-        "the leader has not sent the test %s in time".formatted(address.name()),
+        "timed out waiting for the leader to send test %s".formatted(address.name()),
         address,
-        "the leader has ended, or its connection is slow",
-        "once more, or publish the test: mvn deploy");
+        "the leader has stopped or the connection is slow",
+        "retry, or publish the test with mvn deploy");
   }
 
   private static TestNotFoundException unknown(String test) {
     return TestNotFoundException.of(
-        "a test that is sent by its leader must be named inline:NAME:SIZE:SHA-256",
+        "invalid inline test address; expected inline:NAME:SIZE:SHA-256",
         test,
-        "no leader has announced it",
-        "orca lead with a source, such as ShopTest.java");
+        "the address was not announced by a leader",
+        "orca lead with a source file, such as ShopTest.java");
   }
 
   private static TestBundle unpack(InlineAddress address, byte[] content, Path folder)

@@ -41,7 +41,7 @@ final class JarClassPathEntry implements ClassPathEntry {
    */
   static JarClassPathEntry open(Path path) throws IOException {
     if (!Files.exists(path)) {
-      throw new FileNotFoundException("there is no file " + path.toAbsolutePath());
+      throw new FileNotFoundException("no such file: " + path.toAbsolutePath());
     }
     try {
       return new JarClassPathEntry(
@@ -110,7 +110,7 @@ final class JarClassPathEntry implements ClassPathEntry {
         String escaped = new URI("file", "", "/" + entry.getRealName(), null).getRawPath();
         return URL.of(URI.create("jar:" + location + "!" + escaped), URLS);
       } catch (URISyntaxException | java.net.MalformedURLException e) {
-        throw new IllegalStateException("every name can be escaped: " + entry.getName(), e);
+        throw new IllegalStateException("cannot create a URL for jar entry " + entry.getName(), e);
       }
     }
 

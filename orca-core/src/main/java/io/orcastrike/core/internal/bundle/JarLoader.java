@@ -48,7 +48,7 @@ public final class JarLoader implements TestLoader {
       throw e.trouble();
     } catch (IOException e) {
       throw TestNotFoundException.of(
-          "this jar cannot be read", jar.toAbsolutePath(), String.valueOf(e), "ls -l " + jar, e);
+          "cannot read the jar", jar.toAbsolutePath(), String.valueOf(e), "ls -l " + jar, e);
     }
   }
 
@@ -77,6 +77,6 @@ public final class JarLoader implements TestLoader {
   private static TestNotFoundException missing(Path file) {
     Path place = file.toAbsolutePath();
     return TestNotFoundException.of(
-        "there is no such file", place, "a misspelt path", "ls " + place.getParent());
+        "no such file", place, "a typo in the path", "ls " + place.getParent());
   }
 }

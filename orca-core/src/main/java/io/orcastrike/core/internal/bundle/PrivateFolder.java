@@ -22,9 +22,9 @@ public final class PrivateFolder {
     Path folder = in(run);
     Files.createDirectories(run);
     if (run.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      var onlyOurs = PosixFilePermissions.fromString("rwx------");
-      Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(onlyOurs));
-      Files.setPosixFilePermissions(folder, onlyOurs);
+      var ownerOnly = PosixFilePermissions.fromString("rwx------");
+      Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(ownerOnly));
+      Files.setPosixFilePermissions(folder, ownerOnly);
     } else {
       Files.createDirectories(folder);
     }

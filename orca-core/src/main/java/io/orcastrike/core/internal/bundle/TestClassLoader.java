@@ -106,9 +106,9 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
       }
     } catch (IOException | IllegalStateException e) { // closed meanwhile
       throw new ClassNotFoundException(
-          "class %s cannot be read: %s".formatted(name, e.getMessage()), e);
+          "cannot read class %s: %s".formatted(name, e.getMessage()), e);
     }
-    throw new ClassNotFoundException(name + " is in no file of the test");
+    throw new ClassNotFoundException(name + " not found on the test class path");
   }
 
   private Class<?> define(String name, ClassPathResource content) throws IOException {
@@ -116,7 +116,7 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
     int feature = feature(bytes);
     if (feature > Runtime.version().feature()) {
       throw new UnsupportedClassVersionError(
-          "%s is compiled for Java %s, this is %s"
+          "%s was compiled for Java %s, but this is Java %s"
               .formatted(name, feature, Runtime.version().feature()));
     }
     packages.define(name, content.container());
@@ -192,7 +192,7 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
     try {
       containers.close();
     } catch (IOException e) {
-      throw new UncheckedIOException("closing the files of a test", e);
+      throw new UncheckedIOException("failed to close the test's files", e);
     }
   }
 }

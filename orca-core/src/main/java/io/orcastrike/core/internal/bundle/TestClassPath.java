@@ -62,7 +62,7 @@ final class TestClassPath implements Closeable {
    * Returns the first file or folder with this name, or null if there is none or this is closed.
    */
   @Nullable ClassPathResource find(String name) throws IOException {
-    for (ClassPathEntry container : havingFolderOf(name)) {
+    for (ClassPathEntry container : entriesWithFolderOf(name)) {
       ClassPathResource content = container.find(name);
       if (content != null) {
         return content;
@@ -74,7 +74,7 @@ final class TestClassPath implements Closeable {
   /** Returns all files and folders of a name. */
   List<ClassPathResource> findAll(String name) throws IOException {
     List<ClassPathResource> found = new ArrayList<>();
-    for (ClassPathEntry container : havingFolderOf(name)) {
+    for (ClassPathEntry container : entriesWithFolderOf(name)) {
       ClassPathResource content = container.find(name);
       if (content != null) {
         found.add(content);
@@ -83,7 +83,7 @@ final class TestClassPath implements Closeable {
     return found;
   }
 
-  private List<ClassPathEntry> havingFolderOf(String name) {
+  private List<ClassPathEntry> entriesWithFolderOf(String name) {
     String bare = name.endsWith("/") ? name.substring(0, name.length() - 1) : name;
     return closed ? List.of() : byFolder.getOrDefault(folder(bare), List.of());
   }

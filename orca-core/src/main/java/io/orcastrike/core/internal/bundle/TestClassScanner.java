@@ -81,7 +81,7 @@ final class TestClassScanner {
     List<String> tests = new ArrayList<>();
     for (String name : classes()) {
       ClassFileHeader header = header(name);
-      if (header != null && header.canBeMade() && kin(header, 0) == Ancestry.TEST) {
+      if (header != null && header.isInstantiable() && ancestry(header, 0) == Ancestry.TEST) {
         tests.add(name);
       }
     }
@@ -92,27 +92,27 @@ final class TestClassScanner {
     return containers.all().getFirst();
   }
 
-  private Ancestry kin(ClassFileHeader header, int generation) throws IOException {
-    Ancestry kin = Ancestry.OTHER;
+  private Ancestry ancestry(ClassFileHeader header, int generation) throws IOException {
+    Ancestry ancestry = Ancestry.OTHER;
     for (String ancestor : header.ancestors()) {
-      Ancestry its = kin(ancestor, generation);
+      Ancestry its = ancestry(ancestor, generation);
       if (its == Ancestry.ORPHAN) {
         return its;
       }
-      kin = its == Ancestry.TEST ? its : kin;
+      ancestry = its == Ancestry.TEST ? its : ancestry;
     }
-    return kin;
+    return ancestry;
   }
 
-  private Ancestry kin(String name, int generation) throws IOException {
+  private Ancestry ancestry(String name, int generation) throws IOException {
     Ancestry before = known.get(name);
     if (before != null) {
       return before;
     }
     known.put(name, Ancestry.ORPHAN); // guards against cyclic inheritance
-    Ancestry kin = find(name, generation + 1);
-    known.put(name, kin);
-    return kin;
+    Ancestry ancestry = find(name, generation + 1);
+    known.put(name, ancestry);
+    return ancestry;
   }
 
   private Ancestry find(String name, int generation) throws IOException {
@@ -127,7 +127,7 @@ final class TestClassScanner {
       return shared(name);
     }
     ClassFileHeader header = header(name);
-    return header == null ? Ancestry.ORPHAN : kin(header, generation);
+    return header == null ? Ancestry.ORPHAN : ancestry(header, generation);
   }
 
   private Ancestry shared(String name) {

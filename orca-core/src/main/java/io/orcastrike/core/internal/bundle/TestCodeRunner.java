@@ -82,7 +82,7 @@ public final class TestCodeRunner {
         return Optional.empty();
       } catch (TimeoutException e) {
         if (stopped.getAsBoolean()) {
-          return Optional.of(new InterruptedException("the run was stopped meanwhile"));
+          return Optional.of(new InterruptedException("the run was stopped"));
         }
       }
     }
@@ -115,7 +115,7 @@ public final class TestCodeRunner {
     try {
       return thrown.getMessage() == null ? "" : ": " + thrown.getMessage();
     } catch (RuntimeException | Error e) {
-      return " (its message cannot be had: " + e.getClass().getSimpleName() + ")";
+      return " (getMessage() threw " + e.getClass().getSimpleName() + ")";
     }
   }
 

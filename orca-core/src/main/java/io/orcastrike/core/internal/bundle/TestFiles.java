@@ -123,7 +123,7 @@ public record TestFiles(
     return e instanceof BadFileException bad
         ? bad.trouble()
         : TestNotFoundException.of(
-            "the files of the test cannot be read",
+            "cannot read the test's files",
             main,
             String.valueOf(e),
             "ls -l " + main.toAbsolutePath(),

@@ -40,10 +40,10 @@ final class TestInstantiator {
     try {
       return (LoadTest) found.getConstructor().newInstance();
     } catch (NoSuchMethodException e) {
-      throw trouble(
-          "class %s has no public constructor without parameters".formatted(found.getName()),
-          "each drone makes a test of its own, and has nothing to give to a constructor",
-          "add \"public %s() {}\" and take values from Parameters".formatted(found.getSimpleName()),
+      throw notFound(
+          "class %s has no public no-argument constructor".formatted(found.getName()),
+          "each drone instantiates the test and cannot pass constructor arguments",
+          "add \"public %s() {}\" and read values from Parameters".formatted(found.getSimpleName()),
           e);
     } catch (InvocationTargetException e) {
       throw constructorThrew(found, e.getCause() == null ? e : e.getCause());
@@ -61,11 +61,11 @@ final class TestInstantiator {
       }
       checkUnpacked();
       List<String> tests = candidates.tests();
-      throw trouble(
-          "there is no class %s".formatted(name),
+      throw notFound(
+          "class not found: %s".formatted(name),
           tests.isEmpty()
-              ? "a wrong file: it holds no load test"
-              : "a misspelt name; the load tests there are " + some(tests),
+              ? "the wrong file: it contains no load tests"
+              : "a typo in the name; available load tests: " + some(tests),
           tests.isEmpty() ? "another file" : command(tests.get(0)),
           e);
     } catch (LinkageError | SecurityException e) {
@@ -82,22 +82,22 @@ final class TestInstantiator {
       return tests.get(0);
     }
     if (!tests.isEmpty()) {
-      throw trouble(
-          "there are %s load tests, and none was named".formatted(tests.size()),
-          "a file with several tests: " + some(tests),
+      throw notFound(
+          "found %s load tests; specify which one to run".formatted(tests.size()),
+          "the file contains several tests: " + some(tests),
           command(tests.get(0)),
           null);
     }
     checkUnpacked();
     int classes = candidates.classes().size();
     if (classes == 0 && files.isFolder()) {
-      throw trouble(
-          "there is no class in this folder",
+      throw notFound(
+          "no classes found in this folder",
           "it is not a Maven module (it has no pom.xml), or it was not compiled",
           "ls " + files.main().toAbsolutePath(),
           null);
     }
-    throw trouble(
+    throw notFound(
         classes == 1
             ? "its only class is not a load test"
             : String.format(Locale.ROOT, "none of the %,d classes is a load test", classes),
@@ -109,10 +109,10 @@ final class TestInstantiator {
   /** Rejects repackaged Spring Boot jars, which only Spring Boot's own loader can read. */
   private void checkUnpacked() throws TestNotFoundException {
     if (candidates.classes().stream().anyMatch(name -> name.startsWith("BOOT-INF."))) {
-      throw trouble(
-          "this jar is packed as a Spring Boot application, with its classes in BOOT-INF/",
-          "spring-boot:repackage or bootJar has made it",
-          "take the plain jar beside it: with Maven .jar.original, with Gradle -plain.jar",
+      throw notFound(
+          "this is a Spring Boot executable jar, with its classes in BOOT-INF/",
+          "it was built by spring-boot:repackage or bootJar",
+          "use the plain jar instead: *.jar.original (Maven) or *-plain.jar (Gradle)",
           null);
     }
   }
@@ -121,27 +121,27 @@ final class TestInstantiator {
     String name = type.getName();
     if (!LoadTest.class.isAssignableFrom(type)) {
       List<String> tests = candidates.tests();
-      throw trouble(
+      throw notFound(
           "class %s is not a load test".formatted(name),
           "it does not implement %s".formatted(LoadTest.class.getName())
-              + (tests.isEmpty() ? "" : "; the load tests there are " + some(tests)),
+              + (tests.isEmpty() ? "" : "; available load tests: " + some(tests)),
           tests.isEmpty()
               ? "declare it \"public final class %s implements LoadTest\""
                   .formatted(type.getSimpleName())
               : command(tests.get(0)),
           null);
     }
-    if (!canBeMade(type)) {
-      throw trouble(
-          "class %s cannot be made from outside".formatted(name),
-          "it is not public, or abstract",
+    if (!isInstantiable(type)) {
+      throw notFound(
+          "cannot instantiate class %s".formatted(name),
+          "it is abstract or not public",
           "declare it \"public final class %s implements LoadTest\""
               .formatted(type.getSimpleName()),
           null);
     }
   }
 
-  private static boolean canBeMade(Class<?> type) {
+  private static boolean isInstantiable(Class<?> type) {
     int modifiers = type.getModifiers();
     return Modifier.isPublic(modifiers) && !Modifier.isAbstract(modifiers);
   }
@@ -154,7 +154,7 @@ final class TestInstantiator {
         break;
       }
     }
-    return trouble(
+    return notFound(
         "the constructor of %s threw %s%s".formatted(type.getName(), thrown, place),
         "it does work that belongs in prepare()",
         "move that work to prepare(DroneContext)",
@@ -163,26 +163,25 @@ final class TestInstantiator {
 
   private TestNotFoundException unlinked(String name, Throwable thrown) {
     if (thrown instanceof UnsupportedClassVersionError) {
-      return trouble(
-          "class %s cannot be loaded: %s".formatted(name, thrown.getMessage()),
-          "it was compiled for a newer Java than this",
+      return notFound(
+          "cannot load class %s: %s".formatted(name, thrown.getMessage()),
+          "it was compiled for a newer Java version",
           "compile with --release 21",
           thrown);
     }
     boolean untrusted = thrown instanceof SecurityException;
-    return trouble(
-        "class %s cannot be loaded: %s".formatted(name, thrown),
+    return notFound(
+        "cannot load class %s: %s".formatted(name, thrown),
         untrusted
-            ? "a jar was changed after it was signed or sealed"
-            : "a library it needs is neither in the jar nor named by the Class-Path of its"
-                + " manifest",
+            ? "a jar was modified after it was signed or sealed"
+            : "a required library is neither in the jar nor on its manifest's Class-Path",
         untrusted
-            ? "build the jar anew"
-            : "with Maven run the module's folder; with Gradle name the libraries in the manifest",
+            ? "rebuild the jar"
+            : "with Maven, run the module folder; with Gradle, list the libraries in the manifest",
         thrown);
   }
 
-  private TestNotFoundException trouble(
+  private TestNotFoundException notFound(
       String what, String cause, String remedy, @Nullable Throwable thrown) {
     return TestNotFoundException.of(what, files.main(), cause, remedy, thrown);
   }

@@ -56,7 +56,7 @@ final class TestPackages {
     if (known != null
         && (known.isSealed() ? !known.isSealed(from.location()) : titles(name, from).isSealed())) {
       throw new SecurityException(
-          "package %s is sealed: all of it must be in one jar, some is in %s"
+          "sealing violation: package %s is sealed, but also has classes in %s"
               .formatted(name, from.path()));
     }
   }

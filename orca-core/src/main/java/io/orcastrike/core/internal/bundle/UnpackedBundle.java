@@ -59,7 +59,7 @@ record UnpackedBundle(TestBundle found, Path folder, AtomicInteger users) implem
       }
       Files.delete(folder);
     } catch (IOException e) {
-      LOG.warn("{} should be deleted: {}", folder, e.toString());
+      LOG.warn("failed to delete {}: {}", folder, e.toString());
     }
   }
 

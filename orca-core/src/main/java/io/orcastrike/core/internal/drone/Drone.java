@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class Drone implements Runnable, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Drone.class);
   private static final Duration TICK = Duration.ofMillis(5);
-  private static final long MAX_HANDING_OVER = 5_000_000_000L;
+  private static final long MAX_HANDOVER_NANOS = 5_000_000_000L;
 
   private final DroneSettings settings;
   private final Identity identity;
@@ -97,7 +97,7 @@ public final class Drone implements Runnable, AutoCloseable {
       return false;
     }
     if (endsBy == 0) {
-      endsBy = settings.clock().nanos() + MAX_HANDING_OVER;
+      endsBy = settings.clock().nanos() + MAX_HANDOVER_NANOS;
       perform(machine.lapsed("it was stopped", now()));
     }
     return !machine.isBusy() || settings.clock().nanos() >= endsBy;
@@ -162,7 +162,7 @@ public final class Drone implements Runnable, AutoCloseable {
       current.tick();
       if (current.hasLapsed()) {
         perform(machine.tick(now())); // usually finds the cause
-        perform(machine.lapsed("its lease had run out when an iteration was due", now()));
+        perform(machine.lapsed("its lease expired before an iteration was due", now()));
       }
       if (current.isOver()) {
         run = null;
@@ -172,9 +172,9 @@ public final class Drone implements Runnable, AutoCloseable {
           unfit = true;
         }
         LOG.info(
-            "drone {} made its load{}",
+            "drone {} finished generating load{}",
             settings.name(),
-            last.failure().isEmpty() ? "" : ", in part: " + last.failure());
+            last.failure().isEmpty() ? "" : " with an error: " + last.failure());
         perform(machine.ended(snapshot, last, now()));
       } else if (machine.hasRoom()) {
         current.cut().ifPresent(snapshot -> perform(machine.recorded(snapshot, now())));
@@ -212,24 +212,24 @@ public final class Drone implements Runnable, AutoCloseable {
     try {
       settings.transport().publish(channel, codec.encode(envelope.from(identity)));
     } catch (IOException e) {
-      LOG.debug("drone {} will say it again", settings.name(), e);
+      LOG.debug("drone {} failed to send a message; will retry", settings.name(), e);
     }
   }
 
   private void prepare(String run, Message.Announcement announce) {
     try {
-      hear(machine.heard());
+      subscribeTo(machine.heard());
     } catch (IOException e) {
-      LOG.info("drone {}: the run's channels are out of reach for now", settings.name(), e);
+      LOG.info("drone {}: the run's channels are temporarily unavailable", settings.name(), e);
       perform(machine.withdraw(now()));
       return;
     }
-    LOG.info("drone {} prepares {}", settings.name(), announce.test());
+    LOG.info("drone {} is preparing {}", settings.name(), announce.test());
     preparing = new Preparation(settings, run, announce);
   }
 
   /** Subscribes to these runs and unsubscribes from all others. */
-  private void hear(Set<String> runs) throws IOException {
+  private void subscribeTo(Set<String> runs) throws IOException {
     for (String run : Set.copyOf(heard)) {
       if (!runs.contains(run)) {
         inbox.remove(channels.heartbeat(run));
@@ -253,7 +253,7 @@ public final class Drone implements Runnable, AutoCloseable {
       double max = LimitRules.maxFactor(settings.limits(), test.plan());
       perform(machine.prepared(test.plan().canonical(), max, now()));
     } catch (Preparation.RefusedException e) {
-      LOG.warn("drone {} does not take part: {}", settings.name(), e.getMessage());
+      LOG.warn("drone {} cannot join the run: {}", settings.name(), e.getMessage());
       perform(machine.refused(e.getMessage(), e.prepareFailed(), now()));
     }
   }
@@ -261,7 +261,11 @@ public final class Drone implements Runnable, AutoCloseable {
   private void begin(Effect.Begin begin) {
     DroneTestContext test = prepared;
     if (test != null) {
-      LOG.info("drone {} goes as number {} of {}", settings.name(), begin.number() + 1, begin.of());
+      LOG.info(
+          "drone {} is starting as number {} of {}",
+          settings.name(),
+          begin.number() + 1,
+          begin.of());
       run = new DroneRun(test, begin, settings.clock());
       runs++;
     }

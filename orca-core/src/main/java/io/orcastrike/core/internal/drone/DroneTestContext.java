@@ -136,8 +136,7 @@ public final class DroneTestContext implements DroneContext {
       throw new IllegalArgumentException(
           String.format(
               Locale.ROOT,
-              "results of a drone must have at most %,d characters in all, would have %,d (result"
-                  + " \"%s\")",
+              "drone results must total at most %,d characters, would be %,d (result \"%s\")",
               MAX_RESULT_CHARACTERS,
               size,
               name));

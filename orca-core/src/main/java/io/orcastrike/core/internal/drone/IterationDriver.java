@@ -20,7 +20,7 @@ final class IterationDriver implements WorkloadDriver {
   private final AtomicLong next = new AtomicLong();
   private final AtomicLong admitted = new AtomicLong();
   private final AtomicInteger living;
-  private final WakeableSleep naps = new WakeableSleep();
+  private final WakeableSleep sleep = new WakeableSleep();
   private volatile boolean stopping;
 
   IterationDriver(WorkloadRun run, Iterations profile) {
@@ -42,7 +42,7 @@ final class IterationDriver implements WorkloadDriver {
     run.inFlight().enter(user);
     try {
       while (!stopping && run.clock().nanos() < run.t0()) {
-        naps.sleepUntil(run.clock(), run.t0(), naps.roused());
+        sleep.sleepUntil(run.clock(), run.t0(), sleep.wakeUps());
       }
       share(user);
     } finally {
@@ -77,10 +77,10 @@ final class IterationDriver implements WorkloadDriver {
   /** Waits while the load is paused; false when it was stopped. */
   private boolean awaitResumption() {
     while (!stopping && run.isPaused(run.clock().nanos())) {
-      long seen = naps.roused();
+      long seen = sleep.wakeUps();
       SteeredTime time = run.schedule().time();
       long paused = time.profileAt(run.clock().nanos() - run.t0());
-      naps.sleepUntil(run.clock(), run.t0() + time.leaves(paused), seen);
+      sleep.sleepUntil(run.clock(), run.t0() + time.leaves(paused), seen);
     }
     return !stopping;
   }
@@ -88,13 +88,13 @@ final class IterationDriver implements WorkloadDriver {
   /** Wakes the threads that wait for the end of a pause. */
   @Override
   public void steer(Schedule steered, long instant) {
-    naps.rouse();
+    sleep.wakeAll();
   }
 
   @Override
   public void stop() {
     stopping = true;
-    naps.end();
+    sleep.end();
   }
 
   @Override

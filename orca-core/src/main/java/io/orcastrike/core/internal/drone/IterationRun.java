@@ -91,7 +91,7 @@ public final class IterationRun implements Iteration {
     }
     if (ended.compareAndSet(false, true)) {
       Optional<Shortage> shortage = Shortage.of(failure);
-      shortage.ifPresent(workload::lacked);
+      shortage.ifPresent(workload::recordShortage);
       record(failure == null ? Outcome.SUCCEEDED : outcomeOf(shortage), failure);
     }
   }
@@ -236,7 +236,7 @@ public final class IterationRun implements Iteration {
     checkName("step", name);
     if (took.isNegative()) {
       throw new IllegalArgumentException(
-          "the time of a step must be >= 0, was %s (step \"%s\")".formatted(took, name));
+          "step duration must be >= 0, was %s (step \"%s\")".formatted(took, name));
     }
     if (!ended.get()) {
       long end = workload.clock().nanos();
@@ -294,7 +294,7 @@ public final class IterationRun implements Iteration {
     checkName("distribution", distribution);
     if (value < 0) {
       throw new IllegalArgumentException(
-          "a value must be >= 0, was %s (distribution \"%s\")".formatted(value, distribution));
+          "value must be >= 0, was %s (distribution \"%s\")".formatted(value, distribution));
     }
     if (!ended.get() && !isWarmUp()) {
       workload.value(distribution, value);
@@ -304,7 +304,7 @@ public final class IterationRun implements Iteration {
   private static void checkName(String what, String name) {
     if (name.isBlank()) {
       throw new IllegalArgumentException(
-          "name of a %s must not be blank, was \"%s\"".formatted(what, name));
+          "%s name must not be blank, was \"%s\"".formatted(what, name));
     }
   }
 

@@ -19,29 +19,29 @@ public final class LimitRules {
   private LimitRules() {}
 
   /** Returns all limits that the plan, with its overrides, would violate. */
-  static List<String> broken(DroneLimits limits, RunPlan plan) {
-    List<String> broken = new ArrayList<>();
-    checkTargets(limits, plan.plan(), broken);
-    checkRate(limits, plan, broken);
-    checkUsers(limits, plan, broken);
+  static List<String> violations(DroneLimits limits, RunPlan plan) {
+    List<String> violations = new ArrayList<>();
+    checkTargets(limits, plan.plan(), violations);
+    checkRate(limits, plan, violations);
+    checkUsers(limits, plan, violations);
     limits
         .maxDuration()
         .filter(longest -> plan.duration().compareTo(longest) > 0)
         .ifPresent(
             longest ->
-                broken.add(
-                    "a load must last at most %s here (--max-duration of the drone), lasts %s; make it shorter"
-                        .formatted(DroneLimits.text(longest), DroneLimits.text(plan.duration()))));
-    return broken;
+                violations.add(
+                    "the plan lasts %s, which exceeds the drone's --max-duration of %s; shorten the plan"
+                        .formatted(DroneLimits.text(plan.duration()), DroneLimits.text(longest))));
+    return violations;
   }
 
-  private static void checkTargets(DroneLimits limits, Plan plan, List<String> broken) {
+  private static void checkTargets(DroneLimits limits, Plan plan, List<String> violations) {
     if (limits.targets().isEmpty()) {
       return;
     }
     if (plan.targets().isEmpty()) {
-      broken.add(
-          "a plan must declare its targets where a drone was started with --target, plan \"%s\" declares none; add .target(\"https://…\") to it"
+      violations.add(
+          "plan \"%s\" declares no targets, but the drone was started with --target; add .target(\"https://…\") to the plan"
               .formatted(plan.name()));
     }
     List<Target> others =
@@ -49,44 +49,44 @@ public final class LimitRules {
     if (!others.isEmpty()) {
       String named =
           others.stream().limit(MAX_NAMED).map(Target::toString).collect(Collectors.joining(", "));
-      broken.add(
-          "load must go to %s here (--target of the drone), would go to %s%s; name that to the drone if it is meant"
+      violations.add(
+          "the drone's --target allows only %s, but the plan targets %s%s; add the target to the drone to allow it"
               .formatted(limits.targetsText(), named, others.size() > MAX_NAMED ? ", …" : ""));
     }
   }
 
-  private static void checkRate(DroneLimits limits, RunPlan plan, List<String> broken) {
+  private static void checkRate(DroneLimits limits, RunPlan plan, List<String> violations) {
     if (limits.maxRate().isPresent()) {
       double max = limits.maxRate().getAsDouble();
       double rate = plan.highestRate();
       if (rate > max * ROUNDING) {
-        broken.add(
-            "a run's rate must be at most %s here (--max-rate of the drone), reaches %s; --scale makes it less"
+        violations.add(
+            "the drone's --max-rate is %s, but the plan reaches %s; reduce it with --scale"
                 .formatted(DroneLimits.text(max), DroneLimits.text(rate)));
       }
     } else if (limits.maxUsers().isPresent() && plan.hasArrivals()) {
-      broken.add(
-          "a rate must have a limit where users have one: the drone has --max-users and no"
-              + " --max-rate, and the plan has an arrival rate");
+      violations.add(
+          "the plan has an arrival rate, but the drone limits only users (--max-users); set"
+              + " --max-rate as well");
     }
   }
 
-  private static void checkUsers(DroneLimits limits, RunPlan plan, List<String> broken) {
+  private static void checkUsers(DroneLimits limits, RunPlan plan, List<String> violations) {
     if (limits.maxUsers().isPresent()) {
       int max = limits.maxUsers().getAsInt();
       if (plan.maxUsers() > max) {
-        broken.add(
+        violations.add(
             String.format(
                 Locale.ROOT,
-                "a run's users must be at most %,d here (--max-users of the drone), are %,d;"
-                    + " --scale makes them fewer",
+                "the drone's --max-users is %,d, but the plan has %,d users; reduce them with"
+                    + " --scale",
                 max,
                 plan.maxUsers()));
       }
     } else if (limits.maxRate().isPresent() && plan.maxUsers() > 0) {
-      broken.add(
-          "users must have a limit where a rate has one, as nobody knows beforehand how often they"
-              + " come: the drone has --max-rate and no --max-users, and the plan has users");
+      violations.add(
+          "the plan has users, whose rate is not known in advance, but the drone limits only the"
+              + " rate (--max-rate); set --max-users as well");
     }
   }
 

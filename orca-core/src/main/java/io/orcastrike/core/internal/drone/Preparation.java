@@ -90,16 +90,16 @@ public final class Preparation {
 
   /** Cancels the preparation. If it is still running, interrupts it without waiting. */
   public void giveUp() throws InterruptedException {
-    if (isKeptWhenGivenUp()) {
+    if (isKeptAfterCancel()) {
       try {
         dispose(result());
       } catch (RefusedException e) {
-        LOG.debug("drone {}: nothing was prepared", settings.name(), e);
+        LOG.debug("drone {}: preparation failed", settings.name(), e);
       }
     }
   }
 
-  private synchronized boolean isKeptWhenGivenUp() {
+  private synchronized boolean isKeptAfterCancel() {
     givenUp = true;
     if (stage == Stage.WORKING) {
       thread.interrupt();
@@ -127,7 +127,7 @@ public final class Preparation {
       DroneTestContext test = prepare(loaded);
       if (!isKept()) {
         cleanUp(test);
-        throw new CancellationException("given up");
+        throw new CancellationException("preparation cancelled");
       }
       return test;
     } catch (Exception | Error e) {
@@ -184,7 +184,7 @@ public final class Preparation {
     } catch (Exception | Error e) {
       throw new RefusedException(TestCodeRunner.text(e, mask), false);
     }
-    List<String> broken = LimitRules.broken(settings.limits(), test.plan());
+    List<String> broken = LimitRules.violations(settings.limits(), test.plan());
     if (!broken.isEmpty()) {
       throw new RefusedException(mask.apply(String.join("; ", broken)), false);
     }

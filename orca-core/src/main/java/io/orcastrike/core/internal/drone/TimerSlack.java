@@ -25,7 +25,7 @@ final class TimerSlack {
       Path thread = Files.readSymbolicLink(self).getFileName();
       Files.writeString(Path.of("/proc").resolve(thread).resolve("timerslack_ns"), "1");
     } catch (IOException e) {
-      LOG.debug("timer slack stays as it is", e);
+      LOG.debug("cannot change the timer slack", e);
     }
   }
 }

@@ -64,7 +64,8 @@ public final class UnsentBatches {
           }
         }
       } catch (CodecException e) {
-        throw new IOException("a drone's file must hold results of this version: " + file, e);
+        throw new IOException(
+            "drone result file is corrupt or from another Orca version: " + file, e);
       }
     }
     return all;
@@ -84,7 +85,7 @@ public final class UnsentBatches {
   void keep(List<Envelope> held) {
     String run = held.getFirst().header().run();
     if (folder.isEmpty()) {
-      LOG.warn("{} batches of run {} were acknowledged by no leader", held.size(), run);
+      LOG.warn("{} batches of run {} were not acknowledged by the leader", held.size(), run);
       return;
     }
     try {
@@ -98,13 +99,13 @@ public final class UnsentBatches {
         journal.sync();
       }
       LOG.warn(
-          "{} batches of run {} were acknowledged by no leader, and are kept in {}; put it into the"
-              + " run's folder, and orca report takes it in",
+          "{} batches of run {} were not acknowledged and have been saved to {}; copy the file to"
+              + " the run folder and run orca report",
           held.size(),
           run,
           file);
     } catch (IOException e) {
-      LOG.error("{} batches of run {} are lost: they could not be kept", held.size(), run, e);
+      LOG.error("{} batches of run {} could not be saved and are lost", held.size(), run, e);
     }
   }
 }

@@ -75,7 +75,7 @@ public final class User {
         resource.close();
       } catch (Exception e) {
         // Debug only: the iterations are already counted, and this may occur for every user.
-        LOG.debug("what user {} kept could not be closed: {}", number, resource, e);
+        LOG.debug("failed to close state of user {}: {}", number, resource, e);
       }
     }
   }

@@ -40,9 +40,9 @@ final class UserDriver implements WorkloadDriver, Runnable {
   private final AtomicInteger exhausted = new AtomicInteger();
 
   /** Counts users that ran out of rows before the load was meant to end. */
-  private final AtomicInteger unfed = new AtomicInteger();
+  private final AtomicInteger usersWithoutRows = new AtomicInteger();
 
-  private final WakeableSleep naps = new WakeableSleep();
+  private final WakeableSleep sleep = new WakeableSleep();
   private final Thread thread;
   private final CountDownLatch done = new CountDownLatch(1);
   private volatile boolean stopping;
@@ -69,7 +69,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
   @Override
   public void stop() {
     stopping = true;
-    naps.end();
+    sleep.end();
     thread.interrupt();
   }
 
@@ -96,12 +96,14 @@ final class UserDriver implements WorkloadDriver, Runnable {
   /** Wakes the threads that wait for the end of a pause. */
   @Override
   public void steer(Schedule steered, long instant) {
-    naps.rouse();
+    sleep.wakeAll();
   }
 
   @Override
   public OptionalLong notReached() {
-    return unfed.get() == 0 ? OptionalLong.empty() : OptionalLong.of(unfed.get());
+    return usersWithoutRows.get() == 0
+        ? OptionalLong.empty()
+        : OptionalLong.of(usersWithoutRows.get());
   }
 
   @Override
@@ -171,7 +173,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
       long number = slot.turn() * maxUsers + user;
       if (run.schedule().hasRunOut(number)) {
         if (number < run.schedule().numbers() && !slot.hasMoved()) {
-          unfed.incrementAndGet();
+          usersWithoutRows.incrementAndGet();
         }
         slot.exhaust();
         if (exhausted.incrementAndGet() == held) {
@@ -205,12 +207,12 @@ final class UserDriver implements WorkloadDriver, Runnable {
   private long awaitDue(long user, long due, long from) {
     long now = from;
     while (isActive(user, now)) {
-      long seen = naps.roused();
+      long seen = sleep.wakeUps();
       long at = run.t0() + run.schedule().time().leaves(due);
       if (at <= now) {
         return now;
       }
-      naps.sleepUntil(run.clock(), at, seen);
+      sleep.sleepUntil(run.clock(), at, seen);
       now = run.clock().nanos();
     }
     return SteeredTime.NEVER;

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class UserSlot {
   /** The turn offset for each handover of a user. No earlier drone can have reached it. */
-  private static final long TURNS_OF_A_DRONE = 1L << 31;
+  private static final long TURNS_PER_DRONE = 1L << 31;
 
   private static final int RESTING = 0;
   private static final int ALIVE = 1;
@@ -29,7 +29,7 @@ final class UserSlot {
   UserSlot(long user, long from, int moves) {
     this.user = new User(user);
     this.from = from;
-    this.turn = moves * TURNS_OF_A_DRONE;
+    this.turn = moves * TURNS_PER_DRONE;
   }
 
   User user() {
@@ -47,7 +47,7 @@ final class UserSlot {
 
   /** Tells whether the user was taken over: rows that it may have left elsewhere are lost. */
   boolean hasMoved() {
-    return turn >= TURNS_OF_A_DRONE;
+    return turn >= TURNS_PER_DRONE;
   }
 
   void nextTurn() {

@@ -17,16 +17,16 @@ final class WakeableSleep {
   private static final int WAKING = 1;
   private static final int AWAKE = 2;
 
-  private final Set<Sleeper> naps = ConcurrentHashMap.newKeySet();
+  private final Set<Sleeper> sleepers = ConcurrentHashMap.newKeySet();
   private volatile boolean over;
 
-  private final AtomicLong roused = new AtomicLong();
+  private final AtomicLong wakeUps = new AtomicLong();
 
   private record Sleeper(Thread thread, AtomicInteger state) {}
 
   /** Returns the wake-up count. */
-  long roused() {
-    return roused.get();
+  long wakeUps() {
+    return wakeUps.get();
   }
 
   /**
@@ -37,17 +37,17 @@ final class WakeableSleep {
    */
   boolean sleepUntil(Clock clock, long nanos, long seen) {
     Sleeper sleeper = new Sleeper(Thread.currentThread(), new AtomicInteger(ASLEEP));
-    naps.add(sleeper);
+    sleepers.add(sleeper);
     boolean slept = false;
     try {
-      if (!over && roused.get() == seen) {
+      if (!over && wakeUps.get() == seen) {
         clock.sleepUntil(nanos);
         slept = true;
       }
     } catch (InterruptedException e) {
       // woken, or an interrupt left over from an iteration
     } finally {
-      naps.remove(sleeper);
+      sleepers.remove(sleeper);
     }
     if (sleeper.state.compareAndSet(ASLEEP, AWAKE)) {
       return slept;
@@ -62,13 +62,13 @@ final class WakeableSleep {
   /** Wakes all sleepers and prevents further sleeps. */
   void end() {
     over = true;
-    rouse();
+    wakeAll();
   }
 
   /** Wakes all current sleepers. */
-  void rouse() {
-    roused.incrementAndGet();
-    for (Sleeper sleeper : naps) {
+  void wakeAll() {
+    wakeUps.incrementAndGet();
+    for (Sleeper sleeper : sleepers) {
       if (sleeper.state.compareAndSet(ASLEEP, WAKING)) {
         sleeper.thread.interrupt();
         sleeper.state.set(AWAKE);

@@ -124,8 +124,8 @@ public final class WorkloadRun {
   }
 
   /** Notes that an iteration failed because of a resource shortage on this drone. */
-  void lacked(Shortage shortage) {
-    recorder.lacked(shortage);
+  void recordShortage(Shortage shortage) {
+    recorder.recordShortage(shortage);
   }
 
   void excess(long amount) {

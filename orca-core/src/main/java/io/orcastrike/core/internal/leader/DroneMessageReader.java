@@ -71,7 +71,7 @@ public final class DroneMessageReader {
       case Message.Confirm unused -> {} // counts only if it names the leader's own T0
       default ->
           throw new IllegalArgumentException(
-              "a drone must not speak as a leader, sent a " + message.getClass().getSimpleName());
+              "unexpected leader message from a drone: " + message.getClass().getSimpleName());
     }
     return message;
   }

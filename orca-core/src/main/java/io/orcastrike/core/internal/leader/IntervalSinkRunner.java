@@ -45,10 +45,11 @@ final class IntervalSinkRunner implements SinkRunner.PeriodicTask {
     try {
       reported = sink.delivery();
     } catch (RuntimeException e) {
-      return new Delivery(sink.name(), false, "it failed to say what has arrived: " + e);
+      return new Delivery(sink.name(), false, "failed to report delivery status: " + e);
     }
     return reported.complete() && !calls.hasTakenAll()
-        ? new Delivery(reported.sink(), false, reported.text() + "; it did not take all of the run")
+        ? new Delivery(
+            reported.sink(), false, reported.text() + "; some results were not delivered")
         : reported;
   }
 
@@ -69,7 +70,7 @@ final class IntervalSinkRunner implements SinkRunner.PeriodicTask {
     } catch (TimeoutException e) {
       check.cancel(true);
       return Optional.of(
-          "%s did not answer within %s s".formatted(sink.name(), MAX_CHECKING.toSeconds()));
+          "%s did not respond within %s s".formatted(sink.name(), MAX_CHECKING.toSeconds()));
     }
   }
 

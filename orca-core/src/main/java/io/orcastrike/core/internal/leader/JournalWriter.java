@@ -78,7 +78,7 @@ public class JournalWriter implements AutoCloseable {
       try {
         intervals.append(codec.encode(interval));
       } catch (IOException e) {
-        throw new UncheckedIOException("the run's intervals cannot be written", e);
+        throw new UncheckedIOException("cannot write the run's intervals", e);
       }
     }
   }

@@ -137,7 +137,7 @@ public final class Leader {
       reports.fail(Verdict.NOT_PREPARED, e.getMessage());
     } catch (IOException | RuntimeException e) {
       reports.fail(e);
-      letGo();
+      releaseDrones();
     } finally {
       requests.close();
       test.tearDown().ifPresent(reports::warn);
@@ -165,7 +165,7 @@ public final class Leader {
     for (Envelope left : unsent) {
       take(leader.restore(left, now()));
     }
-    String reason = "this is what was left of the run after its leader had gone";
+    String reason = "partial result: the leader died";
     reports.ending(new StopReason(Verdict.NOT_COMPLETED, reason, true));
     endRecord();
     test.loaded().close();
@@ -196,7 +196,7 @@ public final class Leader {
           effects.addAll(order(leader, ending));
         }
         effects.addAll(leader.tick(now()));
-        List<Runnable> answers = obey(leader, effects);
+        List<Runnable> answers = applyCommand(leader, effects);
         perform(effects);
         answers.forEach(Runnable::run);
         watch(leader);
@@ -218,16 +218,17 @@ public final class Leader {
   }
 
   /** Applies queued commands. Returns the responses to give after journaling and sending. */
-  private List<Runnable> obey(LeaderStateMachine leader, List<Effect> effects) throws IOException {
+  private List<Runnable> applyCommand(LeaderStateMachine leader, List<Effect> effects)
+      throws IOException {
     List<Runnable> answers = new ArrayList<>();
     for (SteeringQueue.Request next = requests.next(); next != null; next = requests.next()) {
       SteeringQueue.Request request = next;
       SteeringResponse answer =
           SteeringResponse.no(
-              String.format(Locale.ROOT, "a run takes at most %,d commands", MAX_COMMANDS));
+              String.format(Locale.ROOT, "too many commands (limit %,d per run)", MAX_COMMANDS));
       if (reports.steering().size() < MAX_COMMANDS) {
         long elapsed = results == null ? -1 : now().wall() - t0;
-        answer = obey(leader, request, elapsed, effects);
+        answer = applyCommand(leader, request, elapsed, effects);
         SteeringEvent command =
             new SteeringEvent(
                 Math.max(0, elapsed) / SECOND,
@@ -250,7 +251,7 @@ public final class Leader {
     return answers;
   }
 
-  private SteeringResponse obey(
+  private SteeringResponse applyCommand(
       LeaderStateMachine leader,
       SteeringQueue.Request request,
       long elapsed,
@@ -258,7 +259,7 @@ public final class Leader {
     return switch (request.command()) {
       case SteeringCommand.Stop stop ->
           reports.isEnding()
-              ? SteeringResponse.no("the run ends already")
+              ? SteeringResponse.no("the run is already stopping")
               : end(leader, "stopped by " + request.by(), false, effects);
       case SteeringCommand.Abort abort -> end(leader, "aborted by " + request.by(), true, effects);
       case SteeringCommand.Pause pause -> change(request, elapsed, effects);
@@ -270,7 +271,7 @@ public final class Leader {
   private SteeringResponse change(
       SteeringQueue.Request request, long elapsed, List<Effect> effects) {
     return steering == null
-        ? SteeringResponse.no("the run has not begun")
+        ? SteeringResponse.no("the run has not started")
         : steering.change(request.command(), elapsed, now(), effects);
   }
 
@@ -282,8 +283,8 @@ public final class Leader {
     effects.addAll(order(leader, new StopReason(Verdict.NOT_COMPLETED, reason, interrupts)));
     return SteeringResponse.yes(
         interrupts
-            ? "aborts: nothing more begins, what runs is interrupted"
-            : "stops: nothing more begins, what runs may finish");
+            ? "aborting: interrupting running iterations"
+            : "stopping: waiting for running iterations to finish");
   }
 
   private LeaderStateMachine machine(LeaderSettings role) {
@@ -305,8 +306,8 @@ public final class Leader {
           Verdict.USAGE,
           String.format(
               Locale.ROOT,
-              "parameters and what setUp returned must fit %,d bytes with the test's name and"
-                  + " files, had %,d",
+              "parameters, setUp values and the test's file list must total at most %,d bytes, were"
+                  + " %,d",
               MAX_ANNOUNCE_BYTES,
               size));
     }
@@ -314,7 +315,7 @@ public final class Leader {
   }
 
   /** Releases the drones without journaling, after a failure. Ending the load is always safe. */
-  private void letGo() {
+  private void releaseDrones() {
     LeaderStateMachine leader = machine;
     if (leader != null) {
       for (Effect effect : leader.order(Message.Order.RELEASE, "the leader failed", now())) {
@@ -376,7 +377,7 @@ public final class Leader {
       try {
         transport.publish(channels.bundle(reports.runId()), bundle.get().content());
       } catch (IOException e) {
-        LOG.debug("the test will be asked for again", e);
+        LOG.debug("failed to send the test; drones will request it again", e);
       }
     }
   }
@@ -385,7 +386,7 @@ public final class Leader {
     try {
       transport.publish(channel, codec.encode(envelope));
     } catch (IOException e) {
-      LOG.debug("the leader will say it again", e);
+      LOG.debug("the leader failed to send a message; will retry", e);
     }
   }
 

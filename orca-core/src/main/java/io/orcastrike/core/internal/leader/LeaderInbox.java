@@ -80,7 +80,7 @@ public final class LeaderInbox implements AutoCloseable {
     long bytes = 0;
     Optional<byte[]> message = drones.next(timeout);
     while (message.isPresent()) {
-      bytes += hear(leader, message.get(), effects);
+      bytes += handle(leader, message.get(), effects);
       message = bytes < MAX_BYTES ? drones.next(Duration.ZERO) : Optional.empty();
     }
     for (bytes = 0; bytes < MAX_BYTES; bytes += BASE_BYTES) {
@@ -88,13 +88,13 @@ public final class LeaderInbox implements AutoCloseable {
       if (heartbeat.isEmpty()) {
         break;
       }
-      hearHeartbeat(leader, heartbeat.get(), effects);
+      handleHeartbeat(leader, heartbeat.get(), effects);
     }
     return effects;
   }
 
   /** Handles a message and returns its memory size. */
-  private long hear(LeaderStateMachine leader, byte[] bytes, List<Effect> effects) {
+  private long handle(LeaderStateMachine leader, byte[] bytes, List<Effect> effects) {
     try {
       // Read the clock after the message: the leader may have been paused just before it.
       Envelope received = intake.read(bytes, elapsedNanos.getAsLong());
@@ -106,12 +106,12 @@ public final class LeaderInbox implements AutoCloseable {
       e.from()
           .ifPresent(
               from ->
-                  effects.addAll(leader.putOut(from, String.valueOf(e.getMessage()), now.get())));
+                  effects.addAll(leader.evict(from, String.valueOf(e.getMessage()), now.get())));
       return BASE_BYTES;
     }
   }
 
-  private void hearHeartbeat(LeaderStateMachine leader, byte[] bytes, List<Effect> effects) {
+  private void handleHeartbeat(LeaderStateMachine leader, byte[] bytes, List<Effect> effects) {
     try {
       Envelope received = codec.decode(bytes);
       if (received.message() instanceof Message.LeaderHeartbeat) {

@@ -64,10 +64,10 @@ final class MessageLimits {
 
   void check(Message.Batch batch) {
     long max = MAX_BATCHES * (latestNanos / SECOND + MAX_SECONDS_HELD);
-    rule(batch.number() >= 1 && batch.number() <= max, "a batch's number", max, batch.number());
+    rule(batch.number() >= 1 && batch.number() <= max, "batch number", max, batch.number());
     rule(
         batch.oldestHeld() >= 1 && batch.oldestHeld() <= batch.number(),
-        "the oldest batch held",
+        "oldest buffered batch",
         batch.number(),
         batch.oldestHeld());
     if (batch.snapshot() != null) {
@@ -80,23 +80,23 @@ final class MessageLimits {
 
   private void check(MetricsSnapshot snapshot) {
     long latest = Math.ceilDiv(latestNanos, SECOND);
-    rule(snapshot.to() <= latest, "the end of recorded seconds", latest, snapshot.to());
+    rule(snapshot.to() <= latest, "snapshot end", latest, snapshot.to());
     snapshot.workloads().forEach(this::check);
     snapshot.series().forEach(this::check);
     snapshot.unfinished().forEach(this::check);
     for (MetricsSnapshot.LongestSuccess longest : snapshot.longest()) {
       names.requireScenario(longest.workload(), longest.scenario());
-      micros("the longest success", longest.micros());
+      micros("longest successful iteration", longest.micros());
     }
     for (CheckResult check : snapshot.checks()) {
       names.requireScenario(check.scenario());
-      text("a check", check.name(), MAX_NAME_LENGTH);
-      count("a check's results", check.passed(), check.failed());
+      text("check name", check.name(), MAX_NAME_LENGTH);
+      count("check count", check.passed(), check.failed());
     }
-    snapshot.counters().forEach(counter -> text("a counter", counter.name(), MAX_NAME_LENGTH));
+    snapshot.counters().forEach(counter -> text("counter name", counter.name(), MAX_NAME_LENGTH));
     snapshot
         .distributions()
-        .forEach(value -> text("a distribution", value.name(), MAX_NAME_LENGTH));
+        .forEach(value -> text("distribution name", value.name(), MAX_NAME_LENGTH));
     snapshot.errors().forEach(this::check);
     snapshot.slowest().forEach(this::check);
     check(snapshot.drone());
@@ -114,23 +114,23 @@ final class MessageLimits {
 
   private void check(SeriesStats series) {
     names.requireScenario(series.key().workload(), series.key().scenario());
-    text("a step", series.key().step(), MAX_NAME_LENGTH);
-    count("a series", series.count(), series.response().count());
+    text("step name", series.key().step(), MAX_NAME_LENGTH);
+    count("series count", series.count(), series.response().count());
     rule(series.pausedMicros() >= 0, "pausedMicros", Long.MAX_VALUE, series.pausedMicros());
     if (series.key().isIteration()) {
-      longest("a service time", series.service());
-      longest("a response time", series.response());
+      longest("service time", series.service());
+      longest("response time", series.response());
     } else {
-      rule(series.response().isEmpty(), "a step's response times", 0, series.response().count());
+      rule(series.response().isEmpty(), "step response time count", 0, series.response().count());
     }
   }
 
   private void check(Unfinished unfinished) {
     SeriesStats iterations = unfinished.iterations();
     check(iterations);
-    text("a step", unfinished.step(), MAX_NAME_LENGTH);
-    longest("an age", unfinished.ages());
-    longest("a service time", unfinished.stepTimes());
+    text("step name", unfinished.step(), MAX_NAME_LENGTH);
+    longest("iteration age", unfinished.ages());
+    longest("service time", unfinished.stepTimes());
     long count = unfinished.count();
     if (!iterations.key().isIteration()
         || iterations.key().outcome() != Outcome.INTERRUPTED
@@ -145,12 +145,12 @@ final class MessageLimits {
   private void check(MetricsSnapshot.Failures failures) {
     ErrorKey key = failures.key();
     names.requireScenario(key.scenario());
-    text("a step", key.step(), MAX_NAME_LENGTH);
-    text("an error's type", key.type(), MAX_TEXT_LENGTH);
-    text("an error's place", key.place(), MAX_TEXT_LENGTH);
-    rule(failures.samples().size() <= FEW, "samples of an error", FEW, failures.samples().size());
-    failures.samples().forEach(sample -> text("an error's message", sample, MAX_TEXT_LENGTH));
-    text("a response", failures.response(), MAX_TEXT_LENGTH);
+    text("step name", key.step(), MAX_NAME_LENGTH);
+    text("error type", key.type(), MAX_TEXT_LENGTH);
+    text("error location", key.place(), MAX_TEXT_LENGTH);
+    rule(failures.samples().size() <= FEW, "error sample count", FEW, failures.samples().size());
+    failures.samples().forEach(sample -> text("error message", sample, MAX_TEXT_LENGTH));
+    text("response", failures.response(), MAX_TEXT_LENGTH);
     count("errors", failures.count());
   }
 
@@ -162,8 +162,8 @@ final class MessageLimits {
   }
 
   private void check(MetricsSnapshot.DroneStats generator) {
-    longest("a delay", generator.lag());
-    longest("a delay", generator.probe());
+    longest("delay", generator.lag());
+    longest("delay", generator.probe());
     micros("oldestMicros", generator.oldestMicros());
     count("iterations in flight", generator.inFlight(), generator.excess());
     generator.shortages().values().forEach(times -> count("shortages", times));
@@ -178,7 +178,7 @@ final class MessageLimits {
   }
 
   private void check(Message.FinalReport last) {
-    text("a failure", last.failure(), MAX_TEXT_LENGTH);
+    text("failure message", last.failure(), MAX_TEXT_LENGTH);
     rule(last.warnings().size() <= FEW, "warnings", FEW, last.warnings().size());
     check(last.sums());
     counts(last.notReached().values());
@@ -193,7 +193,7 @@ final class MessageLimits {
   }
 
   private void check(MetricsChecksum sums) {
-    text("a digest", sums.digest(), MAX_NAME_LENGTH);
+    text("digest", sums.digest(), MAX_NAME_LENGTH);
     sums.loads().forEach(load -> names.requireWorkload(load.workload()));
   }
 
@@ -228,13 +228,13 @@ final class MessageLimits {
   }
 
   private static void text(String what, String text, int longest) {
-    rule(text.length() <= longest, "the length of " + what, longest, text.length());
+    rule(text.length() <= longest, "length of " + what, longest, text.length());
   }
 
-  private static void rule(boolean kept, String what, Number max, Number was) {
-    if (!kept) {
+  private static void rule(boolean condition, String what, Number max, Number was) {
+    if (!condition) {
       throw new IllegalArgumentException(
-          "%s must be from 0 to %s, was %s".formatted(what, max, was));
+          "%s must be between 0 and %s, was %s".formatted(what, max, was));
     }
   }
 }

@@ -34,13 +34,13 @@ final class PlanNames {
    * @throws IllegalArgumentException if the plan has no such workload
    */
   void requireWorkload(String workload) {
-    require(scenarios.containsKey(workload), "a workload", workload);
+    require(scenarios.containsKey(workload), "workload", workload);
   }
 
   /** Checks that the workload has the scenario. */
   void requireScenario(String workload, String scenario) {
     requireWorkload(workload);
-    require(scenarios.getOrDefault(workload, Set.of()).contains(scenario), "a scenario", scenario);
+    require(scenarios.getOrDefault(workload, Set.of()).contains(scenario), "scenario", scenario);
   }
 
   /** Checks that some workload has the scenario. */
@@ -48,13 +48,12 @@ final class PlanNames {
     boolean isKnown =
         scenario.equals(SeriesKey.OTHER)
             || scenarios.values().stream().anyMatch(names -> names.contains(scenario));
-    require(isKnown, "a scenario", scenario);
+    require(isKnown, "scenario", scenario);
   }
 
   private static void require(boolean known, String what, String name) {
     if (!known) {
-      throw new IllegalArgumentException(
-          "%s must be in the plan, was \"%.50s\"".formatted(what, name));
+      throw new IllegalArgumentException("unknown %s \"%.50s\"".formatted(what, name));
     }
   }
 }

@@ -118,11 +118,11 @@ public final class ReportAssembler {
     if (cause instanceof FileSystemException unwritable) {
       fail(
           Verdict.NOT_COMPLETED,
-          "the load was ended, as nothing more can be written to %s: %s; this is what came before"
+          "partial result: the run was stopped because writing to %s failed: %s"
               .formatted(unwritable.getFile(), unwritable.getReason()));
     } else {
-      LOG.error("the run cannot go on", thrown);
-      fail(Verdict.INTERNAL_ERROR, "the run cannot go on: " + thrown);
+      LOG.error("the run failed unexpectedly", thrown);
+      fail(Verdict.INTERNAL_ERROR, "the run failed unexpectedly: " + thrown);
     }
   }
 
@@ -292,7 +292,7 @@ public final class ReportAssembler {
       Message.FinalReport last = lasts.get(i);
       if (last != null && !last.failure().isEmpty() && !isLost(i)) {
         failures.add(
-            "the load of drone %s broke off: %s".formatted(team.get(i).name(), last.failure()));
+            "drone %s stopped generating load: %s".formatted(team.get(i).name(), last.failure()));
       }
     }
     return failures.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", failures));
@@ -315,12 +315,12 @@ public final class ReportAssembler {
   }
 
   private void addSteeringWarning() {
-    List<SteeringEvent> obeyed = steering.stream().filter(SteeringEvent::accepted).toList();
-    if (!obeyed.isEmpty()) {
-      SteeringEvent first = obeyed.getFirst();
+    List<SteeringEvent> accepted = steering.stream().filter(SteeringEvent::accepted).toList();
+    if (!accepted.isEmpty()) {
+      SteeringEvent first = accepted.getFirst();
       warnings.add(
-          "the load was steered, and is not the plan's: %s commands, the first at %s s (%s, by %s)"
-              .formatted(obeyed.size(), first.second(), first.command(), first.by()));
+          "the load was changed during the run and differs from the plan: %s commands, the first at %s s (%s, by %s)"
+              .formatted(accepted.size(), first.second(), first.command(), first.by()));
     }
   }
 
@@ -333,7 +333,7 @@ public final class ReportAssembler {
     for (String given : new TreeSet<>(options.parameters().keySet())) {
       if (!asked.contains(given)) {
         warnings.add(
-            "parameter \"%s\" was given, but the test asks only for %s".formatted(given, asked));
+            "parameter \"%s\" is not used; the test reads only %s".formatted(given, asked));
       }
     }
   }

@@ -28,7 +28,7 @@ public final class RunRecovery implements AutoCloseable {
     if (next() instanceof JournalEntry.RunStarted first) {
       started = first;
     } else {
-      throw new IOException("a journal must hold a run, held none: " + folder);
+      throw new IOException("no run found in the journal: " + folder);
     }
   }
 
@@ -61,7 +61,7 @@ public final class RunRecovery implements AutoCloseable {
     try {
       return codec.decodeEntry(entry);
     } catch (CodecException e) {
-      throw new IOException("a journal must hold entries of this version: " + folder, e);
+      throw new IOException("journal is corrupt or from another Orca version: " + folder, e);
     }
   }
 

@@ -168,7 +168,7 @@ public final class RunResults {
     List<SeriesStats> series = order.series(aggregation.series());
     List<String> warnings = new ArrayList<>(evaluation.warnings());
     if (aggregation.namesOverflowed()) {
-      warnings.add("more than 200 step names: the rest is counted under \"(other)\"");
+      warnings.add("more than 200 step names; the rest are grouped under \"(other)\"");
     }
     warnings.addAll(GeneratorDelay.of(drones).warnings(series, maxLag));
     return RunReport.builder(info, evaluation.verdict())

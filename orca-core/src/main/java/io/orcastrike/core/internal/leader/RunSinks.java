@@ -77,11 +77,11 @@ public final class RunSinks {
   Optional<String> check() throws InterruptedException {
     List<String> refusals = new ArrayList<>();
     for (IntervalSinkRunner record : records) {
-      Optional<String> trouble = record.check();
-      if (trouble.isPresent()) {
+      Optional<String> problem = record.check();
+      if (problem.isPresent()) {
         boolean required = record.isRequired();
         String text =
-            "a %ssink cannot be reached: %s".formatted(required ? "required " : "", trouble.get());
+            "cannot reach %ssink: %s".formatted(required ? "required " : "", problem.get());
         (required ? refusals : unreachable).add(text);
       }
     }
@@ -124,8 +124,8 @@ public final class RunSinks {
     List<String> reasons = new ArrayList<>(report.reasons());
     List<Delivery> deliveries = new ArrayList<>();
     boolean isShort = false;
-    boolean hasBegun = !report.info().drones().isEmpty();
-    Duration max = hasBegun ? maxEnding : shorter(maxEnding, MAX_WITHOUT_LOAD);
+    boolean hasStarted = !report.info().drones().isEmpty();
+    Duration max = hasStarted ? maxEnding : shorter(maxEnding, MAX_WITHOUT_LOAD);
     for (IntervalSinkRunner feed : records) {
       addNew(warnings, feed.calls().join(max));
       Delivery delivery = feed.delivery();

@@ -164,8 +164,7 @@ final class SinkRunner {
       throw e;
     } catch (Exception | Error e) {
       // Catch Errors too: a sink must not kill this thread before the run ends.
-      String warning =
-          "sink %s failed at the run's %s: %s".formatted(sink.name(), call.what, e.getMessage());
+      String warning = "sink %s failed on %s: %s".formatted(sink.name(), call.what, e.getMessage());
       LOG.warn(warning, e);
       if (!warnings.contains(warning)) {
         warnings.add(warning);

@@ -38,23 +38,24 @@ final class SteeringHandler {
   SteeringResponse change(
       SteeringCommand command, long elapsed, ClockReading now, List<Effect> effects) {
     if (elapsed < 0 || machine.state() != LeaderStateMachine.State.RUNNING) {
-      return SteeringResponse.no("the load has not begun, or has ended");
+      return SteeringResponse.no("the load has not started or has already ended");
     }
     Progress.Steering load = last();
     long instant = machine.steerableFrom(now);
     long end = duration(elapsed).toNanos();
     if (instant >= end) {
       return SteeringResponse.no(
-          "the load ends at %s, and cannot change before %s".formatted(clock(end), clock(instant)));
+          "too late: the load ends at %s and cannot be changed before %s"
+              .formatted(clock(end), clock(instant)));
     }
     return switch (command) {
       case SteeringCommand.Pause pause ->
           load.paused()
-              ? SteeringResponse.no("the load is paused already")
-              : change(new LoadChange(instant, load.factor(), true), now, effects, "pauses");
+              ? SteeringResponse.no("the load is already paused")
+              : change(new LoadChange(instant, load.factor(), true), now, effects, "pausing");
       case SteeringCommand.Resume resume ->
           load.paused()
-              ? change(new LoadChange(instant, load.factor(), false), now, effects, "goes on")
+              ? change(new LoadChange(instant, load.factor(), false), now, effects, "resuming")
               : SteeringResponse.no("the load is not paused");
       case SteeringCommand.Rate rate ->
           plan.hasArrivals()
@@ -62,11 +63,11 @@ final class SteeringHandler {
                   new LoadChange(instant, rate.factor(), load.paused()),
                   now,
                   effects,
-                  "goes at %s times the plan's rate".formatted(rate.factor()))
+                  "changing to %s times the planned rate".formatted(rate.factor()))
               : SteeringResponse.no(
-                  "the plan has no arrival rate: users and iterations have no rate");
-      case SteeringCommand.Stop stop -> throw new IllegalArgumentException("an end is no change");
-      case SteeringCommand.Abort abort -> throw new IllegalArgumentException("an end is no change");
+                  "cannot change the rate: the plan has no workload with an arrival rate");
+      case SteeringCommand.Stop stop -> throw new IllegalArgumentException("not a load change");
+      case SteeringCommand.Abort abort -> throw new IllegalArgumentException("not a load change");
     };
   }
 

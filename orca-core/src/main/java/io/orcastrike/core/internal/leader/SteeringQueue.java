@@ -35,12 +35,12 @@ final class SteeringQueue {
 
   /** Submits a command and waits briefly for the leader's response. */
   SteeringResponse ask(SteeringCommand command, String by) throws InterruptedException {
-    Request request = new Request(command, harmless(by), new ArrayBlockingQueue<>(1));
+    Request request = new Request(command, sanitize(by), new ArrayBlockingQueue<>(1));
     if (closed) {
       return SteeringResponse.no("the run has ended");
     }
     if (!waiting.offer(request)) {
-      return SteeringResponse.no("too many commands wait for the leader");
+      return SteeringResponse.no("too many pending commands");
     }
     if (closed) {
       close(); // the leader may not have seen this one
@@ -49,15 +49,16 @@ final class SteeringQueue {
     if (given == null) {
       boolean taken = !waiting.remove(request);
       return SteeringResponse.no(
-          "the leader has not answered within %s s%s"
+          "the leader did not respond within %s s%s"
               .formatted(
-                  MAX_WAIT.toSeconds(), taken ? "; it may still obey" : " and does not obey"));
+                  MAX_WAIT.toSeconds(),
+                  taken ? "; the command may still take effect" : "; the command was cancelled"));
     }
     return given;
   }
 
   /** Sanitizes the name, which the sender chooses freely. */
-  private static String harmless(String by) {
+  private static String sanitize(String by) {
     String shown = by.replaceAll("\\p{Cntrl}", " ");
     return shown.length() > MAX_NAME ? shown.substring(0, MAX_NAME) : shown;
   }

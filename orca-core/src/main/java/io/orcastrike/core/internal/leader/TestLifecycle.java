@@ -101,13 +101,12 @@ public final class TestLifecycle {
   private static Map<String, String> copy(@Nullable Map<String, ? extends @Nullable String> given) {
     Map<String, String> copy = new HashMap<>();
     if (given == null) {
-      throw new IllegalArgumentException("setUp must not return null");
+      throw new IllegalArgumentException("setUp returned null");
     }
     given.forEach(
         (name, value) -> {
           if (name == null || value == null) {
-            throw new IllegalArgumentException(
-                "setUp must not return null, returned it as \"%s\"".formatted(name));
+            throw new IllegalArgumentException("setUp returned null for \"%s\"".formatted(name));
           }
           copy.put(name, value);
         });
@@ -120,7 +119,7 @@ public final class TestLifecycle {
       size += entry.getKey().length() + entry.getValue().length();
       if (mask().finds(entry.getValue()) || mask().finds(entry.getKey())) {
         throw new SetUpException(
-            "setUp must not return a secret, returned one as \"%s\"; ask for it in prepare"
+            "setUp returned a secret as \"%s\"; read secrets in prepare instead"
                 .formatted(mask().apply(entry.getKey())));
       }
     }
@@ -128,7 +127,7 @@ public final class TestLifecycle {
       throw new SetUpException(
           String.format(
               Locale.ROOT,
-              "setUp must return at most %,d characters in all, returned %,d",
+              "setUp values must total at most %,d characters, were %,d",
               MAX_VALUE_CHARACTERS,
               size));
     }

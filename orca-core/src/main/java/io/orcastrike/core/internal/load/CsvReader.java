@@ -50,8 +50,7 @@ final class CsvReader {
     for (String name : names) {
       if (!known.add(name) && !name.isEmpty()) {
         throw new IllegalArgumentException(
-            "names of fields must differ, \"%s\" appears twice (%s, line %s)"
-                .formatted(name, where, line - 1));
+            "%s, line %s: duplicate field name \"%s\"".formatted(where, line - 1, name));
       }
     }
     return names;
@@ -71,8 +70,8 @@ final class CsvReader {
     List<String> fields = record();
     if (fields.size() != header.size()) {
       throw new IllegalArgumentException(
-          "a row must have the %s fields %s of the header, had %s (%s, line %s)"
-              .formatted(header.size(), header, fields.size(), where, first));
+          "%s, line %s: expected %s fields %s, found %s"
+              .formatted(where, first, header.size(), header, fields.size()));
     }
     return fields;
   }
@@ -139,15 +138,15 @@ final class CsvReader {
       }
     }
     throw new IllegalArgumentException(
-        "a quoted field must end with a quote, did not (%s, line %s)".formatted(where, first));
+        "%s, line %s: unterminated quoted field".formatted(where, first));
   }
 
   private void checkAfterQuote() {
     if (!isAtEndOfField()) {
       int next = text(at, Math.min(at + 4, text.length)).codePointAt(0);
       throw new IllegalArgumentException(
-          "a quoted field must be followed by a comma or the line's end, was by '%s' (%s, line %s)"
-              .formatted(Character.toString(next), where, line));
+          "%s, line %s: unexpected '%s' after a quoted field"
+              .formatted(where, line, Character.toString(next)));
     }
   }
 

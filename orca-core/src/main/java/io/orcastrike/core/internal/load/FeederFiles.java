@@ -55,8 +55,7 @@ public final class FeederFiles {
           case Feeder.Source.Rows<?> list -> list.rows();
         };
     if (rows.isEmpty()) {
-      throw new IllegalArgumentException(
-          "a feeder must have at least one row, had 0 (" + feeder + ")");
+      throw new IllegalArgumentException(feeder + " has no rows");
     }
     return rows;
   }
@@ -69,9 +68,9 @@ public final class FeederFiles {
       BiFunction<byte[], String, FileRows> reader) {
     synchronized (READ) {
       byte[] text = text(resource, tests);
-      FileRows there = READ.getOrDefault(source, NOTHING).get();
-      if (there != null && there.isOf(text)) {
-        return there;
+      FileRows cached = READ.getOrDefault(source, NOTHING).get();
+      if (cached != null && cached.isOf(text)) {
+        return cached;
       }
       requireUtf8(text, resource);
       FileRows rows = reader.apply(text, resource);
@@ -86,16 +85,16 @@ public final class FeederFiles {
     try (InputStream in = tests.getResourceAsStream(name)) {
       if (in == null) {
         throw new IllegalArgumentException(
-            ("a feeder's file must be on the test's class path, \"%s\" is not there: put it beside"
-                 + " the test's classes or its .java file, and name it there in a //FILES line if"
-                 + " it has any or a leader hands it out")
+            ("feeder file \"%s\" not found on the test class path; put it next to the test's"
+                 + " classes or .java file, and list it in a //FILES line if the source has one or"
+                 + " is sent to drones")
                 .formatted(resource));
       }
       byte[] text = in.readAllBytes();
       boolean hasMark = Arrays.mismatch(text, BYTE_ORDER_MARK) == BYTE_ORDER_MARK.length;
       return hasMark ? Arrays.copyOfRange(text, BYTE_ORDER_MARK.length, text.length) : text;
     } catch (IOException e) {
-      throw new IllegalArgumentException("feeder file \"%s\" is unreadable".formatted(resource), e);
+      throw new IllegalArgumentException("cannot read feeder file \"%s\"".formatted(resource), e);
     }
   }
 
@@ -111,8 +110,8 @@ public final class FeederFiles {
     if (result.isError()) {
       long line = 1 + IntStream.range(0, from.position()).filter(i -> text[i] == '\n').count();
       throw new IllegalArgumentException(
-          ("a feeder's file must be in UTF-8, was not: save it so, or convert it, such as by"
-                  + " \"iconv -f ISO-8859-1 -t UTF-8\" (%s, line %s)")
+          ("%s, line %s: invalid UTF-8; convert the file, for example with \"iconv -f ISO-8859-1 -t"
+               + " UTF-8\"")
               .formatted(resource, line));
     }
   }
@@ -161,11 +160,9 @@ public final class FeederFiles {
       }
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(
-          "a line must be a JSON object, was not (%s, line %s): %s"
-              .formatted(resource, line, e.getOriginalMessage()),
-          e);
+          "%s, line %s: invalid JSON: %s".formatted(resource, line, e.getOriginalMessage()), e);
     }
     throw new IllegalArgumentException(
-        "a line must be a JSON object, was %s (%s, line %s)".formatted(json, resource, line));
+        "%s, line %s: expected a JSON object, found %s".formatted(resource, line, json));
   }
 }

@@ -17,7 +17,7 @@ final class Feeders {
   private final IdentityHashMap<Feeder<?>, Rows> rows = new IdentityHashMap<>();
   private final long seed;
 
-  private record Rows(List<?> all, AtomicLong givenHere) {}
+  private record Rows(List<?> all, AtomicLong issued) {}
 
   private Feeders(long seed) {
     this.seed = seed;
@@ -60,7 +60,7 @@ final class Feeders {
       throw new IllegalArgumentException("a scenario must declare " + feeder + " with feed(...)");
     }
     long ordinal =
-        feeder.isSameOnEveryDrone() ? of.givenHere.getAndIncrement() : mix.ordinal(number, feeder);
+        feeder.isSameOnEveryDrone() ? of.issued.getAndIncrement() : mix.ordinal(number, feeder);
     int size = of.all.size();
     long place =
         switch (feeder.order()) {

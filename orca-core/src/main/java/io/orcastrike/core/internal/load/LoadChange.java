@@ -19,12 +19,10 @@ public record LoadChange(long instant, double factor, boolean paused) {
     if (instant < 0 || instant % SECOND != 0) {
       throw new IllegalArgumentException(
           String.format(
-              Locale.ROOT,
-              "a change of the load must be at a whole second, was at %,d ns",
-              instant));
+              Locale.ROOT, "load change time must be a whole second, was %,d ns", instant));
     }
     if (!(factor > 0) || Double.isInfinite(factor)) {
-      throw new IllegalArgumentException("a factor of the load must be above 0, was " + factor);
+      throw new IllegalArgumentException("load factor must be positive, was " + factor);
     }
   }
 }

@@ -14,7 +14,7 @@ public record Partition(int number, int of) {
   public Partition {
     if (number < 0 || number >= of) {
       throw new IllegalArgumentException(
-          "a partition's number must be from 0 to %s, was %s".formatted(of - 1, number));
+          "partition number must be between 0 and %s, was %s".formatted(of - 1, number));
     }
   }
 

@@ -125,7 +125,7 @@ final class PoissonArrivals implements PlannedArrivals {
   private void countUpTo(int blocks) {
     if (blocks > (long) MAX_BLOCKS_BEYOND * (seconds + 1)) {
       throw new IllegalArgumentException(
-          "arrivals must be at most %s times the plan's, were more".formatted(MAX_BLOCKS_BEYOND));
+          "arrivals exceed %s times the planned number".formatted(MAX_BLOCKS_BEYOND));
     }
     if (blocks >= before.length) {
       before = counted(before, blocks); // all threads compute the same counts

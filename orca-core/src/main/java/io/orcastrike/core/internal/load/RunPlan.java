@@ -46,7 +46,7 @@ public final class RunPlan {
    */
   public static RunPlan of(@Nullable Plan plan, PlanOverrides shape, ClassLoader tests) {
     if (plan == null) {
-      throw new IllegalArgumentException("plan() must return a plan, returned null");
+      throw new IllegalArgumentException("plan() returned null");
     }
     Plan shaped = shape.of(plan);
     return new RunPlan(

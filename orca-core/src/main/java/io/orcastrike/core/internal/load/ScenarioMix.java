@@ -64,7 +64,7 @@ final class ScenarioMix {
         return ordinal / weight * size + i;
       }
     }
-    throw new AssertionError("a block holds every scenario as often as its weight");
+    throw new AssertionError("scenario not found in its block");
   }
 
   private long weight(Feeder<?> feeder) {

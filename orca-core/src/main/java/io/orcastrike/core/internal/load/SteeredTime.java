@@ -55,10 +55,7 @@ public final class SteeredTime {
     if (instant < last.start) {
       throw new IllegalArgumentException(
           String.format(
-              Locale.ROOT,
-              "changes of the load must come in order, was %,d ns after %,d ns",
-              instant,
-              last.start));
+              Locale.ROOT, "load change out of order: %,d ns after %,d ns", instant, last.start));
     }
     List<Piece> all = new ArrayList<>(pieces);
     all.add(new Piece(instant, last.profileAt(instant), factor, paused));

@@ -52,7 +52,7 @@ public final class ThresholdParser {
       }
     }
     if (read == null) {
-      throw wrong("be a metric, < or >, and a bound, such as p95(checkout) < 800 ms");
+      throw wrong("expected a metric, < or >, and a limit, such as p95(checkout) < 800 ms");
     }
     bound = read;
     boolean orEqual = text.startsWith("=", at + 1);
@@ -63,7 +63,7 @@ public final class ThresholdParser {
     }
     Matcher before = METRIC.matcher(text.substring(0, at));
     if (!before.matches()) {
-      throw wrong("begin with a metric, such as p95(checkout), errorRate or throughput");
+      throw wrong("expected a metric first, such as p95(checkout), errorRate or throughput");
     }
     metric = before.group(1);
     of = before.group(2);
@@ -82,7 +82,7 @@ public final class ThresholdParser {
   private Threshold threshold() {
     Metric parsed = metric();
     if (failuresToo && !(parsed instanceof Metric.Latency)) {
-      throw wrong("include failures only where it looks at a time");
+      throw wrong("\"including failures\" applies only to response times");
     }
     return new Threshold(
         parsed,
@@ -129,8 +129,8 @@ public final class ThresholdParser {
       }
       default ->
           throw wrong(
-              "look at p50, p95, p99.9, mean, max, errorRate, checkRate, throughput, dropped,"
-                  + " failedTime, slowdown or counter");
+              "unknown metric; expected p50, p95, p99.9, mean, max, errorRate, checkRate,"
+                  + " throughput, dropped, failedTime, slowdown or counter");
     };
   }
 
@@ -140,7 +140,7 @@ public final class ThresholdParser {
       return new Metric.Distribution(statistic, of);
     }
     if (!List.of("ms", "s").contains(unit())) {
-      throw wrong("have a bound in ms or s behind " + metric);
+      throw wrong("expected a limit in ms or s for " + metric);
     }
     check(unit(), Comparison.BELOW);
     return new Metric.Latency(statistic, selector(), failuresToo);
@@ -162,17 +162,17 @@ public final class ThresholdParser {
     if (!unit().equals(unit)) {
       throw wrong(
           unit.isEmpty()
-              ? "have a bound without a unit behind " + metric
-              : "have a bound in %s behind %s".formatted(unit, metric));
+              ? "expected a limit without a unit for " + metric
+              : "expected a limit in %s for %s".formatted(unit, metric));
     }
     if (comparison.isMinimum() != only.isMinimum()) {
-      throw wrong("compare %s by %s".formatted(metric, only.symbol()));
+      throw wrong("%s must be compared with %s".formatted(metric, only.symbol()));
     }
   }
 
   private String name() {
     if (of == null) {
-      throw wrong("say of what, as in %s(name)".formatted(metric));
+      throw wrong("missing name, as in %s(name)".formatted(metric));
     }
     return of;
   }
@@ -215,6 +215,6 @@ public final class ThresholdParser {
   }
 
   private IllegalArgumentException wrong(String rule) {
-    return new IllegalArgumentException("a threshold must %s, was \"%s\"".formatted(rule, text));
+    return new IllegalArgumentException("invalid threshold \"%s\": %s".formatted(text, rule));
   }
 }

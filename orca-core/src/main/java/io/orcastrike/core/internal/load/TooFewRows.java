@@ -18,7 +18,7 @@ record TooFewRows(Schedule schedule, ScenarioMix mix, Feeders feeders) {
         .filter(feeder -> feeder.order() == Feeder.Order.ONCE && endsTheLoad(feeder))
         .map(
             feeder ->
-                "load \"%s\" takes %s; give it more, or say untilUsedUp() if the load is to end with them"
+                "workload \"%s\" needs %s; add rows, or use untilUsedUp() to end the workload when they run out"
                     .formatted(schedule.workload().name(), taken(feeder)))
         .toList();
   }

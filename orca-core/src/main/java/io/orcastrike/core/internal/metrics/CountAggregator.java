@@ -55,7 +55,7 @@ public final class CountAggregator {
     try {
       digest = MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available", e);
     }
     series.values().stream()
         .sorted(Comparator.comparing(SeriesCount::key, SeriesAggregator.ORDER))

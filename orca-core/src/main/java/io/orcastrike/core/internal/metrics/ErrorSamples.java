@@ -16,7 +16,7 @@ public final class ErrorSamples {
       return false;
     }
     for (String sample : samples) {
-      if (isAlike(sample, message)) {
+      if (isSimilar(sample, message)) {
         return false;
       }
     }
@@ -24,7 +24,7 @@ public final class ErrorSamples {
   }
 
   /** Tells whether texts are the same but for words with digits in them. */
-  private static boolean isAlike(String a, String b) {
+  private static boolean isSimilar(String a, String b) {
     int i = 0;
     int j = 0;
     while (i < a.length() && j < b.length()) {

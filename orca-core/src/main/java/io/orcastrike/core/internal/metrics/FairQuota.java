@@ -31,21 +31,21 @@ final class FairQuota<T> {
   }
 
   /** Tells whether an item is already admitted with at least this size. */
-  boolean holds(T thing, long large) {
-    return held.getOrDefault(thing, 0L) >= large;
+  boolean holds(T item, long large) {
+    return held.getOrDefault(item, 0L) >= large;
   }
 
   /** Admits an item with at least this size if possible, and tells whether it is admitted. */
-  boolean admits(int from, T thing, long large) {
+  boolean admits(int from, T item, long large) {
     // Check again after a refusal: another contributor may just have added it.
-    return holds(thing, large)
-        || (refused.contains(from) ? holds(thing, large) : add(from, thing, large));
+    return holds(item, large)
+        || (refused.contains(from) ? holds(item, large) : add(from, item, large));
   }
 
-  private boolean add(int from, T thing, long large) {
+  private boolean add(int from, T item, long large) {
     adding.lock();
     try {
-      long more = large - held.getOrDefault(thing, 0L);
+      long more = large - held.getOrDefault(item, 0L);
       long its = brought.getOrDefault(from, 0L) + Math.max(0, more);
       if (more > 0 && (its > share || taken + more > size)) {
         refused.add(from);
@@ -54,7 +54,7 @@ final class FairQuota<T> {
       if (more > 0) {
         taken += more;
         brought.put(from, its);
-        held.put(thing, large);
+        held.put(item, large);
       }
       return true;
     } finally {

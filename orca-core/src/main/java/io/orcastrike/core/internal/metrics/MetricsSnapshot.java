@@ -54,7 +54,7 @@ public record MetricsSnapshot(
       throw new IllegalArgumentException(
           String.format(
               Locale.ROOT,
-              "a snapshot's seconds must be in order, from 0 to %,d, were %,d to %,d",
+              "snapshot seconds must be ascending and between 0 and %,d, were %,d to %,d",
               MAX_SECONDS,
               from,
               to));

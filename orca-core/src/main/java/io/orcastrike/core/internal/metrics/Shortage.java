@@ -12,7 +12,7 @@ public enum Shortage {
   /** No more files or sockets may be open. */
   FILES(
       "ran out of open files",
-      "raise its limit (ulimit -n)",
+      "raise the limit (ulimit -n)",
       "Too many open files",
       "Too many open files in system"),
   /** Every local port is taken. */
@@ -25,24 +25,26 @@ public enum Shortage {
   /** The system has no memory for sockets. */
   BUFFERS(
       "ran out of memory for sockets",
-      "allow the system more, or add drones",
+      "raise the system's socket memory limits, or add drones",
       "No buffer space available",
       "Cannot allocate memory"),
   /** The heap is full, or no thread can be made. */
-  MEMORY("ran out of memory", "give it a larger heap (-Xmx), or add drones"),
+  MEMORY("ran out of memory", "increase the heap (-Xmx), or add drones"),
   /** A host name cannot be resolved. The leader checks whether other drones can resolve it. */
-  NAME("cannot resolve a name that other drones can", "mend its DNS");
+  NAME(
+      "failed to resolve a host name",
+      "other drones can resolve it, so check this drone's DNS settings");
 
   private static final int MAX_CAUSES = 20;
 
-  private final String happened;
+  private final String description;
   private final String remedy;
 
   @SuppressWarnings("ImmutableEnumChecker") // made by List.of
   private final List<String> messages;
 
-  Shortage(String happened, String remedy, String... messages) {
-    this.happened = happened;
+  Shortage(String description, String remedy, String... messages) {
+    this.description = description;
     this.remedy = remedy;
     this.messages = List.of(messages);
   }
@@ -80,6 +82,6 @@ public enum Shortage {
 
   /** Returns the message for a drone, with a remedy. */
   public String describe(String drone, long times) {
-    return String.format(Locale.ROOT, "%s %s %,d times: %s", drone, happened, times, remedy);
+    return String.format(Locale.ROOT, "%s %s %,d times: %s", drone, description, times, remedy);
   }
 }

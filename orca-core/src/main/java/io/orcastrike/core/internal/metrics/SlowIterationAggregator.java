@@ -32,7 +32,7 @@ public final class SlowIterationAggregator {
     TreeSet<SlowIteration> slowest =
         scenarios.computeIfAbsent(key, unused -> new TreeSet<>(SlowIteration.ORDER));
     slowest.add(iteration);
-    if (slowest.size() > SlowIteration.MAX_OF_A_SCENARIO) {
+    if (slowest.size() > SlowIteration.MAX_PER_SCENARIO) {
       slowest.pollLast();
     }
   }

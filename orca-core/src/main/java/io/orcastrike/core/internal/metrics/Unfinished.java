@@ -66,7 +66,7 @@ public record Unfinished(
     String message =
         step.isEmpty()
             ? "never finished: still running at the end of the grace period"
-            : "no answer during the whole grace period";
+            : "no response within the grace period";
     ErrorKey key = new ErrorKey(iterations.key().scenario(), step, ERROR, 0, "");
     return new MetricsSnapshot.Failures(key, failed, List.of(message), "");
   }

@@ -143,7 +143,7 @@ public final class Codec {
       // contain. Here they become question marks.
       return JSON.writeValueAsString(written).getBytes(StandardCharsets.UTF_8);
     } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("a message must be writable, was not: " + written, e);
+      throw new IllegalArgumentException("cannot encode message: " + written, e);
     }
   }
 
@@ -157,7 +157,7 @@ public final class Codec {
       throw new CodecException(
           String.format(
               Locale.ROOT,
-              "a message must have at most %,d bytes, had %,d",
+              "message too large: the limit is %,d bytes, was %,d",
               MAX_BYTES,
               bytes.length));
     }
@@ -168,16 +168,17 @@ public final class Codec {
       throw new CodecException(reason(e), header(bytes, e), e);
     }
     if (envelope == null || envelope.header() == null || envelope.message() == null) {
-      throw new CodecException("a message must have a header and a body, had not");
+      throw new CodecException("malformed message: missing header or body");
     }
     if (envelope.header().version() != Header.VERSION) {
       throw new CodecException(
-          "a message must be of protocol version %s, was of %s"
+          "unsupported protocol version: expected %s, was %s"
               .formatted(Header.VERSION, envelope.header().version()));
     }
     if (!envelope.header().hasPlainIds()) {
       throw new CodecException(
-          "ids must be short, of letters, digits, dots, underscores and hyphens, were not");
+          "malformed message: ids must be short and contain only letters, digits, dots, underscores"
+              + " and hyphens");
     }
     return envelope;
   }
@@ -221,7 +222,7 @@ public final class Codec {
     }
     String text =
         cause instanceof JsonProcessingException json
-            ? "a message must be well-formed, was not: " + json.getOriginalMessage()
+            ? "malformed message: " + json.getOriginalMessage()
             : String.valueOf(cause.getMessage());
     return text.substring(0, Math.min(text.length(), MAX_REASON_LENGTH))
         .replaceAll("\\p{Cntrl}", " ");
@@ -262,7 +263,7 @@ public final class Codec {
       long before = context.getAttribute(UNPACKED) instanceof Long sum ? sum : 0;
       if (before + read.unpackedBytes() > MAX_UNPACKED) {
         throw new IllegalArgumentException(
-            "a message's distributions must take at most %s bytes unpacked, took more"
+            "message too large: its distributions exceed %s bytes uncompressed"
                 .formatted(MAX_UNPACKED));
       }
       context.setAttribute(UNPACKED, before + read.unpackedBytes());

@@ -22,7 +22,7 @@ public final class CodecWarmUp {
     try {
       codec.decode(codec.encode(new Envelope(header, message)));
     } catch (CodecException e) {
-      throw new IllegalStateException("what was encoded must be decodable", e);
+      throw new IllegalStateException("cannot decode the warm-up message", e);
     }
   }
 

@@ -59,7 +59,7 @@ final class DroneRegistry {
    *
    * @param open whether there is no team yet, so stale drones can be evicted
    */
-  @Nullable RegisteredDrone hear(Envelope envelope, boolean open, ClockReading now) {
+  @Nullable RegisteredDrone handle(Envelope envelope, boolean open, ClockReading now) {
     String process = envelope.header().sender();
     if (open && peers.size() >= MAX_DRONES) {
       peers.values().removeIf(peer -> !isFresh(peer, now));
@@ -108,7 +108,7 @@ final class DroneRegistry {
   }
 
   /** Leaves a drone out until it is heard of again. */
-  void leaveOut(RegisteredDrone peer, ClockReading now) {
+  void exclude(RegisteredDrone peer, ClockReading now) {
     peer.seenAt = now.nanos() - joinCounts.toNanos() - 1;
   }
 
@@ -126,7 +126,7 @@ final class DroneRegistry {
    *
    * @param everyone how many drones exist; 0: unknown
    */
-  boolean isHopeless(int everyone, int min) {
+  boolean isQuorumUnreachable(int everyone, int min) {
     long refused = peers.values().stream().filter(peer -> peer.refusal != null).count();
     return everyone > 0 && everyone - refused < min;
   }
@@ -153,7 +153,9 @@ final class DroneRegistry {
             .toList();
     prepareFailed |= !late.isEmpty();
     return (missedStarts == 0 ? describe(min, now) : unconfirmed(missedStarts, now))
-        + (late.isEmpty() ? "" : "; still read or prepare the test: " + String.join(", ", late));
+        + (late.isEmpty()
+            ? ""
+            : "; still loading or preparing the test: " + String.join(", ", late));
   }
 
   private String unconfirmed(int attempts, ClockReading now) {

@@ -35,7 +35,7 @@ final class DroneSession {
   private static final long IN_TIME = 200_000_000L;
 
   /** A leader that was silent for this many heartbeats counts as having been unreachable. */
-  private static final int AWAY_BEATS = 3;
+  private static final int UNREACHABLE_HEARTBEATS = 3;
 
   private final String run;
   private final String name;
@@ -58,7 +58,7 @@ final class DroneSession {
   private int place;
   private int teamSize;
   private long t0;
-  private long begunAt;
+  private long startedAt;
   private long repeatAt;
   private long heartbeatAt;
   private long answeredAt;
@@ -68,7 +68,7 @@ final class DroneSession {
   private long overAt;
   private boolean begun;
   private boolean lapsed;
-  private boolean turnedAway;
+  private boolean declined;
   private boolean needsBundle;
 
   DroneSession(
@@ -109,7 +109,7 @@ final class DroneSession {
 
   /** Tells whether the drone must not rejoin, because it already ran or was turned away. */
   boolean isSpent() {
-    return begun || turnedAway;
+    return begun || declined;
   }
 
   boolean hasRoom() {
@@ -200,7 +200,7 @@ final class DroneSession {
   private void sendStatus(ClockReading now) {
     if (now.nanos() >= heartbeatAt) {
       heartbeatAt = now.nanos() + timing.heartbeat().toNanos();
-      long elapsed = state == State.RUNNING ? now.nanos() - begunAt : 0;
+      long elapsed = state == State.RUNNING ? now.nanos() - startedAt : 0;
       send(
           new Message.DroneHeartbeat(
               phase(),
@@ -245,9 +245,9 @@ final class DroneSession {
       acknowledgedAt = now.nanos();
     }
     if (now.nanos() >= leaseUntil) {
-      lapse("no answer of the leader for %s s".formatted(timing.lease().toSeconds()));
+      lapse("no response from the leader for %s s".formatted(timing.lease().toSeconds()));
     } else if (isClockStepped(now)) {
-      lapse("its machine was suspended or its clock was set");
+      lapse("its machine was suspended or its clock was changed");
     } else if (now.nanos() - acknowledgedAt >= timing.unacknowledged().toNanos()) {
       lapse(
           "nothing it sent was acknowledged for %s s"
@@ -290,12 +290,12 @@ final class DroneSession {
   }
 
   private void answered(Header from, Message.Acknowledgement answer, ClockReading now) {
-    if (now.nanos() - answeredAt > AWAY_BEATS * timing.heartbeat().toNanos()) {
-      outbox.hurry(now.nanos());
+    if (now.nanos() - answeredAt > UNREACHABLE_HEARTBEATS * timing.heartbeat().toNanos()) {
+      outbox.retryNow(now.nanos());
     }
     answeredAt = now.nanos();
     offset.sample(answer.echoedSentAt(), from.sentAt(), now.wall());
-    if (state == State.RUNNING && now.nanos() - begunAt < SKEW_WITHIN) {
+    if (state == State.RUNNING && now.nanos() - startedAt < SKEW_WITHIN) {
       skew.measured(offset.nanos(), offset.bound(now.wall()));
     }
     if (outbox.acknowledge(answer.nextBatch())) {
@@ -305,16 +305,16 @@ final class DroneSession {
     switch (answer.view()) {
       case WELCOME -> renewLease(from, now);
       case PUT_OUT -> {
-        lapse("the leader gave it up as lost");
-        turnAway(now);
+        lapse("the leader declared it lost");
+        decline(now);
       }
-      case NOT_NEEDED, REFUSED -> turnAway(now);
+      case NOT_NEEDED, REFUSED -> decline(now);
     }
   }
 
-  private void turnAway(ClockReading now) {
+  private void decline(ClockReading now) {
     if (state == State.JOINED || state == State.ARMED) {
-      turnedAway = true;
+      declined = true;
       leave(now);
     }
   }
@@ -379,7 +379,7 @@ final class DroneSession {
       begin(now);
     }
     if (state == State.RUNNING) {
-      learn(heartbeat, now);
+      applyUpdates(heartbeat, now);
       if (heartbeat.order().compareTo(order) > 0) {
         order = heartbeat.order();
         effects.add(order == Order.STOP ? new Effect.Stop() : new Effect.Abort(""));
@@ -388,9 +388,9 @@ final class DroneSession {
   }
 
   /** Applies new losses and load changes. The leader's lists are append-only. */
-  private void learn(Message.LeaderHeartbeat heartbeat, ClockReading now) {
+  private void applyUpdates(Message.LeaderHeartbeat heartbeat, ClockReading now) {
     if (heartbeat.losses().stream().anyMatch(loss -> loss.drone() == place)) {
-      lapse("the leader gave it up as lost");
+      lapse("the leader declared it lost");
       return;
     }
     steer(heartbeat.steering(), now); // first, to take over only load a lost drone cannot have run
@@ -402,7 +402,7 @@ final class DroneSession {
   private void steer(List<LoadChange> announced, ClockReading now) {
     for (; steeringKnown < announced.size(); steeringKnown++) {
       LoadChange change = announced.get(steeringKnown);
-      if (steeringInTime == steeringKnown && now.nanos() - begunAt + IN_TIME < change.instant()) {
+      if (steeringInTime == steeringKnown && now.nanos() - startedAt + IN_TIME < change.instant()) {
         steeringInTime++;
       }
       effects.add(new Effect.ChangeLoad(change));
@@ -411,7 +411,7 @@ final class DroneSession {
         lapse(
             String.format(
                 Locale.ROOT,
-                "its load was to go at %s times the plan's rate, its --max-rate permits %.3g times",
+                "it was asked for %s times the planned rate, but its --max-rate allows %.3g times",
                 change.factor(),
                 maxFactor));
       }
@@ -432,9 +432,9 @@ final class DroneSession {
       begun = true;
       heartbeatAt = now.nanos();
       acknowledgedAt = now.nanos();
-      begunAt = now.nanos() + startsIn;
+      startedAt = now.nanos() + startsIn;
       skew = new StartSkew(offset.nanos(), offset.bound(now.wall()));
-      effects.add(new Effect.Begin(place, teamSize, begunAt, leaseUntil));
+      effects.add(new Effect.Begin(place, teamSize, startedAt, leaseUntil));
     }
   }
 

@@ -88,9 +88,9 @@ public final class DroneStateMachine {
     if (envelope.message() instanceof Message.Announcement announce) {
       announced(envelope.header(), announce, now);
     } else {
-      DroneSession engagement = find(envelope.header().run());
-      if (engagement != null) {
-        engagement.receive(envelope, now);
+      DroneSession session = find(envelope.header().run());
+      if (session != null) {
+        session.receive(envelope, now);
       }
     }
     return taken(now);
@@ -177,9 +177,7 @@ public final class DroneStateMachine {
 
   /** Requests that unacknowledged batches be saved, as the drone exits. */
   public List<Effect> giveUpData(ClockReading now) {
-    Stream.of(past, current)
-        .filter(Objects::nonNull)
-        .forEach(engagement -> engagement.giveUpData(now));
+    Stream.of(past, current).filter(Objects::nonNull).forEach(session -> session.giveUpData(now));
     return taken(now);
   }
 

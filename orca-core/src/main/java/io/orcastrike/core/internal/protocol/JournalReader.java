@@ -61,7 +61,7 @@ public final class JournalReader implements AutoCloseable {
     try {
       return interval(codec.decodeEntry(entry));
     } catch (CodecException e) {
-      throw new IOException("a record must hold intervals of this version: " + file, e);
+      throw new IOException("interval file is corrupt or from another Orca version: " + file, e);
     }
   }
 
@@ -75,8 +75,8 @@ public final class JournalReader implements AutoCloseable {
       throw new IOException(
           String.format(
               Locale.ROOT,
-              "a run's record must be whole, is damaged after %,d of %,d bytes: %s; take it from a"
-                  + " copy of the run's folder",
+              "the run record is corrupt after %,d of %,d bytes: %s; restore it from a copy of the"
+                  + " run folder",
               channel.position(),
               channel.size(),
               file));
@@ -87,7 +87,9 @@ public final class JournalReader implements AutoCloseable {
     return switch (entry) {
       case JournalEntry.DroneMetrics of -> interval(of);
       case JournalEntry.SwarmMetrics of -> new SwarmInterval(of.interval(), of.team(), of.lost());
-      default -> throw new CodecException("no interval: " + entry.getClass().getSimpleName());
+      default ->
+          throw new CodecException(
+              "expected an interval, found " + entry.getClass().getSimpleName());
     };
   }
 

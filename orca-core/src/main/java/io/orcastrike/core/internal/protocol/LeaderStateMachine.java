@@ -28,7 +28,7 @@ public final class LeaderStateMachine {
   }
 
   /** The delay before resending a bundle, which can take seconds to arrive. */
-  private static final long BUNDLE_AGAIN = 5_000_000_000L;
+  private static final long BUNDLE_RESEND_NANOS = 5_000_000_000L;
 
   /** The limit up to which the lead of T0 doubles after each start that was not confirmed. */
   private static final long MAX_GROWN_LEAD = ProtocolTiming.SWARM.startLead().toNanos();
@@ -44,7 +44,7 @@ public final class LeaderStateMachine {
   private State state = State.ANNOUNCING;
   private Order order = Order.RUN;
   private String reason = "";
-  private boolean going;
+  private boolean loadStarted;
   private long t0;
   private long startLead;
   private int missedStarts;
@@ -74,11 +74,11 @@ public final class LeaderStateMachine {
 
   /** Replays a dead leader's journal entry for {@code orca report}. Call in journal order. */
   public List<Effect> restore(Envelope entry, ClockReading now) {
-    takeUp(entry, now);
+    replay(entry, now);
     return effects.taken();
   }
 
-  private void takeUp(Envelope entry, ClockReading now) {
+  private void replay(Envelope entry, ClockReading now) {
     switch (entry.message()) {
       case Message.Start start -> {
         team =
@@ -86,8 +86,8 @@ public final class LeaderStateMachine {
         t0 = start.t0();
       }
       case Message.LeaderHeartbeat heartbeat -> {
-        if (heartbeat.go() != null && !going) {
-          going = true;
+        if (heartbeat.go() != null && !loadStarted) {
+          loadStarted = true;
           effects.add(new Effect.Go(team.members(), t0));
         }
         order = heartbeat.order();
@@ -98,9 +98,9 @@ public final class LeaderStateMachine {
           losses.add(loss);
           RegisteredDrone peer = team.at(loss.drone());
           peer.lost = true;
-          effects.add(new Effect.Lost(loss, "lost before the leader ended"));
-          if (!role.losses().goesOn(losses.size(), team.size())) {
-            failures.add("drone %s was lost before the leader ended".formatted(peer.name));
+          effects.add(new Effect.Lost(loss, "lost before the leader stopped"));
+          if (!role.losses().canContinue(losses.size(), team.size())) {
+            failures.add("drone %s was lost before the leader stopped".formatted(peer.name));
           }
         }
       }
@@ -168,10 +168,10 @@ public final class LeaderStateMachine {
   public List<Effect> steer(LoadChange change, ClockReading read) {
     ClockReading now = steady(read);
     long elapsed = elapsed(now);
-    boolean goes = state == State.RUNNING && order == Order.RUN;
+    boolean isRunning = state == State.RUNNING && order == Order.RUN;
     boolean moves = !losses.isEmpty() && losses.getLast().instant() > elapsed;
     team.requireFactor(change.factor());
-    steering.add(change, elapsed, goes, moves || team.hasSuspects(timing));
+    steering.add(change, elapsed, isRunning, moves || team.hasSuspects(timing));
     effects.decide(heartbeat(), now);
     return effects.taken();
   }
@@ -204,7 +204,7 @@ public final class LeaderStateMachine {
       case STARTING -> start(now);
       case RUNNING -> {
         heartbeat(now);
-        giveUpInTheEnd(now);
+        giveUpOnTimeout(now);
       }
       case RELEASING -> {
         heartbeat(now);
@@ -219,17 +219,17 @@ public final class LeaderStateMachine {
   public List<Effect> receive(Envelope envelope, ClockReading read) {
     ClockReading now = steady(read);
     Header from = envelope.header();
-    boolean isMeant = from.run().equals(role.run()) && state != State.OVER;
-    if (isMeant && envelope.message() instanceof Message.LeaderHeartbeat) {
-      hearOwnHeartbeat(from, now);
-    } else if (isMeant) {
-      hear(envelope, now);
+    boolean isForThisRun = from.run().equals(role.run()) && state != State.OVER;
+    if (isForThisRun && envelope.message() instanceof Message.LeaderHeartbeat) {
+      handleOwnHeartbeat(from, now);
+    } else if (isForThisRun) {
+      handle(envelope, now);
     }
     return effects.taken();
   }
 
   /** Expels a drone that violated the protocol and ignores its further data. */
-  public List<Effect> putOut(Header from, String why, ClockReading read) {
+  public List<Effect> evict(Header from, String why, ClockReading read) {
     RegisteredDrone peer = from.run().equals(role.run()) ? registry.find(from.sender()) : null;
     if (peer != null && !peer.isDone()) {
       peer.bar(why);
@@ -241,37 +241,37 @@ public final class LeaderStateMachine {
     return effects.taken();
   }
 
-  private void hear(Envelope envelope, ClockReading now) {
+  private void handle(Envelope envelope, ClockReading now) {
     Header from = envelope.header();
     if (envelope.message() instanceof Message.Preparing said && said.needsBundle()) {
       sendBundleSoon(now);
     }
-    RegisteredDrone peer = registry.hear(envelope, state == State.ANNOUNCING, now);
+    RegisteredDrone peer = registry.handle(envelope, state == State.ANNOUNCING, now);
     if (peer == null) {
-      effects.answer(from, null, going, now);
+      effects.answer(from, null, loadStarted, now);
       return;
     }
     // Batches are ordered separately; one that overtakes a heartbeat must not make it stale.
-    boolean news = !(envelope.message() instanceof Message.Batch) && peer.isNews(from);
+    boolean news = !(envelope.message() instanceof Message.Batch) && peer.isNewMessage(from);
     if (envelope.message() instanceof Message.Batch batch) {
       takeBatch(envelope, batch, true);
-      loseTheBroken(peer, batch, now);
+      markLostIfFailed(peer, batch, now);
     } else if (news && envelope.message() instanceof Message.Confirm confirm) {
       peer.confirm(confirm.t0());
     } else if (news && envelope.message() instanceof Message.DroneHeartbeat heartbeat) {
       takeHeartbeat(peer, heartbeat, now);
     }
-    if (news && (!going || envelope.message() instanceof Message.DroneHeartbeat)) {
+    if (news && (!loadStarted || envelope.message() instanceof Message.DroneHeartbeat)) {
       peer.seenAt = now.nanos();
-      peer.beatsWithoutSign = 0;
+      peer.missedHeartbeats = 0;
     }
-    effects.answer(from, peer, going && !team.contains(peer), now);
+    effects.answer(from, peer, loadStarted && !team.contains(peer), now);
     switch (state) {
       case ANNOUNCING -> {
         formTeam(now);
-        giveUpWhenHopeless(now);
+        failIfQuorumUnreachable(now);
       }
-      case STARTING -> goWhenConfirmed(now);
+      case STARTING -> startWhenConfirmed(now);
       case RUNNING -> releaseWhenFinished(now);
       case RELEASING, OVER -> {}
     }
@@ -280,7 +280,7 @@ public final class LeaderStateMachine {
   /** Schedules one send for all drones that ask at about the same time, and throttles repeats. */
   private void sendBundleSoon(ClockReading now) {
     long soonest = now.nanos() + timing.repeat().toNanos();
-    long again = bundleSentAt == Long.MIN_VALUE ? soonest : bundleSentAt + BUNDLE_AGAIN;
+    long again = bundleSentAt == Long.MIN_VALUE ? soonest : bundleSentAt + BUNDLE_RESEND_NANOS;
     bundleAt = Math.min(bundleAt, Math.max(soonest, again));
   }
 
@@ -316,7 +316,7 @@ public final class LeaderStateMachine {
   private void start(ClockReading now) {
     if (isLate(now)) {
       // Leave out silent drones until they are heard from again, and re-form the team.
-      team.unconfirmed(t0).forEach(peer -> registry.leaveOut(peer, now));
+      team.unconfirmed(t0).forEach(peer -> registry.exclude(peer, now));
       missedStarts++;
       // A slow machine would miss the same short lead every time.
       startLead = Math.max(startLead, Math.min(2 * startLead, MAX_GROWN_LEAD));
@@ -331,10 +331,10 @@ public final class LeaderStateMachine {
     }
   }
 
-  private void goWhenConfirmed(ClockReading now) {
+  private void startWhenConfirmed(ClockReading now) {
     if (!isLate(now) && team.unconfirmed(t0).isEmpty()) {
       state = State.RUNNING;
-      going = true;
+      loadStarted = true;
       ownHeartbeats.begin(now);
       effects.log(heartbeat(), now);
       effects.add(new Effect.Go(team.members(), t0));
@@ -352,19 +352,20 @@ public final class LeaderStateMachine {
   }
 
   private Message.LeaderHeartbeat heartbeat() {
-    return new Message.LeaderHeartbeat(order, reason, going ? t0 : null, losses, steering.all());
+    return new Message.LeaderHeartbeat(
+        order, reason, loadStarted ? t0 : null, losses, steering.all());
   }
 
   /**
    * Measures a drone's silence in echoed leader heartbeats, not seconds, so that a transport outage
    * does not mark drones as lost.
    */
-  private void hearOwnHeartbeat(Header from, ClockReading now) {
-    boolean isNew = from.sender().equals(role.process()) && ownHeartbeats.hear(from, now);
+  private void handleOwnHeartbeat(Header from, ClockReading now) {
+    boolean isNew = from.sender().equals(role.process()) && ownHeartbeats.handle(from, now);
     if (isNew && state == State.RUNNING && from.sentAt() >= t0) {
       for (RegisteredDrone peer : team.undone()) {
-        if (++peer.beatsWithoutSign > timing.lostAfterHeartbeats()) {
-          lose(peer, "no sign of life for %s s".formatted(seconds(now.nanos() - peer.seenAt)), now);
+        if (++peer.missedHeartbeats > timing.lostAfterHeartbeats()) {
+          lose(peer, "no heartbeat for %s s".formatted(seconds(now.nanos() - peer.seenAt)), now);
         }
       }
       releaseWhenFinished(now);
@@ -375,13 +376,13 @@ public final class LeaderStateMachine {
    * Gives up on the team if the transport is down too long, or if drones do not finish in time
    * after an abort.
    */
-  private void giveUpInTheEnd(ClockReading now) {
+  private void giveUpOnTimeout(ClockReading now) {
     long away = ownHeartbeats.away(now);
     long limit = timing.unacknowledged().toNanos();
     if (away >= timing.maxOutage().toNanos()) {
       giveUpTeam("the transport has been down for %s s".formatted(seconds(away)), now);
     } else if (order == Order.ABORT && now.nanos() - abortedAt >= limit) {
-      giveUpTeam("it did not end within %s s of the abort".formatted(seconds(limit)), now);
+      giveUpTeam("it did not stop within %s s of the abort".formatted(seconds(limit)), now);
     }
   }
 
@@ -396,7 +397,7 @@ public final class LeaderStateMachine {
     Loss loss = team.lose(peer, instant, role.losses());
     losses.add(loss);
     effects.add(new Effect.Lost(loss, why));
-    if (role.losses().goesOn(losses.size(), team.size())) {
+    if (role.losses().canContinue(losses.size(), team.size())) {
       effects.decide(heartbeat(), now);
     } else {
       failures.add("drone %s was lost: %s".formatted(peer.name, why));
@@ -411,8 +412,9 @@ public final class LeaderStateMachine {
     return nanos / 1_000_000_000L;
   }
 
-  private void giveUpWhenHopeless(ClockReading now) {
-    if (state == State.ANNOUNCING && registry.isHopeless(role.everyone(), role.announce().min())) {
+  private void failIfQuorumUnreachable(ClockReading now) {
+    if (state == State.ANNOUNCING
+        && registry.isQuorumUnreachable(role.everyone(), role.announce().min())) {
       fail(registry.describe(role.announce().min(), now), now);
     }
   }
@@ -437,10 +439,10 @@ public final class LeaderStateMachine {
   }
 
   /** Marks a drone as lost if its final report shows that it failed early. */
-  private void loseTheBroken(RegisteredDrone peer, Message.Batch batch, ClockReading now) {
+  private void markLostIfFailed(RegisteredDrone peer, Message.Batch batch, ClockReading now) {
     Message.FinalReport last = batch.last();
-    boolean goes = state == State.RUNNING && order == Order.RUN;
-    if (last != null && !last.failure().isEmpty() && goes && peer.finished && !peer.lost) {
+    boolean isRunning = state == State.RUNNING && order == Order.RUN;
+    if (last != null && !last.failure().isEmpty() && isRunning && peer.finished && !peer.lost) {
       lose(peer, last.failure(), now);
     }
   }

@@ -43,27 +43,27 @@ final class LoadChanges {
    * Adds a change. Of two at one instant the later counts.
    *
    * @param elapsed of the run, in nanoseconds
-   * @param goes whether the run is in progress
-   * @param unsure whether a drone is not heard, or load moves from a lost one to others
+   * @param isRunning whether the run is in progress
+   * @param uncertain whether a drone is not heard, or load moves from a lost one to others
    * @throws IllegalArgumentException if it comes too soon, or before another
    * @throws IllegalStateException if the load cannot change now, or has changed too often
    */
-  void add(LoadChange change, long elapsed, boolean goes, boolean unsure) {
-    if (!goes) {
-      throw new IllegalStateException("the load of a run can change only while the run goes on");
+  void add(LoadChange change, long elapsed, boolean isRunning, boolean uncertain) {
+    if (!isRunning) {
+      throw new IllegalStateException("cannot change the load: the run is not in progress");
     }
-    if (unsure) {
+    if (uncertain) {
       throw new IllegalStateException(
-          "the load of a run must not change while a drone is not heard or its load moves to"
-              + " others");
+          "cannot change the load while a drone is unresponsive or its load is being"
+              + " redistributed");
     }
     long last = changes.isEmpty() ? -1 : changes.getLast().instant();
     if (change.instant() < last || change.instant() < elapsed + ahead) {
       throw new IllegalArgumentException(
           String.format(
               Locale.ROOT,
-              "a change of the load must be %,d ms ahead and not before another, was at %,d ms; now"
-                  + " is %,d ms, the last was at %,d ms",
+              "a load change must be at least %,d ms ahead and not before the previous one, was at"
+                  + " %,d ms (now %,d ms, previous %,d ms)",
               ahead / 1_000_000,
               change.instant() / 1_000_000,
               elapsed / 1_000_000,
@@ -71,7 +71,7 @@ final class LoadChanges {
     }
     if (changes.size() == MAX_CHANGES) {
       throw new IllegalStateException(
-          "the load of a run must change at most %s times".formatted(MAX_CHANGES));
+          "too many load changes (limit %s per run)".formatted(MAX_CHANGES));
     }
     changes.add(change);
   }

@@ -29,7 +29,7 @@ public final class PlanDigest {
         return Optional.of(canonical.get(i));
       }
     }
-    return other.size() > canonical.size() ? Optional.of("(a line more)") : Optional.empty();
+    return other.size() > canonical.size() ? Optional.of("(extra line)") : Optional.empty();
   }
 
   private static String hash(String line) {

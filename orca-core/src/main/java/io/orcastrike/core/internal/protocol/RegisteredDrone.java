@@ -14,7 +14,7 @@ final class RegisteredDrone {
   long elapsedNanos;
   long confirmed;
   long nextBatch = 1;
-  int beatsWithoutSign;
+  int missedHeartbeats;
   int steeringInTime;
   boolean gap;
   boolean finished;
@@ -34,7 +34,7 @@ final class RegisteredDrone {
   }
 
   /** Tells whether a message is newer than all others that came of this drone, and notes it. */
-  boolean isNews(Header from) {
+  boolean isNewMessage(Header from) {
     boolean news = from.number() > lastNumber;
     lastNumber = Math.max(lastNumber, from.number());
     return news;
@@ -61,7 +61,7 @@ final class RegisteredDrone {
 
   /** Tells whether it has been silent long enough to be possibly lost. */
   boolean isSuspect(ProtocolTiming timing) {
-    return beatsWithoutSign >= timing.suspectAfterHeartbeats();
+    return missedHeartbeats >= timing.suspectAfterHeartbeats();
   }
 
   /** Returns its membership, regardless of team selection. */

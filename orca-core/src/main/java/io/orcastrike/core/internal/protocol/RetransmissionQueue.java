@@ -99,16 +99,19 @@ final class RetransmissionQueue {
    * Resets the oldest batch's backoff if it was lost in transit: the leader acknowledged a later
    * message but still expects it.
    */
-  void missed(long next, long saidAt) {
+  void missed(long next, long reportedAt) {
     PendingBatch first = held.peekFirst();
-    if (first != null && first.batch.number() == next && first.times > 1 && first.sentAt < saidAt) {
+    if (first != null
+        && first.batch.number() == next
+        && first.times > 1
+        && first.sentAt < reportedAt) {
       first.times = 1;
       first.sendAt = Math.min(first.sendAt, first.sentAt + repeatNanos);
     }
   }
 
   /** Makes all batches that are backing off due at once. */
-  void hurry(long now) {
+  void retryNow(long now) {
     for (PendingBatch item : held) {
       if (item.times > 1) {
         item.times = 1;

@@ -18,10 +18,10 @@ final class StartSkew {
   }
 
   /** Takes a later measurement, if it is better. */
-  void measured(long offset, long boundOfIt) {
-    if (boundOfIt <= bound) {
+  void measured(long offset, long errorBound) {
+    if (errorBound <= bound) {
       later = offset - offsetAtStart;
-      bound = boundOfIt;
+      bound = errorBound;
     }
   }
 

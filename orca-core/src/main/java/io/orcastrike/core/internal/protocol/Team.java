@@ -76,8 +76,7 @@ final class Team {
         throw new IllegalArgumentException(
             String.format(
                 Locale.ROOT,
-                "the rate must be at most %.3g times the plan's on drone %s (its --max-rate), was"
-                    + " to be %s times",
+                "rate factor must be at most %.3g (--max-rate of drone %s), was %s",
                 peer.maxFactor,
                 peer.name,
                 factor));

@@ -15,7 +15,7 @@ final class TransportMonitor {
   }
 
   /** Records an echo. Returns false if it is stale or a duplicate. */
-  boolean hear(Header heartbeat, ClockReading now) {
+  boolean handle(Header heartbeat, ClockReading now) {
     if (heartbeat.number() <= heard) {
       return false;
     }

@@ -21,7 +21,7 @@ public final class CountedErrors {
     if (last == null) {
       last = new ArrayDeque<>(1); // most iterations have none
     }
-    if (last.stream().anyMatch(known -> ErrorReader.isBecauseOf(known, error))) {
+    if (last.stream().anyMatch(known -> ErrorReader.isCausedBy(known, error))) {
       return false;
     }
     if (last.size() == MAX_ERRORS) {

@@ -86,7 +86,7 @@ public final class ErrorReader {
   }
 
   /** Tells whether {@code error} is {@code other} or was caused by it. */
-  static boolean isBecauseOf(Throwable other, Throwable error) {
+  static boolean isCausedBy(Throwable other, Throwable error) {
     return causes(error).contains(other);
   }
 
@@ -149,7 +149,7 @@ public final class ErrorReader {
       String message = error.getMessage();
       return message == null ? "" : message;
     } catch (RuntimeException | Error e) {
-      return "(its message cannot be had: " + e.getClass().getSimpleName() + ")";
+      return "(getMessage() threw " + e.getClass().getSimpleName() + ")";
     }
   }
 

@@ -50,7 +50,7 @@ public final class MetricsRecorder {
   private final ErrorReader reader;
   private final ErrorRecorder errors;
   private final LongAdder excess = new LongAdder();
-  private final Map<Shortage, LongAdder> lacked = new ConcurrentHashMap<>();
+  private final Map<Shortage, LongAdder> shortageCounts = new ConcurrentHashMap<>();
   private final SeriesRecorder lag = ownCell("lag");
   private final SeriesRecorder probe = ownCell("probe");
   private int from;
@@ -128,8 +128,8 @@ public final class MetricsRecorder {
   }
 
   /** Records an iteration that failed because of a resource shortage on this drone. */
-  public void lacked(Shortage shortage) {
-    lacked.computeIfAbsent(shortage, key -> new LongAdder()).increment();
+  public void recordShortage(Shortage shortage) {
+    shortageCounts.computeIfAbsent(shortage, key -> new LongAdder()).increment();
   }
 
   /** Adds to a custom counter. */
@@ -226,7 +226,7 @@ public final class MetricsRecorder {
 
   private Map<Shortage, Long> shortages() {
     Map<Shortage, Long> shortages = new EnumMap<>(Shortage.class);
-    lacked.forEach((shortage, times) -> shortages.put(shortage, times.sum()));
+    shortageCounts.forEach((shortage, times) -> shortages.put(shortage, times.sum()));
     return shortages;
   }
 

@@ -31,10 +31,10 @@ final class SlowIterationRecorder {
       }
       slowest.add(iteration);
       fresh.add(iteration);
-      if (slowest.size() > SlowIteration.MAX_OF_A_SCENARIO) {
+      if (slowest.size() > SlowIteration.MAX_PER_SCENARIO) {
         fresh.remove(slowest.pollLast());
       }
-      if (slowest.size() == SlowIteration.MAX_OF_A_SCENARIO) {
+      if (slowest.size() == SlowIteration.MAX_PER_SCENARIO) {
         floorMicros = slowest.last().responseMicros();
       }
     } finally {

@@ -90,7 +90,7 @@ public final class StepRecorder {
     void add(Mark mark) {
       all++;
       if (kept == SlowIteration.MAX_STEPS) {
-        addInstead(mark);
+        replaceShortest(mark);
         return;
       }
       if (kept == marks.length) {
@@ -100,7 +100,7 @@ public final class StepRecorder {
     }
 
     /** Replaces the shortest step if the new one is longer. */
-    private void addInstead(Mark mark) {
+    private void replaceShortest(Mark mark) {
       if (mark.tookNanos <= floorNanos) {
         return;
       }

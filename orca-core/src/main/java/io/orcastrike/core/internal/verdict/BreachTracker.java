@@ -35,7 +35,7 @@ final class BreachTracker {
    * @param end when it ends, in seconds of the run
    * @param began the end of the first second of the breach, if it is new
    */
-  void see(boolean breached, long end, long began) {
+  void observe(boolean breached, long end, long began) {
     if (held()) {
       return;
     }

@@ -51,13 +51,13 @@ record ErrorRateReader(Selector of) implements MetricReader {
   public String explain(Sample whole, Measurements run, boolean passed) {
     return passed
         ? ""
-        : commonestError(
+        : mostCommonError(
             run,
             key -> of.covers(key.scenario()) && of.step().map(key.step()::equals).orElse(true));
   }
 
   /** Describes the selected error that explains most failures; empty if there is none. */
-  static String commonestError(Measurements run, Predicate<ErrorKey> selected) {
+  static String mostCommonError(Measurements run, Predicate<ErrorKey> selected) {
     return run.whole().errors().stream()
         .filter(error -> selected.test(error.key()))
         .max(Comparator.comparingDouble(error -> explained(run, error)))

@@ -86,6 +86,6 @@ final class FailedTimeReader implements MetricReader {
             .collect(Collectors.toSet());
     return passed
         ? ""
-        : ErrorRateReader.commonestError(run, key -> scenarios.contains(key.scenario()));
+        : ErrorRateReader.mostCommonError(run, key -> scenarios.contains(key.scenario()));
   }
 }

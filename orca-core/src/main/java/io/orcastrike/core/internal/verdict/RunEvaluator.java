@@ -187,7 +187,7 @@ public final class RunEvaluator {
                         workload, (double) totals.notReached() / totals.planned())) {
                   outOfTime.add(reason);
                 } else {
-                  invalid.add(reason + ", since the generator was late");
+                  invalid.add(reason + " because of generator lag");
                 }
               });
     }

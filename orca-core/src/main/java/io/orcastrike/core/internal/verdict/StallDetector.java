@@ -76,7 +76,7 @@ final class StallDetector {
     return unusual(run)
         .map(
             stall ->
-                "workload \"%s\" stalled: nothing finished from %s to %s, while %s waited for an answer"
+                "workload \"%s\" stalled: nothing finished from %s to %s, while %s waited for a response"
                     .formatted(
                         stall.step.workload(),
                         Warnings.clock(stall.from),

@@ -156,7 +156,8 @@ final class StatisticReader implements MetricReader {
             && count > 1
             && count * (1 - percent / 100) < 1 - 1e-6;
     return isFew
-        ? String.format(Locale.ROOT, "%s of %,d values is the slowest of them", statistic, count)
+        ? String.format(
+            Locale.ROOT, "with only %,d values, %s equals the maximum", count, statistic)
         : "";
   }
 }

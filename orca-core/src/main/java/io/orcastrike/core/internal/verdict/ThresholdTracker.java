@@ -99,8 +99,8 @@ final class ThresholdTracker {
             reading -> {
               remember(reading);
 
-              certain.see(isBreach(reading, it -> it.best(threshold)), second.end(), began);
-              possible.see(isBreach(reading, it -> it.worst(threshold)), second.end(), began);
+              certain.observe(isBreach(reading, it -> it.best(threshold)), second.end(), began);
+              possible.observe(isBreach(reading, it -> it.worst(threshold)), second.end(), began);
             });
   }
 
@@ -177,7 +177,7 @@ final class ThresholdTracker {
     double observed = observed(state, read.get());
     if (missing > 0 && state(reader.read(judged, missing).orElseThrow()) != state) {
       return result(
-          State.INCONCLUSIVE, OptionalDouble.of(observed), "data is missing that could change it");
+          State.INCONCLUSIVE, OptionalDouble.of(observed), "missing data could change the result");
     }
     return result(state, OptionalDouble.of(observed), explain(state, observed, whole, run));
   }
@@ -214,8 +214,7 @@ final class ThresholdTracker {
           : "generator lag could explain it";
     }
     if (Double.isInfinite(observed)) {
-      return "iterations were dropped because too many were running, and count as slower than any"
-          + " bound";
+      return "iterations dropped at the in-flight limit count as slower than any limit";
     }
     boolean wasTolerated =
         worstBreach.isPresent()

@@ -39,8 +39,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   /** The minimum sample: one second of wake-ups. */
   private static final long MIN_WAKE_UPS = 100;
 
-  private static final String REMEDY =
-      "; give the drones more processor time, add drones, or plan less load";
+  private static final String REMEDY = "; give the drones more CPU, add drones, or reduce the load";
 
   private static final double BUSY_CPU = 0.9;
   private static final double BUSY_GC = 0.1;
@@ -58,8 +57,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
         reasons.add(
             String.format(
                 Locale.ROOT,
-                "%s began %,d iterations before they were due: it learned too late of a change of"
-                    + " the load",
+                "%s started %,d iterations early because it received a load change too late",
                 names.get(i),
                 excess));
       }
@@ -134,14 +132,14 @@ record ValidityCheck(Measurements run, Duration maxLag) {
       reasons.add(
           String.format(
                   Locale.ROOT,
-                  "the load was not made: the drones could not keep up and dropped %,d of %,d"
-                      + " iterations, %s most",
+                  "the drones could not keep up and dropped %,d of %,d iterations, most of them on"
+                      + " %s",
                   lost,
                   planned,
                   names.get(worst))
               + String.format(
                   Locale.ROOT,
-                  " (processor up to %.0f%%, gc up to %.0f%%)",
+                  " (CPU up to %.0f%%, GC up to %.0f%%)",
                   drones.get(worst).worst().cpuShare() * 100,
                   drones.get(worst).worst().gcShare() * 100)
               + REMEDY);
@@ -197,8 +195,8 @@ record ValidityCheck(Measurements run, Duration maxLag) {
       reasons.add(
           String.format(
                   Locale.ROOT,
-                  "the drones were late for up to %.0f%% of the users' time, so that load \"%s\""
-                      + " was less than planned",
+                  "generator lag took up to %.0f%% of the users' time, so workload \"%s\" generated"
+                      + " less load than planned",
                   share * 100,
                   workload.workload().name())
               + REMEDY);
@@ -236,19 +234,18 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     List<String> warnings = new ArrayList<>();
     if (sum.worst().cpuShare() > BUSY_CPU) {
       warnings.add(
-          String.format(
-              Locale.ROOT, "used up to %.0f%% of its processors", sum.worst().cpuShare() * 100));
+          String.format(Locale.ROOT, "reached %.0f%% CPU usage", sum.worst().cpuShare() * 100));
     }
     if (sum.worst().gcShare() > BUSY_GC) {
       warnings.add(
           String.format(
               Locale.ROOT,
-              "spent up to %.0f%% of a second in garbage collection",
+              "spent up to %.0f%% of its time in garbage collection",
               sum.worst().gcShare() * 100));
     }
     if (sum.namesOverflowed()) {
       warnings.add(
-          "met more than %s step names: the rest is under \"%s\", and names first seen late are partial"
+          "recorded more than %s step names; the rest are grouped under \"%s\", and names first seen late have incomplete data"
               .formatted(MetricsRecorder.MAX_NAMES, SeriesKey.OTHER));
     }
     return warnings;

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Determines the verdict of a run that generated load. The first matching rule wins.
@@ -26,6 +28,10 @@ record VerdictRules(
     boolean mostFailed,
     List<String> invalid,
     List<ThresholdResult> thresholds) {
+
+  /** Splits at the last operator, since a step name may contain one. The limit keeps its window. */
+  private static final Pattern EXPRESSION =
+      Pattern.compile("(?<metric>.*) [<>]=? (?<limit>.*?)(?<default> by default)?", Pattern.DOTALL);
 
   /** Says so if a workload's fixed iterations did not all start within its maximum duration. */
   static Optional<String> outOfTime(Schedule workload, RunEnd end) {
@@ -54,9 +60,9 @@ record VerdictRules(
     if (!notCompleted().isEmpty()) {
       return Verdict.NOT_COMPLETED;
     }
-    boolean broken =
+    boolean failed =
         end.ending().isPresent() || measured == 0 || any(State.FAILED) || any(State.NO_DATA);
-    if (broken && (invalid.isEmpty() || mostFailed)) {
+    if (failed && (invalid.isEmpty() || mostFailed)) {
       return Verdict.FAILED;
     }
     if (!invalid.isEmpty() || any(State.UNDECIDED)) {
@@ -82,7 +88,7 @@ record VerdictRules(
       reasons.add(
           String.format(
               Locale.ROOT,
-              "the run went on without %s: %,d iterations were not delivered",
+              "the run continued without %s: %,d iterations were not delivered",
               String.join(", ", end.lost()),
               end.totals().undelivered()));
     }
@@ -95,35 +101,45 @@ record VerdictRules(
     for (ThresholdResult threshold : thresholds) {
       switch (threshold.state()) {
         case PASSED -> {}
-        case FAILED -> reasons.add(explain(threshold, "was broken"));
-        case NO_DATA -> reasons.add(explain(threshold, "had no data"));
+        case FAILED -> reasons.add(explain(threshold, "failed"));
+        case NO_DATA -> reasons.add(explain(threshold, "has no data"));
         case UNDECIDED -> {
           if (invalid.isEmpty()) {
-            reasons.add(explain(threshold, "is undecided"));
+            reasons.add(explain(threshold, "undecided"));
           }
         }
-        case INCONCLUSIVE -> reasons.add(explain(threshold, "is inconclusive"));
+        case INCONCLUSIVE -> reasons.add(explain(threshold, "inconclusive"));
       }
     }
     if (invalid.isEmpty() && any(State.UNDECIDED)) {
-      reasons.add("to decide it, give the drones more processor time, or plan less load");
+      reasons.add("for a conclusive result, give the drones more CPU or reduce the load");
     }
     return reasons;
   }
 
-  private static String explain(ThresholdResult threshold, String what) {
-    List<String> why = new ArrayList<>();
-    threshold
-        .observed()
-        .ifPresent(
-            observed ->
-                why.add(
-                    threshold.text(observed)
-                        + (observed == threshold.bound() ? ", equal to the bound" : "")));
-    if (!threshold.explanation().isEmpty()) {
-      why.add(threshold.explanation());
+  /** Returns a reason such as {@code threshold failed: errorRate was 66% (default limit 5%)}. */
+  private static String explain(ThresholdResult threshold, String outcome) {
+    StringBuilder text = new StringBuilder("threshold " + outcome + ": ");
+    Matcher parts = EXPRESSION.matcher(threshold.expression());
+    if (!parts.matches()) {
+      return text + threshold.expression();
     }
-    return "threshold %s %s: %s".formatted(threshold.expression(), what, String.join("; ", why));
+    text.append(parts.group("metric"));
+    if (threshold.observed().isPresent()) {
+      double observed = threshold.observed().getAsDouble();
+      text.append(" was ").append(threshold.text(observed));
+      if (observed == threshold.bound()) {
+        text.append(", equal to the limit");
+      }
+    }
+    text.append(parts.group("default") == null ? " (" : " (default ")
+        .append(threshold.isMinimum() ? "minimum " : "limit ")
+        .append(parts.group("limit"))
+        .append(')');
+    if (!threshold.explanation().isEmpty()) {
+      text.append("; ").append(threshold.explanation());
+    }
+    return text.toString();
   }
 
   private List<String> notCompleted() {
@@ -136,11 +152,11 @@ record VerdictRules(
                 reasons.add(
                     String.format(
                         Locale.ROOT,
-                        "%,d iterations of load \"%s\" did not end, not even when interrupted",
+                        "%,d iterations of workload \"%s\" did not stop when interrupted",
                         count,
                         workload)));
     if (end.failure().isEmpty() && end.lost().isEmpty() && !end.complete()) {
-      reasons.add("data of a drone is missing");
+      reasons.add("data from a drone is missing");
     } else if (end.failure().isEmpty() && end.endless().isEmpty() && !isAccountedFor()) {
       reasons.add("the counts do not balance: " + end.totals());
     }

@@ -26,9 +26,9 @@ final class WorstSeconds implements MetricReader.Breaches {
   WorstSeconds(Threshold threshold) {
     this.tolerated = (int) threshold.holdingFor().toSeconds();
     Comparator<Sample> byCount = Comparator.comparingDouble(each -> each.count + each.overflow);
-    boolean fewIsBad =
+    boolean lowerIsWorse =
         threshold.metric() instanceof Metric.Throughput && threshold.comparison().isMinimum();
-    this.worstFirst = fewIsBad ? byCount : byCount.reversed();
+    this.worstFirst = lowerIsWorse ? byCount : byCount.reversed();
   }
 
   @Override

@@ -92,7 +92,7 @@ class InlineBundleTest {
     }
     InlineBundle unnamed = pack("A", classes, List.of());
     assertThatThrownBy(() -> InlineBundleLoader.of(unnamed).load(unnamed.address().toString()))
-        .hasMessageContaining("there are 2 load tests");
+        .hasMessageContaining("found 2 load tests");
   }
 
   @Test
@@ -110,7 +110,7 @@ class InlineBundleTest {
     Path large = Packed.random(folder, MEGABYTE);
     assertThatThrownBy(() -> pack("A", Map.of(), Collections.nCopies(17, large)))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("must have 1 to 16,776,192 bytes with its libraries and data, had 1")
+        .hasMessageContaining("must be 1 to 16,776,192 bytes, was at least 1")
         .hasMessageContaining("publish it with mvn deploy");
     assertThatThrownBy(() -> InlineBundle.of("A", new byte[0]))
         .isInstanceOf(IllegalArgumentException.class);

@@ -36,7 +36,7 @@ class JarLoaderTest {
     Path file = Files.writeString(folder.resolve("no.jar"), "I am no jar.");
     assertThatThrownBy(() -> new JarLoader().load(file.toString()))
         .isInstanceOf(TestNotFoundException.class)
-        .hasMessageContaining("this file is not a jar")
+        .hasMessageContaining("not a valid jar file")
         .hasMessageContaining("where: " + file)
         .hasMessageContaining("try: jar tf");
   }
@@ -48,8 +48,8 @@ class JarLoaderTest {
     for (String test : new String[] {jar.toString(), jar + "#shop.Shop"}) {
       assertThatThrownBy(() -> new JarLoader().load(test))
           .isInstanceOf(TestNotFoundException.class)
-          .hasMessageContaining("packed as a Spring Boot application")
-          .hasMessageContaining("try: take the plain jar beside it");
+          .hasMessageContaining("a Spring Boot executable jar")
+          .hasMessageContaining("try: use the plain jar instead");
     }
   }
 
@@ -58,7 +58,7 @@ class JarLoaderTest {
     Path file = folder.resolve("gone.jar");
     assertThatThrownBy(() -> new JarLoader().load(file.toString()))
         .isInstanceOf(TestNotFoundException.class)
-        .hasMessageContaining("there is no such file")
+        .hasMessageContaining("no such file")
         .hasMessageContaining("try: ls " + folder);
   }
 }

@@ -101,7 +101,7 @@ class SignedJarTest {
     }
     assertThatThrownBy(() -> open(changed))
         .isInstanceOf(TestNotFoundException.class)
-        .hasMessageContaining("the signature of this jar does not fit")
+        .hasMessageContaining("invalid jar signature")
         .hasMessageContaining("where: " + changed)
         .hasMessageContaining("META-INF/*.SF");
   }

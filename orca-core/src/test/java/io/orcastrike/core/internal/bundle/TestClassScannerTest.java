@@ -28,7 +28,7 @@ class TestClassScannerTest {
   @Test
   void prefersDeclaredTest() throws Exception {
     Path classes = Compiled.folder(folder, Map.of("Shop.java", SHOP, "Cart.java", test("Cart")));
-    assertThatThrownBy(() -> open(classes)).hasMessageContaining("there are 2 load tests");
+    assertThatThrownBy(() -> open(classes)).hasMessageContaining("found 2 load tests");
     Files.createDirectories(classes.resolve(DECLARATION).getParent());
     Files.writeString(classes.resolve(DECLARATION), "# the one\n\n Cart # not Shop\n");
     try (LoadedBundle test = open(classes)) {
@@ -36,8 +36,8 @@ class TestClassScannerTest {
     }
     Files.writeString(classes.resolve(DECLARATION), "Gone\n");
     assertThatThrownBy(() -> open(classes))
-        .hasMessageContaining("there is no class Gone")
-        .hasMessageContaining("the load tests there are Cart, Shop");
+        .hasMessageContaining("class not found: Gone")
+        .hasMessageContaining("available load tests: Cart, Shop");
   }
 
   @Test
@@ -100,7 +100,7 @@ class TestClassScannerTest {
     assertThatThrownBy(() -> open(classes))
         .isInstanceOf(TestNotFoundException.class)
         .hasMessageContaining(
-            "Shop is compiled for Java %s, this is %s".formatted(newer, newer - 1))
+            "Shop was compiled for Java %s, but this is Java %s".formatted(newer, newer - 1))
         .hasMessageContaining("compile with --release 21");
   }
 

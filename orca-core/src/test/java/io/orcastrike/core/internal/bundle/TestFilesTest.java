@@ -80,7 +80,7 @@ class TestFilesTest {
   void listsCandidatesWhenAmbiguous() throws Exception {
     String cart = SHOP.replace("Shop", "Cart");
     refused(Map.of("Shop.java", SHOP, "Cart.java", cart), "")
-        .hasMessageContaining("there are 2 load tests, and none was named")
+        .hasMessageContaining("found 2 load tests; specify which one to run")
         .hasMessageContaining("Cart, Shop")
         .hasMessageContaining("#Cart");
     try (LoadedBundle loaded =
@@ -92,8 +92,8 @@ class TestFilesTest {
   @Test
   void listsCandidatesWhenClassIsMissing() throws Exception {
     refused(Map.of("Shop.java", SHOP), "Shpo")
-        .hasMessageContaining("there is no class Shpo")
-        .hasMessageContaining("the load tests there are Shop")
+        .hasMessageContaining("class not found: Shpo")
+        .hasMessageContaining("available load tests: Shop")
         .hasMessageContaining("try: orca check");
   }
 
@@ -111,12 +111,12 @@ class TestFilesTest {
   void rejectsNonInstantiableClass() throws Exception {
     String hidden = Compiled.test("class Hidden implements LoadTest", "");
     refused(Map.of("Hidden.java", hidden), "Hidden")
-        .hasMessageContaining("class Hidden cannot be made from outside")
+        .hasMessageContaining("cannot instantiate class Hidden")
         .hasMessageContaining("not public");
     String picky =
         Compiled.test("public class Picky implements LoadTest", "public Picky(int i) {}");
     refused(Map.of("Picky.java", picky), "")
-        .hasMessageContaining("class Picky has no public constructor without parameters")
+        .hasMessageContaining("class Picky has no public no-argument constructor")
         .hasMessageContaining("add \"public Picky() {}\"");
   }
 
@@ -147,7 +147,7 @@ class TestFilesTest {
   void rejectsFolderWithoutClasses() {
     assertThatThrownBy(TestFiles.of(List.of(folder), Optional.empty())::open)
         .isInstanceOf(TestNotFoundException.class)
-        .hasMessageContaining("there is no class in this folder");
+        .hasMessageContaining("no classes found in this folder");
   }
 
   @Test

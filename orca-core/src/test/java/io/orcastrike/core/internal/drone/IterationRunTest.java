@@ -252,7 +252,7 @@ class IterationRunTest {
             });
 
     assertThat(refused).hasSize(8);
-    assertThat(refused.get(0)).hasMessage("name of a step must not be blank, was \"\"");
+    assertThat(refused.get(0)).hasMessage("step name must not be blank, was \"\"");
     assertThat(Counts.of(snapshot, 0).checkBalance().succeeded()).isEqualTo(1);
     assertThat(snapshot.series())
         .extracting(series -> series.key().outcome())

@@ -42,7 +42,7 @@ class LimitRulesTest {
   }
 
   private static List<String> broken(DroneLimits limits, Plan.Builder plan, double scale) {
-    return LimitRules.broken(limits, shaped(plan, scale));
+    return LimitRules.violations(limits, shaped(plan, scale));
   }
 
   private static RunPlan shaped(Plan.Builder plan, double scale) {
@@ -63,8 +63,7 @@ class LimitRulesTest {
     assertThat(broken(limits, plan(HUNDRED), 1.1)).isEmpty();
     assertThat(broken(limits, plan(HUNDRED), 1.11))
         .containsExactly(
-            "a run's rate must be at most 110/s here (--max-rate of the drone), reaches 111/s;"
-                + " --scale makes it less");
+            "the drone's --max-rate is 110/s, but the plan reaches 111/s; reduce it with --scale");
     LoadProfile late =
         arrivalRate(perSecond(1)).hold(MINUTE).spike(perSecond(11), Duration.ofMillis(1));
     assertThat(broken(limits, plan(HUNDRED, arrivalRate(perSecond(10)).hold(MINUTE)), 1)).isEmpty();
@@ -82,8 +81,7 @@ class LimitRulesTest {
     assertThat(broken(limits, plan, 1)).isEmpty();
     assertThat(broken(limits, plan, 2))
         .containsExactly(
-            "a run's users must be at most 10 here (--max-users of the drone), are 16; --scale"
-                + " makes them fewer");
+            "the drone's --max-users is 10, but the plan has 16 users; reduce them with --scale");
   }
 
   @Test
@@ -91,11 +89,11 @@ class LimitRulesTest {
     assertThat(broken(limits(1_000, 0, Duration.ZERO), plan(users(1).hold(MINUTE)), 1))
         .singleElement()
         .asString()
-        .contains("users must have a limit where a rate has one");
+        .contains("the plan has users, whose rate is not known in advance");
     assertThat(broken(limits(0, 1_000, Duration.ZERO), plan(HUNDRED), 1))
         .singleElement()
         .asString()
-        .contains("a rate must have a limit where users have one");
+        .contains("the plan has an arrival rate, but the drone limits only users");
     assertThat(broken(limits(1_000, 1, Duration.ZERO), plan(HUNDRED, users(1).hold(MINUTE)), 1))
         .isEmpty();
   }
@@ -106,8 +104,8 @@ class LimitRulesTest {
     assertThat(broken(limits(0, 0, MINUTE.plusMillis(500)), plan, 1)).isEmpty();
     assertThat(broken(limits(0, 0, MINUTE), plan, 1))
         .containsExactly(
-            "a load must last at most 60 s here (--max-duration of the drone), lasts 60.5 s; make"
-                + " it shorter");
+            "the plan lasts 60.5 s, which exceeds the drone's --max-duration of 60 s; shorten the"
+                + " plan");
   }
 
   @Test
@@ -116,14 +114,14 @@ class LimitRulesTest {
     Plan.Builder plan = plan(HUNDRED);
     assertThat(broken(limits, plan, 1))
         .containsExactly(
-            "a plan must declare its targets where a drone was started with --target, plan"
-                + " \"plan\" declares none; add .target(\"https://…\") to it");
+            "plan \"plan\" declares no targets, but the drone was started with --target; add"
+                + " .target(\"https://…\") to the plan");
     plan.target("https://a.test.example").target("http://localhost");
     assertThat(broken(limits, plan, 1)).isEmpty();
     assertThat(broken(limits, plan.target("https://example").target("localhost:81"), 1))
         .containsExactly(
-            "load must go to *.test.example, localhost:80 here (--target of the drone), would go to"
-                + " example:443, localhost:81; name that to the drone if it is meant");
+            "the drone's --target allows only *.test.example, localhost:80, but the plan targets"
+                + " example:443, localhost:81; add the target to the drone to allow it");
   }
 
   @Test
@@ -146,7 +144,7 @@ class LimitRulesTest {
   void validatesAndDescribesLimits() {
     assertThatThrownBy(() -> limits(-1, 0, Duration.ZERO)).hasMessageContaining("was -1.0");
     assertThatThrownBy(() -> limits(Double.NaN, 0, Duration.ZERO)).hasMessageContaining("NaN");
-    assertThatThrownBy(() -> limits(0, -1, Duration.ZERO)).hasMessageContaining("were -1");
+    assertThatThrownBy(() -> limits(0, -1, Duration.ZERO)).hasMessageContaining("was -1");
     assertThat(DroneLimits.NONE).hasToString("anywhere");
     assertThat(limits(99.5, 1_000, MINUTE, "a", "*.b:1"))
         .hasToString("to a, *.b:1, at most 99.5/s, at most 1,000 users, for at most 60 s");

@@ -242,7 +242,7 @@ class LeaderJournalTest {
     RunReport report = lead();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons().getFirst())
-        .contains("the load was ended", "written to /runs/1: no space left on device");
+        .contains("the run was stopped", "writing to /runs/1 failed: no space left on device");
     assertThat(report.complete()).isFalse();
     List<Message> sent =
         events.stream()

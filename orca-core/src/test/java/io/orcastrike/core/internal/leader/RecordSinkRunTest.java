@@ -140,8 +140,7 @@ class RecordSinkRunTest {
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.verdict().exitCode()).isEqualTo(3);
-    assertThat(report.reasons())
-        .containsExactly("a required sink cannot be reached: elsewhere: no route");
+    assertThat(report.reasons()).containsExactly("cannot reach required sink: elsewhere: no route");
     assertThat(script.calls).doesNotContain("setUp", "prepare");
     assertThat(sink.order()).containsExactly("ended", "closed");
     assertThat(temporary(run.id())).isEmpty();
@@ -154,7 +153,7 @@ class RecordSinkRunTest {
     RunReport report = script.run().sink(sink).start().await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(report.reasons()).isEmpty();
-    assertThat(report.warnings()).containsExactly("a sink cannot be reached: elsewhere: no route");
+    assertThat(report.warnings()).containsExactly("cannot reach sink: elsewhere: no route");
     assertThat(report.deliveries())
         .containsExactly(
             new Delivery(

@@ -159,7 +159,7 @@ class RunSinksTest {
     assertThat(other.intervals).containsExactly(intervals(2));
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(report.deliveries()).extracting(Delivery::complete).containsExactly(false, true);
-    String text = "1 intervals have arrived; it did not take all of the run";
+    String text = "1 intervals have arrived; some results were not delivered";
     assertThat(report.deliveries().getFirst().text()).isEqualTo(text);
     assertThat(report.warnings()).containsExactly("sink elsewhere did not finish within 0 s");
   }
@@ -215,8 +215,7 @@ class RunSinksTest {
     RunReport report = feeds.end(PASSED);
     assertThat(failing.order()).containsExactly("started", "recorded", "ended", "closed");
     assertThat(failing.intervals).containsExactly(intervals(4));
-    assertThat(report.warnings())
-        .containsExactly("sink elsewhere failed at the run's record: too large");
+    assertThat(report.warnings()).containsExactly("sink elsewhere failed on record: too large");
     assertThat(report.deliveries()).extracting(Delivery::complete).containsExactly(false);
   }
 
@@ -274,9 +273,9 @@ class RunSinksTest {
       sink.required = required;
     }
     RunSinks feeds = feeds(PATIENT);
-    String refusal = "a required sink cannot be reached: elsewhere: no route";
+    String refusal = "cannot reach required sink: elsewhere: no route";
     assertThat(feeds.check()).hasValue(refusal + "; " + refusal);
-    assertThat(feeds.warnings()).containsExactly("a sink cannot be reached: elsewhere: no route");
+    assertThat(feeds.warnings()).containsExactly("cannot reach sink: elsewhere: no route");
     feeds.end(PASSED);
   }
 }

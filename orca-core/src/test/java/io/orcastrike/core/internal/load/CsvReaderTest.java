@@ -63,31 +63,28 @@ class CsvReaderTest {
   void reportsLineOfRowWithWrongFieldCount() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read("a,b\n1,2\n\"x\ny\",2\n3\n"))
-        .withMessage(
-            "a row must have the 2 fields [a, b] of the header, had 1 (users.csv, line 5)");
+        .withMessage("users.csv, line 5: expected 2 fields [a, b], found 1");
   }
 
   @Test
   void reportsLineOfUnterminatedQuote() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read("a\n1\n\"2\n3\n4"))
-        .withMessage("a quoted field must end with a quote, did not (users.csv, line 3)");
+        .withMessage("users.csv, line 3: unterminated quoted field");
   }
 
   @Test
   void rejectsTextAfterClosingQuote() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read("a\n\"1\"€\n"))
-        .withMessage(
-            "a quoted field must be followed by a comma or the line's end, was by '€' (users.csv,"
-                + " line 2)");
+        .withMessage("users.csv, line 2: unexpected '€' after a quoted field");
   }
 
   @Test
   void rejectsDuplicateColumnNames() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read("\na,b,a\n1,2,3\n"))
-        .withMessage("names of fields must differ, \"a\" appears twice (users.csv, line 2)");
+        .withMessage("users.csv, line 2: duplicate field name \"a\"");
   }
 
   @Test

@@ -41,8 +41,7 @@ class FeederFilesTest {
     assertThatIllegalArgumentException()
         .isThrownBy(
             () -> FeederFiles.rows(Feeder.csv("a.csv"), new Resources().with("a.csv", latin)))
-        .withMessageStartingWith("a feeder's file must be in UTF-8, was not")
-        .withMessageEndingWith("(a.csv, line 3)");
+        .withMessageStartingWith("a.csv, line 3: invalid UTF-8");
   }
 
   @Test
@@ -78,8 +77,8 @@ class FeederFilesTest {
 
     assertThatIllegalArgumentException()
         .isThrownBy(() -> FeederFiles.rows(Feeder.jsonLines("a.jsonl"), tests))
-        .withMessageContaining("a line must be a JSON object, was")
-        .withMessageContaining("(a.jsonl, line 3)");
+        .withMessageStartingWith("a.jsonl, line 3: ")
+        .withMessageMatching("(?s).*: (invalid JSON: |expected a JSON object, found ).*");
   }
 
   @ParameterizedTest
@@ -89,7 +88,7 @@ class FeederFilesTest {
 
     assertThatIllegalArgumentException()
         .isThrownBy(() -> FeederFiles.rows(Feeder.csv("users.csv"), tests))
-        .withMessage("a feeder must have at least one row, had 0 (feeder \"users.csv\")");
+        .withMessage("feeder \"users.csv\" has no rows");
   }
 
   @Test
@@ -97,9 +96,9 @@ class FeederFilesTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> FeederFiles.rows(Feeder.csv("data/users.csv"), new Resources()))
         .withMessage(
-            "a feeder's file must be on the test's class path, \"data/users.csv\" is not there: put"
-                + " it beside the test's classes or its .java file, and name it there in a //FILES"
-                + " line if it has any or a leader hands it out");
+            "feeder file \"data/users.csv\" not found on the test class path; put it next to the"
+                + " test's classes or .java file, and list it in a //FILES line if the source has"
+                + " one or is sent to drones");
   }
 
   @Test

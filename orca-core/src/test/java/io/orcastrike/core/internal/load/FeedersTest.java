@@ -78,15 +78,15 @@ class FeedersTest {
         .singleElement()
         .asString()
         .startsWith(
-            "load \"load\" takes 100 rows of feeder \"rows\": its 99 rows last 0.99 s of 1 s;");
+            "workload \"load\" needs 100 rows of feeder \"rows\": its 99 rows last 0.99 s of 1 s;");
     assertThat(mixed(HUNDRED, rows(74).once()).tooFewRows(false))
         .singleElement()
         .asString()
-        .contains(" takes 75 rows ");
+        .contains(" needs 75 rows ");
     assertThat(schedule(iterations(10), rows(7).once()).tooFewRows(false))
         .singleElement()
         .asString()
-        .contains(" takes 10 rows of feeder \"rows\", which has 7;");
+        .contains(" needs 10 rows of feeder \"rows\", which has 7;");
     assertThat(schedule(HUNDRED, rows(100).once()).tooFewRows(false)).isEmpty();
     assertThat(mixed(HUNDRED, rows(75).once()).tooFewRows(false)).isEmpty();
     assertThat(schedule(HUNDRED, rows(1)).tooFewRows(false)).isEmpty();
@@ -109,7 +109,7 @@ class FeedersTest {
     assertThat(Plans.runPlan(plan).schedules().get(0).tooFewRows(false))
         .singleElement()
         .asString()
-        .contains(" takes 40 rows of feeder \"rows\": its 39 rows ");
+        .contains(" needs 40 rows of feeder \"rows\": its 39 rows ");
   }
 
   @Test
@@ -121,7 +121,7 @@ class FeedersTest {
         .singleElement()
         .asString()
         .startsWith(
-            "load \"load\" takes more rows of feeder \"rows\": its 10 rows did not last for 600"
+            "workload \"load\" needs more rows of feeder \"rows\": its 10 rows did not last for 600"
                 + " s;");
   }
 

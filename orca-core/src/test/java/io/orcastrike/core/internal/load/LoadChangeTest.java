@@ -40,10 +40,10 @@ class LoadChangeTest extends LeaderFixture {
     running();
     assertThatThrownBy(() -> leader.steer(at(4), times.now()))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("5,000 ms ahead and not before another, was at 4,000 ms");
+        .hasMessageContaining("5,000 ms ahead and not before the previous one, was at 4,000 ms");
     done(leader.steer(at(10), times.now()));
     assertThatThrownBy(() -> leader.steer(at(9), times.now()))
-        .hasMessageContaining("the last was at 10,000 ms");
+        .hasMessageContaining("previous 10,000 ms");
     assertThat(done(leader.steer(at(10), times.now()))).isNotEmpty();
   }
 
@@ -53,7 +53,7 @@ class LoadChangeTest extends LeaderFixture {
     pass(6, "a");
     assertThatThrownBy(() -> leader.steer(at(60), times.now()))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("while a drone is not heard");
+        .hasMessageContaining("while a drone is unresponsive");
     pass(1, "a", "b");
     assertThat(done(leader.steer(at(60), times.now()))).isNotEmpty();
   }
@@ -64,7 +64,7 @@ class LoadChangeTest extends LeaderFixture {
     running();
     pass(16, "a");
     assertThatThrownBy(() -> leader.steer(at(300), times.now()))
-        .hasMessageContaining("its load moves to others");
+        .hasMessageContaining("its load is being redistributed");
     pass(40, "a");
     assertThat(done(leader.steer(at(300), times.now()))).isNotEmpty();
   }
@@ -74,13 +74,14 @@ class LoadChangeTest extends LeaderFixture {
     running();
     leader.order(Order.STOP, "by hand", times.now());
     assertThatThrownBy(() -> leader.steer(at(60), times.now()))
-        .hasMessageContaining("while the run goes on");
+        .hasMessageContaining("the run is not in progress");
   }
 
   @Test
   void requiresWholeSecondAndValidFactor() {
     assertThatThrownBy(() -> new LoadChange(1, 1, false)).hasMessageContaining("a whole second");
-    assertThatThrownBy(() -> new LoadChange(SECOND, 0, false)).hasMessageContaining("above 0");
+    assertThatThrownBy(() -> new LoadChange(SECOND, 0, false))
+        .hasMessageContaining("must be positive");
     assertThat(new LoadChange(SECOND, 1, true).paused()).isTrue();
   }
 

@@ -51,7 +51,7 @@ class SteeredTimeTest {
   @Test
   void requiresChangesInOrder() {
     assertThatThrownBy(() -> PAUSED_FROM_5_TO_15.changed(14 * SECOND, 1, false))
-        .hasMessageContaining("must come in order, was 14,000,000,000 ns after 15,000,000,000 ns");
+        .hasMessageContaining("out of order: 14,000,000,000 ns after 15,000,000,000 ns");
   }
 
   @Test

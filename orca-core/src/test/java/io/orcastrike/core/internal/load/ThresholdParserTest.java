@@ -87,38 +87,12 @@ class ThresholdParserTest {
   }
 
   @Test
-  void explainsInvalidInput() {
-    refused("", "be a metric, < or >, and a bound, such as p95(checkout) < 800 ms");
-    refused("p95 =< 800 ms", "begin with a metric");
-    refused("p95 = 800 ms", "be a metric, < or >, and a bound");
-    refused("p95 < fast", "be a metric, < or >, and a bound");
-    refused("p95 < 800 ms sometimes", "be a metric, < or >, and a bound");
-    refused("p95 < 800 ms over long", "be a metric, < or >, and a bound");
-    refused("< 800 ms", "be a metric, < or >, and a bound");
-    refused("95% < 800 ms", "begin with a metric, such as p95(checkout), errorRate");
-    refused("p95(checkout < 800 ms", "begin with a metric");
-    refused("latency < 800 ms", "look at p50, p95, p99.9, mean, max, errorRate, checkRate");
-    refused("p95 < 800", "have a bound in ms or s behind p95");
-    refused("p95(checkout) < 800 min", "have a bound in ms or s behind p95");
-    refused("p95 > 800 ms", "compare p95 by <");
-    refused("errorRate < 0.01", "have a bound in % behind errorRate");
-    refused("errorRate > 1%", "compare errorRate by <");
-    refused("checkRate > 99%", "say of what, as in checkRate(name)");
-    refused("checkRate(ok) < 99%", "compare checkRate by >");
-    refused("throughput > 100", "have a bound in /s behind throughput");
-    refused("counter(a) > 1 ms", "have a bound without a unit behind counter");
-    refused("errorRate >= 1%", "compare errorRate by <");
-    refused("failedTime < 20%", "say of what, as in failedTime(name)");
-    refused("failedTime(a) > 20%", "compare failedTime by <");
-    refused("slowdown < 2 s", "have a bound without a unit behind slowdown");
-    refused("slowdown > 2", "compare slowdown by <");
-    refused("errorRate including failures < 1%", "include failures only where");
+void explainsInvalidInput() { refused("", "expected a metric, < or >, and a limit, such as p95(checkout) < 800 ms"); refused("p95 =< 800 ms", "expected a metric first"); refused("p95 = 800 ms", "expected a metric, < or >, and a limit"); refused("p95 < fast", "expected a metric, < or >, and a limit"); refused("p95 < 800 ms sometimes", "expected a metric, < or >, and a limit"); refused("p95 < 800 ms over long", "expected a metric, < or >, and a limit"); refused("< 800 ms", "expected a metric, < or >, and a limit"); refused("95% < 800 ms", "expected a metric first, such as p95(checkout), errorRate"); refused("p95(checkout < 800 ms", "expected a metric first"); refused( "latency < 800 ms", "unknown metric; expected p50, p95, p99.9, mean, max, errorRate, checkRate"); refused("p95 < 800", "expected a limit in ms or s for p95"); refused("p95(checkout) < 800 min", "expected a limit in ms or s for p95"); refused("p95 > 800 ms", "p95 must be compared with <"); refused("errorRate < 0.01", "expected a limit in % for errorRate"); refused("errorRate > 1%", "errorRate must be compared with <"); refused("checkRate > 99%", "missing name, as in checkRate(name)"); refused("checkRate(ok) < 99%", "checkRate must be compared with >"); refused("throughput > 100", "expected a limit in /s for throughput"); refused("counter(a) > 1 ms", "expected a limit without a unit for counter"); refused("errorRate >= 1%", "errorRate must be compared with <"); refused("failedTime < 20%", "missing name, as in failedTime(name)"); refused("failedTime(a) > 20%", "failedTime must be compared with <"); refused("slowdown < 2 s", "expected a limit without a unit for slowdown"); refused("slowdown > 2", "slowdown must be compared with <"); refused("errorRate including failures < 1%", "\"including failures\" applies only");
   }
 
   private static void refused(String text, String rule) {
     assertThatThrownBy(() -> ThresholdParser.parse(text))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("a threshold must " + rule)
-        .hasMessageEndingWith(", was \"%s\"".formatted(text));
+        .hasMessageStartingWith("invalid threshold \"%s\": %s".formatted(text, rule));
   }
 }

@@ -198,7 +198,7 @@ class CodecTest {
     byte[] bytes = codec.encode(new Envelope(later, new Message.Confirm(1)));
     assertThatThrownBy(() -> codec.decode(bytes))
         .isInstanceOf(CodecException.class)
-        .hasMessageContaining("version 1, was of 2");
+        .hasMessageContaining("version: expected 1, was 2");
   }
 
   /** They become parts of channels' names. */

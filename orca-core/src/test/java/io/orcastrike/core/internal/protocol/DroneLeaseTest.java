@@ -30,7 +30,7 @@ class DroneLeaseTest extends DroneFixture {
     running();
     pass(10);
     assertThat(passAlone(29)).noneMatch(Effect.Abort.class::isInstance);
-    assertThat(aborts(passAlone(1))).containsExactly("no answer of the leader for 30 s");
+    assertThat(aborts(passAlone(1))).containsExactly("no response from the leader for 30 s");
     assertThat(aborts(passAlone(30))).isEmpty();
   }
 
@@ -146,7 +146,8 @@ class DroneLeaseTest extends DroneFixture {
     times.stepWall(4_900);
     assertThat(aborts(tick())).isEmpty();
     times.stepWall(200);
-    assertThat(aborts(tick())).containsExactly("its machine was suspended or its clock was set");
+    assertThat(aborts(tick()))
+        .containsExactly("its machine was suspended or its clock was changed");
   }
 
   @Test
@@ -160,7 +161,7 @@ class DroneLeaseTest extends DroneFixture {
   void expiresWhenDroppedByLeader() {
     running();
     List<Effect> effects = answered(Membership.PUT_OUT, 1);
-    assertThat(aborts(effects)).containsExactly("the leader gave it up as lost");
+    assertThat(aborts(effects)).containsExactly("the leader declared it lost");
     assertThat(only(effects, Effect.Release.class)).isEmpty();
     assertThat(only(answered(1), Effect.Lease.class)).isEmpty();
   }
@@ -169,7 +170,7 @@ class DroneLeaseTest extends DroneFixture {
   void expiresWhenListedAsLost() {
     long t0 = running();
     assertThat(aborts(go(t0, new Loss(1, 40 * SECOND, 0, List.of(0)))))
-        .containsExactly("the leader gave it up as lost");
+        .containsExactly("the leader declared it lost");
   }
 
   @Test

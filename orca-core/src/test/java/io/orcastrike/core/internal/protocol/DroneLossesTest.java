@@ -37,7 +37,7 @@ class DroneLossesTest extends DroneFixture {
   @Test
   void expiresLeaseImmediatelyWhenListedAsLost() {
     assertThat(aborts(go(t0, FIRST, new Loss(1, 90 * SECOND, 0, List.of(3)))))
-        .containsExactly("the leader gave it up as lost");
+        .containsExactly("the leader declared it lost");
     assertThat(only(answered(Membership.WELCOME, 1), Effect.Lease.class)).isEmpty();
   }
 }

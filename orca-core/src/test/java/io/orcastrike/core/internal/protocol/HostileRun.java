@@ -207,7 +207,7 @@ final class HostileRun {
     try {
       perform(leader.receive(intake.read(bytes, elapsed()), times.now()));
     } catch (CodecException e) {
-      e.from().ifPresent(from -> perform(leader.putOut(from, "" + e.getMessage(), times.now())));
+      e.from().ifPresent(from -> perform(leader.evict(from, "" + e.getMessage(), times.now())));
     }
   }
 

@@ -129,7 +129,7 @@ class JournalReaderTest {
           .hasMessageContaining(
               String.format(
                   Locale.ROOT,
-                  "is damaged after %,d of %,d bytes",
+                  "is corrupt after %,d of %,d bytes",
                   8 + ofDrone(1).length,
                   content.length))
           .hasMessageContaining(file().toString());
@@ -141,7 +141,7 @@ class JournalReaderTest {
     write(ofDrone(1), ofSwarm(0));
     byte[] content = Files.readAllBytes(file());
     Files.write(file(), Arrays.copyOf(content, content.length - 1));
-    assertThatThrownBy(this::read).hasMessageContaining("is damaged after");
+    assertThatThrownBy(this::read).hasMessageContaining("is corrupt after");
   }
 
   @Test
@@ -149,9 +149,9 @@ class JournalReaderTest {
     write(codec.encode(new JournalEntry.Steered(1, "", "", true, "")));
     assertThatThrownBy(this::read)
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("a record must hold intervals of this version")
+        .hasMessageContaining("interval file is corrupt or from another Orca version")
         .hasMessageContaining(file().toString());
     write(new byte[] {1, 2, 3});
-    assertThatThrownBy(this::read).hasMessageContaining("a record must hold intervals");
+    assertThatThrownBy(this::read).hasMessageContaining("interval file is corrupt");
   }
 }

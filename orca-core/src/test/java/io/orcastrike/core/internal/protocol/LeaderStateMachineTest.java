@@ -263,7 +263,7 @@ class LeaderStateMachineTest extends LeaderFixture {
     pass(3);
     assertThat(leader.failure().orElseThrow())
         .startsWith("1 of 3 drones joined")
-        .endsWith("; still read or prepare the test: slow");
+        .endsWith("; still loading or preparing the test: slow");
     assertThat(leader.prepareFailed()).isTrue();
   }
 

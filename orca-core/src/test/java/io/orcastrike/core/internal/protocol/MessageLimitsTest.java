@@ -81,10 +81,11 @@ class MessageLimitsTest {
   void rejectsTimesLongerThanTheRun() {
     Distribution tooLong = Slices.micros(5, TOO_LONG);
 
-    assertRejected(unfinished(new Unfinished(STUCK.iterations(), tooLong, "card", TWO)), "an age");
     assertRejected(
-        unfinished(new Unfinished(STUCK.iterations(), TWO, "card", tooLong)), "a service time");
-    assertRejected(longest("pay", TOO_LONG), "the longest success");
+        unfinished(new Unfinished(STUCK.iterations(), tooLong, "card", TWO)), "iteration age");
+    assertRejected(
+        unfinished(new Unfinished(STUCK.iterations(), TWO, "card", tooLong)), "service time");
+    assertRejected(longest("pay", TOO_LONG), "longest successful iteration");
     assertRejected(stopped("shoppers", TOO_LONG), "stoppedMicros");
   }
 
@@ -92,7 +93,7 @@ class MessageLimitsTest {
   void rejectsUnknownOrOverlongNames() {
     assertRejected(longest("steal", 5), "scenario");
     assertRejected(stopped("thieves", 5), "load");
-    assertRejected(unfinished(Slices.unfinished("x".repeat(501), TWO)), "the length of a step");
+    assertRejected(unfinished(Slices.unfinished("x".repeat(501), TWO)), "length of step name");
   }
 
   @Test

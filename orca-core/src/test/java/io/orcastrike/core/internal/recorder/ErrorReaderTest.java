@@ -126,9 +126,7 @@ class ErrorReaderTest {
   }
 
   @Test
-  void handlesExceptionWhoseAccessorsThrow() {
-    assertThat(reader.message(new Rude()))
-        .isEqualTo("(its message cannot be had: StackOverflowError)");
+void handlesExceptionWhoseAccessorsThrow() { assertThat(reader.message(new Rude())).isEqualTo("(getMessage() threw StackOverflowError)");
     assertThat(reader.key("a", "", new Rude()).status()).isZero();
     assertThat(reader.response(new Rude())).isEmpty();
   }

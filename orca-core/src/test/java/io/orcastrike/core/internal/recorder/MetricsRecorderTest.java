@@ -181,7 +181,7 @@ class MetricsRecorderTest {
   void rejectsInvalidSliceRange(int from, int to) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Slices.of(from, to).build())
-        .withMessageContaining("a snapshot's seconds must be in order");
+        .withMessageContaining("snapshot seconds must be ascending");
   }
 
   private MetricsSnapshot cut(int to) {

@@ -18,7 +18,7 @@ class SlowIterationRecorderTest {
   void keepsOnlySlowestIterations() {
     SlowIterationRecorder log = new SlowIterationRecorder();
     assertThat(log.admits(0)).isTrue();
-    for (int i = 1; i <= SlowIteration.MAX_OF_A_SCENARIO; i++) {
+    for (int i = 1; i <= SlowIteration.MAX_PER_SCENARIO; i++) {
       log.add(slow(i, 10 * i));
     }
 
@@ -68,7 +68,7 @@ class SlowIterationRecorderTest {
           .isEqualTo(
               all.stream()
                   .sorted(Comparator.comparingLong(SlowIteration::responseMicros).reversed())
-                  .limit(SlowIteration.MAX_OF_A_SCENARIO)
+                  .limit(SlowIteration.MAX_PER_SCENARIO)
                   .toList());
     }
   }

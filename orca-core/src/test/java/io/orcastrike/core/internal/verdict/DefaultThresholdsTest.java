@@ -79,7 +79,7 @@ class DefaultThresholdsTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(report.reasons())
-        .containsExactly("threshold dropped(other) < 5% by default was broken: 50%");
+        .containsExactly("threshold failed: dropped(other) was 50% (default limit 5%)");
   }
 
   /** Ten users have 100 s, and each timeout takes 5 s of them. */
@@ -93,7 +93,7 @@ class DefaultThresholdsTest {
   void failsFewTimeoutsThatConsumeMuchUserTime() {
     assertThat(timeouts(3).verdict()).isEqualTo(Verdict.PASSED);
     assertThat(timeouts(5).report().reasons())
-        .containsExactly("threshold failedTime(load) < 20% by default was broken: 25%");
+        .containsExactly("threshold failed: failedTime(load) was 25% (default limit 20%)");
     assertThat(timeouts(5, Metric.failedTime("load").below(0.3)).verdict())
         .isEqualTo(Verdict.PASSED);
     assertThat(timeouts(5, Metric.errorRate().below(0.3)).verdict()).isEqualTo(Verdict.PASSED);
@@ -110,7 +110,7 @@ class DefaultThresholdsTest {
     assertThat(payments(0, 3).verdict()).isEqualTo(Verdict.FAILED);
     assertThat(payments(1, 99).report().reasons())
         .containsExactly(
-            "threshold errorRate(a, step pay) < 98% by default was broken: 99%; step \"pay\" of"
+            "threshold failed: errorRate(a, step pay) was 99% (default limit 98%); step \"pay\" of"
                 + " \"a\" failed 99 of 100 times");
   }
 
@@ -132,8 +132,8 @@ class DefaultThresholdsTest {
     assertThat(checks(2).verdict()).isEqualTo(Verdict.PASSED);
     assertThat(checks(3).report().reasons())
         .containsExactly(
-            "threshold checkRate(ok) > 2% by default was broken: 0%; check \"ok\" of \"a\" failed"
-                + " 3 of 3 times");
+            "threshold failed: checkRate(ok) was 0% (default minimum 2%); check \"ok\" of \"a\""
+                + " failed 3 of 3 times");
   }
 
   @Test

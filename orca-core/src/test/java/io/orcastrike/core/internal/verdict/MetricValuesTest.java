@@ -174,7 +174,8 @@ class MetricValuesTest {
       ThresholdResult result = run(metric.below(BOUND)).result();
       assertThat(result.state()).isEqualTo(State.FAILED);
       assertThat(result.observed()).isEmpty();
-      assertThat(result.explanation()).contains("too many were running", "slower than any bound");
+      assertThat(result.explanation())
+          .contains("dropped at the in-flight limit", "slower than any limit");
     }
   }
 
@@ -226,7 +227,7 @@ class MetricValuesTest {
       content = s -> s.succeeded(enough - 1, 1);
       assertThat(run(threshold).state()).isEqualTo(State.PASSED);
       assertThat(run(threshold).result().explanation())
-          .endsWith(" of %s values is the slowest of them".formatted(enough - 1));
+          .matches("with only %s values, p[0-9.]+ equals the maximum".formatted(enough - 1));
     }
   }
 }

@@ -42,7 +42,8 @@ class ThresholdsTest {
     assertThat(ScriptedRun.of(rate).second(s -> s.succeeded(101, 1)).state())
         .isEqualTo(State.PASSED);
     assertThat(ScriptedRun.of(rate).second(GOOD).report().reasons())
-        .containsExactly("threshold throughput > 100/s was broken: 100/s, equal to the bound");
+        .containsExactly(
+            "threshold failed: throughput was 100/s, equal to the limit (minimum 100/s)");
   }
 
   @Test

@@ -42,8 +42,8 @@ class UnfinishedIterationsTest {
     assertThat(run.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(run.report().reasons())
         .contains(
-            "threshold errorRate(a) < 5% by default was broken: 20%; most often in step \"pay\""
-                + " of \"a\": no answer during the whole grace period");
+            "threshold failed: errorRate(a) was 20% (default limit 5%); most often in step \"pay\""
+                + " of \"a\": no response within the grace period");
   }
 
   @Test

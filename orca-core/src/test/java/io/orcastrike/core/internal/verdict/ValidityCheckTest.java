@@ -92,7 +92,7 @@ class ValidityCheckTest {
     assertThat(reasons())
         .singleElement()
         .asString()
-        .contains("dropped 2,200 of 30,000 iterations, d3 most", "give the drones more");
+        .contains("dropped 2,200 of 30,000 iterations, most of them on d3", "give the drones more");
   }
 
   @Test
@@ -108,7 +108,7 @@ class ValidityCheckTest {
     drone(Slices.second(0).load(100, 100, 0).lacking(Map.of(Shortage.FILES, 30L)));
 
     assertThat(reasons())
-        .containsExactly("d1 ran out of open files 30 times: raise its limit (ulimit -n)");
+        .containsExactly("d1 ran out of open files 30 times: raise the limit (ulimit -n)");
   }
 
   @Test
@@ -118,7 +118,7 @@ class ValidityCheckTest {
     assertThat(ValidityCheck.unresolved(received())).isZero();
 
     drone(Slices.second(0).load(100, 100, 0).succeeded(100, 1));
-    assertThat(reasons()).singleElement().asString().startsWith("d1 cannot resolve a name");
+    assertThat(reasons()).singleElement().asString().startsWith("d1 failed to resolve a host name");
     assertThat(ValidityCheck.unresolved(received())).isEqualTo(100);
   }
 
@@ -144,8 +144,8 @@ class ValidityCheckTest {
     assertThat(reasons())
         .singleElement()
         .asString()
-        .startsWith("the drones were late for up to ")
-        .contains("% of the users' time", "load \"load\"");
+        .startsWith("generator lag took up to ")
+        .contains("% of the users' time", "workload \"load\"");
   }
 
   @Test
@@ -158,9 +158,9 @@ class ValidityCheckTest {
     assertThat(reasons()).isEmpty();
     assertThat(ValidityCheck.warnings(received().getFirst()))
         .containsExactly(
-            "used up to 95% of its processors",
-            "spent up to 20% of a second in garbage collection",
-            "met more than 400 step names: the rest is under \"%s\", and names first seen late are partial"
+            "reached 95% CPU usage",
+            "spent up to 20% of its time in garbage collection",
+            "recorded more than 400 step names; the rest are grouped under \"%s\", and names first seen late have incomplete data"
                 .formatted(SeriesKey.OTHER));
     assertThat(
             ValidityCheck.warnings(

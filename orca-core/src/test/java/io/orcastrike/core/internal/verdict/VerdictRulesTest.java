@@ -96,7 +96,7 @@ class VerdictRulesTest {
     assertThat(judgement().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(judgement().reasons())
         .startsWith("drone north was lost")
-        .contains("3 iterations of load \"shoppers\" did not end, not even when interrupted");
+        .contains("3 iterations of workload \"shoppers\" did not stop when interrupted");
   }
 
   @Test
@@ -110,7 +110,7 @@ class VerdictRulesTest {
   void reportsNotCompletedForMissingData() {
     complete = false;
     assertThat(judgement().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(judgement().reasons()).containsExactly("data of a drone is missing");
+    assertThat(judgement().reasons()).containsExactly("data from a drone is missing");
   }
 
   @Test
@@ -167,7 +167,7 @@ class VerdictRulesTest {
     thresholds(State.PASSED, State.INCONCLUSIVE);
     assertThat(judgement().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(judgement().reasons())
-        .containsExactly("threshold p95 < 5 ms is inconclusive: because");
+        .containsExactly("threshold inconclusive: p95 (limit 5 ms); because");
   }
 
   @Test
@@ -176,8 +176,8 @@ class VerdictRulesTest {
     assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
     assertThat(judgement().reasons())
         .containsExactly(
-            "threshold p95 < 5 ms is undecided: because",
-            "to decide it, give the drones more processor time, or plan less load");
+            "threshold undecided: p95 (limit 5 ms); because",
+            "for a conclusive result, give the drones more CPU or reduce the load");
     thresholds(State.UNDECIDED, State.FAILED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
   }
@@ -203,7 +203,8 @@ class VerdictRulesTest {
   void neverPassesThresholdWithoutData() {
     thresholds(State.NO_DATA);
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
-    assertThat(judgement().reasons()).containsExactly("threshold p95 < 5 ms had no data: because");
+    assertThat(judgement().reasons())
+        .containsExactly("threshold has no data: p95 (limit 5 ms); because");
   }
 
   @Test

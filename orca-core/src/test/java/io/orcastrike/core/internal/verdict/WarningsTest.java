@@ -84,8 +84,7 @@ void warnsAboutLongStall() { RunReport report = stall(100, 6, 0);
     assertThat(report.reasons())
         .isEqualTo(report.warnings())
         .containsExactly(
-            "workload \"load\" stalled: nothing finished from 00:10 to 00:16, while step \"get\" of"
-                + " \"a\" waited for an answer");
+"workload \"load\" stalled: nothing finished from 00:10 to 00:16, while step \"get\" of \"a\" waited for a response");
   }
 
   @Test

@@ -43,7 +43,7 @@ class EchoBodyTest {
     assertThatThrownBy(() -> test.plan(parameters))
         .isInstanceOf(InvalidPlanException.class)
         .hasMessageContaining("rate must be >= 0 per second, was -5")
-        .hasMessageContaining("(load \"callers\"");
+        .hasMessageContaining("(workload \"callers\"");
   }
 
   @Test

@@ -100,7 +100,8 @@ class EmbeddedLeaderTest {
       assertRefused(
           application, "{\"test\": \"ecoh\"}", 400, "one of [echo], or Maven coordinates");
       assertRefused(application, "{\"test\": \"com.acme:shop:1\"}", 400, "no group is allowed");
-      assertRefused(application, "{\"test\": \"echo\", \"drones\": 0}", 400, "drones must be 1 to");
+      assertRefused(
+          application, "{\"test\": \"echo\", \"drones\": 0}", 400, "drones must be between 1 and");
       assertRefused(
           application, "{\"test\": \"echo\", \"parameters\": {\"rate\": \"x\"}}", 400, "rate");
       HttpResponse<String> nothing = application.post("/runs", "{}");

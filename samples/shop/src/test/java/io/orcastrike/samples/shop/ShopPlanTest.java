@@ -70,7 +70,7 @@ class ShopPlanTest {
         .isInstanceOf(InvalidPlanException.class)
         .hasMessageContaining("rate must be >= 0 per second, was -5")
         .hasMessageContaining("duration must be >= 0")
-        .hasMessageContaining("(load \"shoppers\", stage 2)");
+        .hasMessageContaining("(workload \"shoppers\", stage 2)");
   }
 
   @Test

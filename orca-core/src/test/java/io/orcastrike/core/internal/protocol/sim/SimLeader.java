@@ -383,7 +383,7 @@ final class SimLeader extends Participant {
     world.lost(this, lost.loss());
     truth.check(
         !lost.reason().contains(" must "), "no honest drone is expelled", "%s", lost.reason());
-    if (!lost.reason().startsWith("no sign of life")) {
+    if (!lost.reason().startsWith("no heartbeat")) {
       return;
     }
     long fair = fairNanos - fairAtSign.getOrDefault(process, 0L);

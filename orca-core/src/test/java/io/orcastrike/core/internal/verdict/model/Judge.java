@@ -22,14 +22,13 @@ import java.util.stream.Stream;
 public final class Judge {
   private static final Pattern IMPOSSIBLE =
       Pattern.compile(
-          "(?<![\\w-])-\\d|NaN|Infinity|null|(?<!margin"
-              + " )(?<![\\d.])(10[1-9]|1[1-9]\\d|[2-9]\\d\\d)\\W?%");
-  private static final Pattern BROKEN_BY_ITS_BOUND =
+"(?<![\\w-])-\\d|NaN|Infinity|null|(?<!margin )(?<![\\d.])(10[1-9]|1[1-9]\\d|[2-9]\\d\\d)\\W?%"); private static final Pattern FAILED_AT_ITS_LIMIT =
       Pattern.compile(
-          "[<>] ([\\d.]+(?: ?(?:ms|%|/s))?) (?:.* )?was broken: \\1(;|$)", Pattern.MULTILINE);
+          "threshold failed: .* was ([\\d.]+(?: ?(?:ms|%|/s))?) \\((?:default )?(?:limit|minimum)"
+              + " \\1[ )]");
 
   private static final Pattern LATE_WITHOUT_LAG =
-      Pattern.compile("lag p99 [0-4](\\.\\d+)? ms.*partly late");
+      Pattern.compile("lag p99 [0-4](\\.\\d+)? ms.*with some lag");
 
   private Judge() {}
 
@@ -52,7 +51,7 @@ public final class Judge {
 
   /** Returns the first impossible or contradictory statement in a text. */
   public static Optional<String> checkText(String text) {
-    return Stream.of(IMPOSSIBLE, BROKEN_BY_ITS_BOUND, LATE_WITHOUT_LAG)
+    return Stream.of(IMPOSSIBLE, FAILED_AT_ITS_LIMIT, LATE_WITHOUT_LAG)
         .flatMap(pattern -> text.lines().filter(line -> pattern.matcher(line).find()))
         .findFirst()
         .map(line -> "impossible: " + line);

@@ -36,9 +36,9 @@ class JudgeTest {
       strings = {
         "it may be -3 478 ms",
         "errors 106%",
-        "threshold throughput > 11.2/s was broken: 11.2/s",
+        "threshold failed: throughput was 11.2/s (minimum 11.2/s)",
         "p95 NaN ms",
-        "lag p99 0 ms  cpu max 3%  -> load made, partly late"
+        "lag p99 0 ms  cpu max 3%  -> load generated with some lag"
       })
   void detectsImpossibleOutput(String text) {
     assertThat(Judge.checkText(text)).isPresent();
