@@ -76,7 +76,7 @@ await() {
   local tenths=$(($3 * 10))
   until grep -Eqs "$2" "$work/$1.log"; do
     tenths=$((tenths - 1))
-    if [ "$tenths" -le 0 ]; then fail "$1 did not say \"$2\" within $3 s: $(tail -n 5 "$work/$1.log" 2>&1)"; fi
+    if [ "$tenths" -le 0 ]; then fail "$1 did not log \"$2\" within $3 s: $(tail -n 5 "$work/$1.log" 2>&1)"; fi
     sleep 0.1
   done
 }
@@ -96,7 +96,7 @@ become_unit() {
   while IFS= read -r line; do export "${line?}"; done < <(sed -n 's/^Environment=//p' "$file" | sed "${known[@]}")
   line=$(sed -n 's/^ExecStart=//p' "$file" | sed "${known[@]}" -e "s,\$ORCA_[A-Z]*_OPTIONS,$4,")
   if [ -z "$line" ] || [[ $line = *[%$]* ]]; then
-    echo "$file has an ExecStart that is not understood here: $line"
+    echo "$file has an unsupported ExecStart: $line"
     exit 1
   fi
   read -ra words <<<"$line" # at blanks, as systemd does

@@ -39,15 +39,15 @@ lost() {
   must "reasons of $run" "$(result "$run" '.reasons[]' | grep -c "without $drone: .* not delivered")" 1
   must "balance of $run" "$(result "$run" '.totals | .planned - .started - .undelivered - .notReached
     - ([.dropped[]] | add)')" 0
-  must "visits of $run that came twice" "$(twice "$run")" 0
+  must "visits of $run that were duplicated" "$(twice "$run")" 0
   # What was under way when a link went down may arrive when it is up again, but nothing that was due after the lease.
   first=$(seen "$run" | awk 'NR == 1 || $1 < first { first = $1 } END { print first }')
   last=$(seen "$run" "$drone" | awk -v first="$first" -v rate="$rate" \
     '{ due = first + $4 * 1000 / rate } NR == 1 || due > last { last = due } END { printf "%.0f", last }')
   if awk "BEGIN { exit !($last <= $first || $last > $cut + 31000 * $time_scale) }"; then
-    fail "$drone went on for $((last - cut)) ms without its leader"
+    fail "$drone kept running for $((last - cut)) ms without its leader"
   fi
-  say "$run: $(result "$run" '.reasons[0]'); the last visit it made was due $((last - cut)) ms after the cut"
+  say "$run: $(result "$run" '.reasons[0]'); its last visit was due $((last - cut)) ms after the cut"
   lead "after-$run" shop 3 '--param length=2s'
   complete "after-$run" d1 d2 d3
 }

@@ -36,7 +36,7 @@ ready() {
       drone "$1" "$2"
     fi
     tenths=$((tenths - 1))
-    if [ "$tenths" = 0 ]; then fail "$1 did not wait for runs within a minute: $(tail -n 4 "$work/$1.log")"; fi
+    if [ "$tenths" = 0 ]; then fail "$1 was not ready within a minute: $(tail -n 4 "$work/$1.log")"; fi
     sleep 0.1
   done
 }
@@ -59,7 +59,7 @@ seen() {
 twice() { seen "$1" | awk '{print $4}' | sort | uniq -d | wc -l; }
 
 must() { # WHAT ACTUAL EXPECTED
-  if [ "$2" != "$3" ]; then fail "$1: must be $3, was $2"; fi
+  if [ "$2" != "$3" ]; then fail "$1: expected $3, was $2"; fi
 }
 
 # complete RUN TEAM… : it passed, with all of its team, and result and target tell the same, drone by drone.
@@ -71,7 +71,7 @@ complete() {
   must "verdict of $run" "$(result "$run" '.verdict, .complete' | xargs)" 'PASSED true'
   must "team of $run" "$(result "$run" '.drones[].name' | sort | xargs)" "$*"
   must "visits of $run" "$(seen "$run" | wc -l)" "$(result "$run" .totals.planned)"
-  must "visits of $run that came twice" "$(twice "$run")" 0
+  must "visits of $run that were duplicated" "$(twice "$run")" 0
   for drone in "$@"; do
     must "visits by $drone of $run" "$(seen "$run" "$drone" | wc -l)" \
       "$(result "$run" ".drones[] | select(.name == \"$drone\") | .totals.succeeded")"

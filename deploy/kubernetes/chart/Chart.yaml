@@ -1,6 +1,6 @@
 apiVersion: v2
 name: orca
-description: A load test in the cluster - its leader, its drones, and the Redis where they meet
+description: Runs an Orca load test in the cluster, with a leader, drones and Redis
 type: application
 version: 0.1.0
 appVersion: 0.1.0-SNAPSHOT

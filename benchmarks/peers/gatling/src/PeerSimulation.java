@@ -39,7 +39,7 @@ public class PeerSimulation extends Simulation {
       case "stall" -> List.of(once("all").injectOpen(constantUsersPerSec(RATE).during(LENGTH)));
       case "users" -> List.of(loop().injectOpen(rampUsers(CONNECTIONS).during(COLD)));
       case "start" -> List.of(once("all").injectOpen(atOnceUsers(1)));
-      default -> throw new IllegalArgumentException("no work is named " + WORK);
+      default -> throw new IllegalArgumentException("unknown workload: " + WORK);
     };
   }
 

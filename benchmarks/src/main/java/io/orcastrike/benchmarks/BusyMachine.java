@@ -85,17 +85,17 @@ public final class BusyMachine {
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(beside.run);
     command.addAll(orca);
-    Path said = folder.resolve("said");
+    Path output = folder.resolve("said");
     Process process =
         new ProcessBuilder(command)
-            .redirectOutput(said.toFile())
+            .redirectOutput(output.toFile())
             .redirectError(folder.resolve("log").toFile())
             .start();
     try {
       if (!process.waitFor(5, TimeUnit.MINUTES)) {
-        return "no end";
+        return "timed out";
       }
-      return Files.readString(said).lines().findFirst().orElse("nothing").split("  ", 2)[0];
+      return Files.readString(output).lines().findFirst().orElse("nothing").split("  ", 2)[0];
     } finally {
       process.destroyForcibly();
     }

@@ -23,7 +23,7 @@ public final class CompareErrors {
   public static void main(String... arguments) {
     int pairs = arguments.length == 0 ? 100 : Integer.parseInt(arguments[0]);
     if (pairs < 1 || pairs > 10_000) {
-      throw new IllegalArgumentException("pairs must be 1 to 10,000, were " + pairs);
+      throw new IllegalArgumentException("pairs must be 1 to 10,000, was " + pairs);
     }
     System.out.printf("%-36s", "worse and better, of %s pairs".formatted(pairs));
     LOADS.forEach(load -> System.out.printf("%12s", load.rate * load.seconds + " values"));

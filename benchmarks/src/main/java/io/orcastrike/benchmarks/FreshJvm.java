@@ -61,13 +61,13 @@ final class FreshJvm {
     Process process = command.start();
     try {
       if (!process.waitFor(longest.toSeconds(), TimeUnit.SECONDS)) {
-        throw new IOException("it took longer than %s: %s".formatted(longest, command.command()));
+        throw new IOException("timed out after %s: %s".formatted(longest, command.command()));
       }
-      String said = new String(process.getInputStream().readAllBytes(), UTF_8).trim();
+      String stdout = new String(process.getInputStream().readAllBytes(), UTF_8).trim();
       if (process.exitValue() != 0) {
-        throw new IOException("%s failed: %s".formatted(command.command(), said));
+        throw new IOException("%s failed: %s".formatted(command.command(), stdout));
       }
-      return said;
+      return stdout;
     } finally {
       process.destroyForcibly();
     }

@@ -26,7 +26,7 @@ import java.nio.channels.SocketChannel;
 
 /** Ways to ask a target for 100 bytes, by blocking code on a virtual thread. */
 enum HttpEngine {
-  BARE_SOCKETS("sockets, a fixed request, nothing read of the answer"),
+  BARE_SOCKETS("sockets, a fixed request, response not parsed"),
   BARE_CHANNELS("channels, the same"),
   WIRE("orca-http's wire"),
   URL_CONNECTION("HttpURLConnection"),
@@ -107,7 +107,7 @@ enum HttpEngine {
    */
   static void ended(int count) throws EOFException {
     if (count < 0) {
-      throw new EOFException("the target must go on, has ended");
+      throw new EOFException("the target exited unexpectedly");
     }
   }
 

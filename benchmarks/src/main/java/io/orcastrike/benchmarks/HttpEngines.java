@@ -41,7 +41,7 @@ public final class HttpEngines {
                   .split(" ", -1);
           double cpu = Double.parseDouble(figures[1]);
           ratios.computeIfAbsent(engine, unused -> new ArrayList<>()).add(cpu / wrk);
-          tell(engine.name(), Double.parseDouble(figures[0]), cpu, cpu / wrk);
+          printRow(engine.name(), Double.parseDouble(figures[0]), cpu, cpu / wrk);
         }
       }
     }
@@ -53,25 +53,25 @@ public final class HttpEngines {
   }
 
   private static double wrk(String port) throws IOException, InterruptedException {
-    String said =
+    String output =
         FreshJvm.outputPinned(
             new ProcessBuilder(
                 "bash",
                 "-c",
                 "TIMEFORMAT='cpu %%U %%S'; { time taskset -c 0 wrk -t1 -c100 -d%ss http://127.0.0.1:%s/; } 2>&1"
                     .formatted(SECONDS, port)));
-    Matcher requests = REQUESTS.matcher(said);
-    Matcher times = TIMES.matcher(said);
+    Matcher requests = REQUESTS.matcher(output);
+    Matcher times = TIMES.matcher(output);
     if (!requests.find() || !times.find()) {
-      throw new IOException("wrk must tell its requests, said: " + said);
+      throw new IOException("no request count in wrk output: " + output);
     }
     double count = Double.parseDouble(requests.group(1));
     double cpu = (Double.parseDouble(times.group(1)) + Double.parseDouble(times.group(2))) * 1e6;
-    tell("wrk", count / SECONDS, cpu / count, 1);
+    printRow("wrk", count / SECONDS, cpu / count, 1);
     return cpu / count;
   }
 
-  private static void tell(String name, double rate, double cpu, double ratio) {
+  private static void printRow(String name, double rate, double cpu, double ratio) {
     System.out.printf("%-16s %,10.0f %10.2f %8.2f%n", name, rate, cpu, ratio);
   }
 }

@@ -72,7 +72,7 @@ public class IterationCost {
     DroneLoad load = Loads.load(arrivals, t0, Loads.recorder(t0));
     load.start();
     if (!all.await(10, TimeUnit.SECONDS)) {
-      throw new IllegalStateException("some were dropped: " + all.getCount());
+      throw new IllegalStateException("iterations dropped: " + all.getCount());
     }
     while (!load.isDone()) {
       load.stop();

@@ -124,7 +124,7 @@ public final class LeaderMerge {
       }
     }
     if (aggregation.covered() != size.seconds()) {
-      throw new IllegalStateException("all must be covered, were " + aggregation.covered());
+      throw new IllegalStateException("incomplete coverage: " + aggregation.covered());
     }
   }
 
@@ -145,7 +145,7 @@ public final class LeaderMerge {
     if (codec.decode(bytes).message() instanceof Message.Batch batch && batch.snapshot() != null) {
       return batch.snapshot();
     }
-    throw new IllegalStateException("a batch must hold a slice, did not");
+    throw new IllegalStateException("batch contains no slice");
   }
 
   static byte[] batch(Codec codec, int drone, int series) {

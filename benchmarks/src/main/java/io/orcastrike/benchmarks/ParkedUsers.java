@@ -54,7 +54,7 @@ public final class ParkedUsers {
       default -> throw new IllegalArgumentException("must be bare or orca, was " + what);
     }
     if (!parked.await(1, TimeUnit.MINUTES)) {
-      throw new IllegalStateException("not all are parked, missing: " + parked.getCount());
+      throw new IllegalStateException("users not parked: " + parked.getCount());
     }
     TimeUnit.SECONDS.sleep(1);
     System.out.printf(

@@ -26,7 +26,7 @@ public final class Programs {
   static int rounds(String... arguments) {
     int rounds = arguments.length == 0 ? 3 : Integer.parseInt(arguments[0]);
     if (rounds < 1 || rounds > 20) {
-      throw new IllegalArgumentException("rounds must be 1 to 20, were " + rounds);
+      throw new IllegalArgumentException("rounds must be 1 to 20, was " + rounds);
     }
     return rounds;
   }

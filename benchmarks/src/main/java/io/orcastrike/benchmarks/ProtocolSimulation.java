@@ -31,17 +31,18 @@ public final class ProtocolSimulation {
     while (done < seeds && broken < MAX_BROKEN) {
       int now = (int) Math.min(AT_ONCE, seeds - done);
       System.out.printf(
-          "from %,d: %s%n", first + done, Simulation.run(first + done, now, this::broke));
+          "from %,d: %s%n",
+          first + done, Simulation.run(first + done, now, this::violatesInvariant));
       done += now;
     }
-    System.out.printf("%,d seeds, %,d broke an invariant%n", done, broken);
+    System.out.printf("%,d seeds, %,d violated an invariant%n", done, broken);
     if (broken > 0) {
       throw new AssertionError(
-          String.format(Locale.ROOT, "every seed must keep every invariant, %,d did not", broken));
+          String.format(Locale.ROOT, "%,d seeds violated an invariant", broken));
     }
   }
 
-  private void broke(AssertionError error) {
+  private void violatesInvariant(AssertionError error) {
     broken++;
     if (broken <= MAX_BROKEN) {
       System.out.println(error.getMessage());

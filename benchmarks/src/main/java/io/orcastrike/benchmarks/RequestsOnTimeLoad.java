@@ -70,7 +70,7 @@ final class RequestsOnTimeLoad {
     HttpLoad load = new HttpLoad("orca-http", port, rate, all);
     RunReport report = Orca.test(() -> load).sink(cpu).start().await();
     if (report.totals().failed() > 0 || report.totals().dropped().total() > 0) {
-      throw new IOException("all must succeed, did not: " + report.totals());
+      throw new IOException("some requests failed: " + report.totals());
     }
     return cpu.microsPerSecond() / rate;
   }

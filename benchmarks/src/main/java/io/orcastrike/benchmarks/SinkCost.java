@@ -60,7 +60,7 @@ public final class SinkCost {
   /** Runs it; the argument is the URL of an Elasticsearch that can be filled with data. */
   public static void main(String... arguments) throws Exception {
     if (arguments.length != 1) {
-      throw new IllegalArgumentException("the URL of an Elasticsearch must be given");
+      throw new IllegalArgumentException("missing Elasticsearch URL");
     }
     SinkCost cost = new SinkCost(arguments[0], "bench" + System.currentTimeMillis());
     ElasticsearchSetup.of(ElasticsearchAddress.at(arguments[0])).install();
@@ -86,7 +86,7 @@ public final class SinkCost {
       }
       sink.progressed(nothing()); // flushes the buffer
     }
-    return told("as the sink writes it", "*-orca.*-" + namespace, cpu, 1);
+    return printCost("as the sink writes it", "*-orca.*-" + namespace, cpu, 1);
   }
 
   private double[] singles() throws Exception {
@@ -102,7 +102,7 @@ public final class SinkCost {
       }
     }
     double times = (double) PER_SECOND * SECONDS / SINGLES;
-    return told("one for each request", index, cpu, times);
+    return printCost("one for each request", index, cpu, times);
   }
 
   private String single(Instant begin, int number) {
@@ -119,7 +119,7 @@ public final class SinkCost {
         micros() / 1e3);
   }
 
-  private double[] told(String what, String index, double cpuBefore, double times)
+  private double[] printCost(String what, String index, double cpuBefore, double times)
       throws Exception {
     ask("POST", index + "/_flush", "");
     ask("POST", index + "/_refresh", "");
@@ -127,9 +127,10 @@ public final class SinkCost {
     JsonNode all = ask("GET", index + "/_stats/docs,store", "").at("/_all/primaries");
     double documents = all.at("/docs/count").asDouble();
     double megabytes = all.at("/store/size_in_bytes").asDouble() / 1e6;
-    double[] told = {documents * times, megabytes * times, cpu * times};
-    System.out.printf("%-24s %,12.0f %,12.1f %,14.1f%n", what, told[0], told[1], told[2]);
-    return told;
+    double[] printCost = {documents * times, megabytes * times, cpu * times};
+    System.out.printf(
+        "%-24s %,12.0f %,12.1f %,14.1f%n", what, printCost[0], printCost[1], printCost[2]);
+    return printCost;
   }
 
   private double cpuSeconds() throws Exception {

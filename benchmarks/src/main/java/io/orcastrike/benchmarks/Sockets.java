@@ -27,7 +27,7 @@ final class Sockets {
     }
     socket.getOutputStream().write(1);
     if (socket.getInputStream().read() != 1) {
-      throw new IOException("the target must answer 1, did not");
+      throw new IOException("unexpected response from the target: expected 1");
     }
     idle.addFirst(socket);
   }

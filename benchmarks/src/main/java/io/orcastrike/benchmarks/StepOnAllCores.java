@@ -54,7 +54,7 @@ public final class StepOnAllCores {
 
   private static void readClock(long begin) {
     if (System.nanoTime() < begin) {
-      throw new IllegalStateException("the clock must not go back");
+      throw new IllegalStateException("the clock went backwards");
     }
   }
 

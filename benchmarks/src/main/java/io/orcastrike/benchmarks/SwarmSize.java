@@ -161,7 +161,7 @@ public final class SwarmSize {
             new BufferedReader(
                 new java.io.InputStreamReader(drones.getInputStream(), StandardCharsets.UTF_8))) {
       if (!"ready".equals(out.readLine())) {
-        throw new IllegalStateException("the simulated drones did not come up");
+        throw new IllegalStateException("the simulated drones did not start");
       }
       View view = new View();
       RunReport report =
@@ -194,6 +194,6 @@ public final class SwarmSize {
         TimeUnit.MILLISECONDS.sleep(50);
       }
     }
-    throw new IllegalStateException("redis-server did not come up on port " + port);
+    throw new IllegalStateException("redis-server did not start on port " + port);
   }
 }

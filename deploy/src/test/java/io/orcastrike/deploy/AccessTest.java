@@ -22,7 +22,7 @@ class AccessTest {
   @TempDir Path folder;
 
   @Test
-  void twoTeamsShareARedisByTlsUsersAndKeys() throws Exception {
+  void isolatesTwoTeamsWithTlsUsersAndKeys() throws Exception {
     int port = FreePort.find();
     String on = "rediss://localhost:" + port;
     try (HowTo page =
@@ -71,12 +71,12 @@ class AccessTest {
         page,
         "export ORCA_REDIS_USER=crm-drone ORCA_REDIS_PASSWORD_FILE=access/crm-drone.password",
         drone + on,
-        "does not allow this user what Orca needs");
+        "denied this user a permission that Orca needs");
     assertRefused(
         page,
         "export ORCA_REDIS_USER=shop-drone ORCA_REDIS_PASSWORD_FILE=access/crm-drone.password",
         drone + on,
-        "does not accept this user and password");
+        "rejected the user name or password");
   }
 
   private static void assertRefused(HowTo page, String before, String command, String because)
@@ -87,7 +87,7 @@ class AccessTest {
   }
 
   @Test
-  void theAuthorityWritesNothingOver() throws Exception {
+  void makeCaNeverOverwritesFiles() throws Exception {
     String made = Installation.root() + "/deploy/tls/make-ca";
     String tls = folder.resolve("tls").toString();
     assertThat(Programs.run(List.of(made, tls, "redis=a,127.0.0.1,::1")).exitCode()).isZero();
@@ -95,7 +95,7 @@ class AccessTest {
 
     Result again = Programs.run(List.of(made, tls, "more=b", "redis=b"));
     assertThat(again.exitCode()).isEqualTo(2);
-    assertThat(again.output()).contains("redis.pem already, and it is not written over");
+    assertThat(again.output()).contains("redis.pem already exists; refusing to overwrite it");
     assertThat(folder.resolve("tls/more.pem")).doesNotExist();
     assertThat(Programs.run(List.of(made, tls, "more=b", "client")).exitCode()).isZero();
     assertThat(folder.resolve("tls/ca.pem")).hasBinaryContent(authority);
@@ -114,7 +114,7 @@ class AccessTest {
   }
 
   @Test
-  void saysWhatIsWrongWithAHost() throws Exception {
+  void reportsInvalidHost() throws Exception {
     String made = Installation.root() + "/deploy/tls/make-ca";
     for (String wrong : List.of("a=b;c", "a=", "ca=b", "a/b=c")) {
       Result result = Programs.run(List.of(made, folder.resolve("tls").toString(), wrong));

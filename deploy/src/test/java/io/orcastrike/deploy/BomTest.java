@@ -28,7 +28,7 @@ class BomTest {
   }
 
   @Test
-  void whatStaysHereIsNeitherListedNorDeployed() throws IOException {
+  void excludesUnpublishedModules() throws IOException {
     String parent = Files.readString(Path.of("..", "pom.xml"));
     int begin = parent.indexOf(UNPUBLISHED);
     List<String> kept =

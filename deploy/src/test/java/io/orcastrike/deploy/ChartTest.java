@@ -22,7 +22,7 @@ class ChartTest {
           .resolve("orca-cli/src/main/resources/io/orcastrike/cli/kubernetes/run.yaml");
 
   @Test
-  void hasNoMistakeThatHelmFinds() {
+  void passesHelmLint() {
     LintResult result = new Helm(Chart.FOLDER).lint().strict().call();
     assertThat(result.isFailed()).as("%s", result.getMessages()).isFalse();
   }
@@ -39,7 +39,7 @@ class ChartTest {
         "redis.namespace=two words",
         "redis.address=redis://user:password@redis"
       })
-  void refusesAMistakenValue(String mistake) {
+  void rejectsInvalidValue(String mistake) {
     String[] parts = mistake.split("=", 2);
     assertThatThrownBy(() -> Chart.render("orca", Map.of(parts[0], parts[1])))
         .hasMessageContaining("at '/" + parts[0].split("\\.", 2)[0]);
@@ -58,7 +58,7 @@ class ChartTest {
 
   @ParameterizedTest
   @MethodSource("variants")
-  void makesHardenedObjectsThatKubernetesKnows(Map<String, Object> values) throws Exception {
+  void rendersValidHardenedObjects(Map<String, Object> values) throws Exception {
     List<JsonNode> pods =
         Chart.objects(values).stream()
             .flatMap(
@@ -84,7 +84,7 @@ class ChartTest {
 
   /** {@code -Dgolden=write} writes it anew. */
   @Test
-  void theCommandLineMakesTheSameRun() throws Exception {
+  void matchesCommandLineManifest() throws Exception {
     String made =
         Chart.render(
                 "orca-run",

@@ -40,7 +40,7 @@ class CiTest {
   }
 
   @Test
-  void isRedForEveryVerdictButPassed() throws Exception {
+  void failsJobUnlessVerdictIsPassed() throws Exception {
     for (Job job : jobs()) {
       for (int exitCode : List.of(0, 5, 98, 99)) {
         writeLauncher("exit " + exitCode);
@@ -52,7 +52,7 @@ class CiTest {
   /** One user makes the project, another runs it; both have a new home. */
   @Test
   @Tag("machine")
-  void runsTheTestOfAProjectWhereMavenHasFetchedNothing() throws Exception {
+  void runsProjectTestWithEmptyMavenCache() throws Exception {
     writeLauncher("exec '%s' \"$@\"".formatted(Installation.launcher()));
     Job author = new Job("author", List.of("sh", "-c"), List.of("orca/orca new shop-load"));
     Result made = run(author, home("author"));

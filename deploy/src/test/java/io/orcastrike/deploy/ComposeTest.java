@@ -15,7 +15,7 @@ class ComposeTest {
   private static final Path FILE = Installation.root().resolve("deploy/compose.yaml");
 
   @Test
-  void givesNoServiceMoreThanItNeeds() throws Exception {
+  void grantsServicesLeastPrivilege() throws Exception {
     Map<String, Map<String, Object>> services = services();
     assertThat(services)
         .containsOnlyKeys(
@@ -40,12 +40,12 @@ class ComposeTest {
   }
 
   @Test
-  void limitsTheMemoryOfAll() throws Exception {
+  void limitsMemoryOfEveryService() throws Exception {
     assertThat(services().values()).allSatisfy(one -> assertThat(one).containsKey("mem_limit"));
   }
 
   @Test
-  void holdsNoSecretAndShowsNothingToOtherMachines() throws Exception {
+  void containsNoSecretsAndNoPublicPorts() throws Exception {
     assertThat(Files.readString(FILE)).doesNotContainIgnoringCase("password:");
     assertThat(services().values())
         .filteredOn(service -> service.containsKey("ports"))
@@ -55,7 +55,7 @@ class ComposeTest {
   }
 
   @Test
-  void waitsOnlyForServicesThatAreThere() throws Exception {
+  void dependsOnlyOnDefinedServices() throws Exception {
     Map<String, Map<String, Object>> services = services();
     services.forEach(
         (name, service) ->
@@ -66,7 +66,7 @@ class ComposeTest {
 
   @Test
   @Tag("machine")
-  void isUnderstoodByCompose() throws Exception {
+  void isValidComposeFile() throws Exception {
     Result result =
         Programs.run(List.of("docker-compose", "--file", FILE.toString(), "config", "--quiet"));
     assertThat(result.exitCode()).as(result.output()).isZero();

@@ -25,7 +25,7 @@ class InstallationTest {
 
   /** In a folder that POSIX, the locale of an empty environment, has no letters for. */
   @Test
-  void runsATestWithNothingButItself() throws Exception {
+  void runsTestFromStandaloneInstallation() throws Exception {
     Path place = Files.createDirectory(folder.resolve("Größe ٣"));
     Path test =
         Files.writeString(
@@ -224,9 +224,9 @@ class InstallationTest {
   }
 
   @Test
-  void refusesAFolderThatIsThere() throws Exception {
+  void rejectsExistingFolder() throws Exception {
     Result result = Programs.run(List.of(Installation.root() + "/deploy/dist", folder.toString()));
     assertThat(result.exitCode()).isEqualTo(2);
-    assertThat(result.output()).contains("the folder must be new, there is " + folder);
+    assertThat(result.output()).contains(folder + " already exists");
   }
 }

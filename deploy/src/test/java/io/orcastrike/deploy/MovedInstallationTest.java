@@ -15,7 +15,7 @@ class MovedInstallationTest {
 
   /** Its archive of classes says where the jars were. */
   @Test
-  void compilesATestWhereItIsNow() throws Exception {
+  void compilesTestAfterInstallationIsMoved() throws Exception {
     Path made = folder.resolve("made");
     Path now = folder.resolve("now");
     Result dist = Programs.run(List.of(Installation.root() + "/deploy/dist", made.toString()));

@@ -18,7 +18,7 @@ class NamesTest {
 
   /** On the first host of the record is no Redis. */
   @Test
-  void leaderAndDroneMeetAtTheRedisThatTheDnsNames() throws Exception {
+  void leaderAndDroneFindRedisThroughDns() throws Exception {
     int redis = FreePort.find();
     int dns = FreePort.find();
     try (HowTo page =

@@ -16,7 +16,7 @@ class SystemdInstallTest {
   @TempDir Path root;
 
   @Test
-  void putsAllInPlaceAndKeepsWhatIsSet() throws Exception {
+  void installsFilesAndPreservesSettings() throws Exception {
     install();
     Path settings = root.resolve("etc/orca");
     Path link = root.resolve("opt/orca");
@@ -44,10 +44,10 @@ class SystemdInstallTest {
   }
 
   @Test
-  void refusesWhatIsNoInstallation() throws Exception {
+  void rejectsInvalidInstallation() throws Exception {
     Result result = install(root.toString());
     assertThat(result.exitCode()).isEqualTo(2);
-    assertThat(result.output()).contains("INSTALLATION, a folder that deploy/dist made");
+    assertThat(result.output()).contains("INSTALLATION, a folder created by deploy/dist");
     assertThat(root.resolve("opt")).doesNotExist();
   }
 

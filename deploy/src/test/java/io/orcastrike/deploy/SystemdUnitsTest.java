@@ -24,7 +24,7 @@ class SystemdUnitsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"orca-drone@.service", "orca-leader@.service"})
-  void systemdFindsNothingWrong(String unit) throws Exception {
+  void passesSystemdVerification(String unit) throws Exception {
     Result result = verify(unit, text(unit));
     assertThat(result.output()).isEmpty();
     assertThat(result.exitCode()).isZero();
@@ -32,19 +32,19 @@ class SystemdUnitsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"orca-drone@.service", "orca-leader@.service"})
-  void systemdWouldFindASlip(String unit) throws Exception {
+  void verificationDetectsInvalidUnit(String unit) throws Exception {
     String slip = text(unit).replace("ProtectClock=yes", "ProtectClok=yes");
     assertThat(verify(unit, slip).output()).contains("ProtectClok");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"orca-drone@.service", "orca-leader@.service"})
-  void isHardlyExposed(String unit) throws Exception {
+  void hasLowExposureScore(String unit) throws Exception {
     assertThat(exposure(unit, text(unit))).isLessThanOrEqualTo(MAX_EXPOSED);
   }
 
   @Test
-  void systemdCountsWhatIsLeftOpen() throws Exception {
+  void exposureScoreRisesWithoutHardening() throws Exception {
     String open = text("orca-drone@.service").replaceAll("(?m)^(DynamicUser|User|Protect).*$", "");
     assertThat(exposure("orca-drone@.service", open)).isGreaterThan(MAX_EXPOSED);
   }

@@ -36,19 +36,19 @@ public class ElasticsearchUsageTest {
   @Test
   void aSinkIsAnElasticsearch() {
     refused("--sink must begin with elasticsearch:, was \"kafka:x\"", run("kafka:x"));
-    refused("an Elasticsearch address must be http://", run("elasticsearch:ftp://es"));
-    refused("an Elasticsearch address must be http://", run("elasticsearch:"));
-    refused("--es-namespace: a namespace must be", run("elasticsearch:" + nobody(), "A B"));
+    refused("Elasticsearch address must be http://", run("elasticsearch:ftp://es"));
+    refused("Elasticsearch address must be http://", run("elasticsearch:"));
+    refused("--es-namespace: namespace must be", run("elasticsearch:" + nobody(), "A B"));
   }
 
   @Test
   void aPasswordInAnAddressIsRefusedAndNotShown() {
     String address = "http://elastic:" + SECRET + "@es:9200";
-    refused("must hold no user and password", run("elasticsearch:" + address));
+    refused("must not contain credentials", run("elasticsearch:" + address));
     assertThat(console.err()).doesNotContain(SECRET);
-    refused("must hold no user and password", "es", "setup", address);
+    refused("must not contain credentials", "es", "setup", address);
     assertThat(console.err()).doesNotContain(SECRET);
-    refused("must not be in the address of Kibana", "kibana", "install", address);
+    refused("Kibana address must not contain credentials", "kibana", "install", address);
     assertThat(console.err()).doesNotContain(SECRET);
   }
 
@@ -82,7 +82,7 @@ public class ElasticsearchUsageTest {
     String nobody = nobody();
     ends(3, "not set up: ", "es", "setup", nobody);
     assertThat(console.err()).contains(nobody);
-    refused("--retention: a retention must be a time", "es", "setup", nobody, "--retention", "x");
+    refused("--retention: retention must be a duration", "es", "setup", nobody, "--retention", "x");
     ends(3, "not imported: Kibana refused the connection", "kibana", "install", nobody);
   }
 
@@ -145,7 +145,7 @@ public class ElasticsearchUsageTest {
       assertThat(console.out())
           .contains(objects + " objects imported", "look at: " + url + "/s/load/app/");
       assertThat(asked).contains("POST /s/load/api/saved_objects/_import?overwrite=true");
-      refused("a space is named by its id", "kibana", "install", url, "--space", "A/B");
+      refused("space must be a space ID", "kibana", "install", url, "--space", "A/B");
     } finally {
       kibana.stop(0);
     }

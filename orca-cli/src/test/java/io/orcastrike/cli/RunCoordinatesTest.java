@@ -114,9 +114,8 @@ class RunCoordinatesTest {
 
   @Test
   void saysWhatAreNoCoordinatesOfATest() {
-    refused(
-        "there must be one version, was the range \"[1,2)\"", there("run", "com.acme:shop:[1,2)"));
-    refused("LATEST is another version each day", there("check", "com.acme:shop:LATEST"));
+    refused("version ranges are not supported: \"[1,2)\"", there("run", "com.acme:shop:[1,2)"));
+    refused("LATEST is not a fixed version", there("check", "com.acme:shop:LATEST"));
     refused("the version is empty", there("run", "com.acme:shop:"));
   }
 
@@ -132,7 +131,7 @@ class RunCoordinatesTest {
 
   @Test
   void namesSettingsThatAreNotThere() {
-    refused("there are no such settings", "run", TEST, "--settings", "gone.xml");
+    refused("settings file not found", "run", TEST, "--settings", "gone.xml");
   }
 
   private String[] there(String... command) {

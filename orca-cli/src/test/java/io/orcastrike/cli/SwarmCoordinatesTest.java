@@ -98,12 +98,12 @@ class SwarmCoordinatesTest {
     swarm.leadRefused(
         3,
         "1 of 3 drones joined (willing)",
-        "wary refused: com.acme:calls:1 may not be loaded here",
+        "wary refused: com.acme:calls:1 is not on the allow-list",
         "allowed are org.other",
         "tampered refused: the files of com.acme:calls:1 do not match the leader's: org.lib:words:1"
             + " has SHA-256",
         "stranger refused: ",
-        "401, with the user of settings.xml");
+        "401, with the credentials from settings.xml");
     assertThat(swarm.target().arrivals()).isEmpty();
     for (SwarmProcess drone : drones) {
       assertThat(drone.err()).doesNotContain(WRONG_PASSWORD, PublishedCalls.PASSWORD);
@@ -114,7 +114,7 @@ class SwarmCoordinatesTest {
     SwarmProcess leader = swarm.lead();
     assertThat(leader.awaitEnd()).as(leader.err()).isEqualTo(2);
     assertThat(leader.err())
-        .contains("com.acme:calls:1 cannot be found", "401, with the user of settings.xml")
+        .contains("com.acme:calls:1 cannot be found", "401, with the credentials from settings.xml")
         .contains("<server> with the repository's id in settings.xml")
         .doesNotContain(WRONG_PASSWORD);
     assertThat(leader.out()).isEmpty();

@@ -116,7 +116,7 @@ class SwarmElasticsearchTest {
     assertThat(away.awaitEnd()).as(away.out()).isZero();
     assertThat(away.out())
         .startsWith("PASSED")
-        .containsPattern("results elsewhere\\R  elasticsearch  0 documents, the rest not yet: ");
+        .containsPattern("results elsewhere\\R  elasticsearch  0 documents, the rest pending: ");
     Matcher replay = REPLAY.matcher(away.out());
     assertThat(replay.find()).as(away.out()).isTrue();
     assertThat(replay.group(2)).isEqualTo(nobody);
@@ -132,7 +132,7 @@ class SwarmElasticsearchTest {
     replayed(folder, "%,d documents");
     assertIsThere(result, "away");
     int before = documents("away");
-    replayed(folder, "%1$,d documents (%1$,d of them were there already)");
+    replayed(folder, "%1$,d documents (%1$,d already indexed)");
     assertThat(documents("away")).isEqualTo(before);
   }
 

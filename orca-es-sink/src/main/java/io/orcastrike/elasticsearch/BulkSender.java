@@ -87,14 +87,14 @@ final class BulkSender {
       if (status == TOO_LARGE) {
         return halve(left, ErrorExplainer.of(server, e));
       }
-      askAfter(status);
+      checkAfter(status);
       trouble(ErrorExplainer.of(server, e));
     }
     return left;
   }
 
   /** Enables duplicate checks, unless a 4xx status proves that nothing was stored. */
-  private void askAfter(int status) {
+  private void checkAfter(int status) {
     if (status < 400 || status >= 500) {
       known.ask();
     }
@@ -119,7 +119,8 @@ final class BulkSender {
     if (items.size() != documents.size()) {
       known.ask();
       trouble(
-          "%s answered for %s documents of %s".formatted(server, items.size(), documents.size()));
+          "%s returned results for only %s of %s documents"
+              .formatted(server, items.size(), documents.size()));
       return documents;
     }
     String trouble = "";
@@ -131,8 +132,8 @@ final class BulkSender {
         counts.known(1);
       } else {
         String reason = ErrorExplainer.of(server, item.status(), item.error());
-        askAfter(item.status());
-        if (isForGood(item.status())) {
+        checkAfter(item.status());
+        if (isPermanent(item.status())) {
           refuse(documents.get(i), reason);
         } else {
           again.add(documents.get(i));
@@ -145,7 +146,7 @@ final class BulkSender {
   }
 
   /** Tells whether a rejection is permanent. An invalid document is; other causes can be fixed. */
-  private static boolean isForGood(int status) {
+  private static boolean isPermanent(int status) {
     return status >= 400
         && status < 500
         && status != 401

@@ -16,7 +16,7 @@ record DataStreams(String namespace) {
   DataStreams {
     if (!NAMESPACE.matcher(namespace).matches()) {
       throw new IllegalArgumentException(
-          "a namespace must be 1 to 100 small letters, digits, dots or underscores, was \"%s\""
+          "namespace must be 1 to 100 lowercase letters, digits, dots or underscores, was \"%s\""
               .formatted(namespace.toLowerCase(Locale.ROOT)));
     }
   }

@@ -24,7 +24,7 @@ final class DeadLetterFile {
 
   private final Optional<Path> file;
   private long written;
-  private boolean isBroken;
+  private boolean writeFailed;
 
   /**
    * Creates the writer.
@@ -36,7 +36,7 @@ final class DeadLetterFile {
   }
 
   void keep(Document document, String reason) {
-    if (file.isEmpty() || isBroken || written > MAX_BYTES) {
+    if (file.isEmpty() || writeFailed || written > MAX_BYTES) {
       return;
     }
     String line =
@@ -52,8 +52,8 @@ final class DeadLetterFile {
       Files.write(file.get(), bytes, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
       written += bytes.length;
     } catch (IOException e) {
-      isBroken = true;
-      LOG.warn("{} cannot be written: documents that are refused are only counted", file.get(), e);
+      writeFailed = true;
+      LOG.warn("cannot write {}; rejected documents will be counted but not saved", file.get(), e);
     }
   }
 }

@@ -39,9 +39,9 @@ final class DeliveryTracker {
    * @return whether the text changed
    */
   synchronized boolean trouble(String text) {
-    boolean isNews = !text.equals(trouble);
+    boolean changed = !text.equals(trouble);
     trouble = text;
-    return isNews;
+    return changed;
   }
 
   /** Notes that there is nothing more to send. */
@@ -53,15 +53,15 @@ final class DeliveryTracker {
     StringBuilder text =
         new StringBuilder(String.format(Locale.ROOT, "%,d documents", created + known));
     if (known > 0) {
-      text.append(String.format(Locale.ROOT, " (%,d of them were there already)", known));
+      text.append(String.format(Locale.ROOT, " (%,d already indexed)", known));
     }
     if (refused > 0) {
-      text.append(String.format(Locale.ROOT, ", %,d refused: %s", refused, refusal));
+      text.append(String.format(Locale.ROOT, ", %,d rejected: %s", refused, refusal));
     }
     if (!trouble.isEmpty()) {
-      text.append(", the rest not yet: ").append(trouble);
+      text.append(", the rest pending: ").append(trouble);
     } else if (!ended) {
-      text.append(", the rest not yet");
+      text.append(", the rest pending");
     }
     return new Delivery(sink, ended && refused == 0, text.toString());
   }

@@ -42,7 +42,7 @@ record Document(String stream, String id, String body) {
       byte[] id = Arrays.copyOf(digest.digest(), ID_BYTES);
       return Base64.getUrlEncoder().withoutPadding().encodeToString(id);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available", e);
     }
   }
 

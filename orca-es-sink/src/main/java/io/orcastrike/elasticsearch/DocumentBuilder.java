@@ -62,7 +62,7 @@ final class DocumentBuilder {
   }
 
   /** Copies a field's value, if any, to another field. */
-  DocumentBuilder putAgain(String from, String field) {
+  DocumentBuilder putCopy(String from, String field) {
     JsonNode there = parent(from).get(last(from));
     if (there != null) {
       parent(field).set(last(field), there);

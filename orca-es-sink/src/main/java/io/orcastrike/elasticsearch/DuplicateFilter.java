@@ -69,8 +69,8 @@ final class DuplicateFilter {
       }
       isForbidden = true;
       LOG.warn(
-          "without the privilege to read, documents that were sent before a roll-over of their"
-              + " data stream may be there twice");
+          "missing the read privilege: documents sent before a data stream rollover may be"
+              + " duplicated");
       return documents;
     }
   }

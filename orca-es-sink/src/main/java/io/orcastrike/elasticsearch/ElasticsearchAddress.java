@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ElasticsearchAddress {
   private static final String FORMS =
-      "http://host:port, https://host:port, several of them with commas between, or cloud:CLOUD_ID";
+      "http://host:port, https://host:port, a comma-separated list of these, or cloud:CLOUD_ID";
   private static final String CLOUD = "cloud:";
 
   private final List<URI> nodes;
@@ -51,19 +51,19 @@ public final class ElasticsearchAddress {
   private static URI node(String text) {
     if (text.contains("@")) {
       throw new IllegalArgumentException(
-          "an Elasticsearch address must hold no user and password, which others can read on a"
-              + " command line");
+          "Elasticsearch address must not contain credentials, because other users can see command"
+              + " lines");
     }
     try {
       URI node = new URI(text.strip());
       String scheme = String.valueOf(node.getScheme());
       if (node.getHost() == null || !(scheme.equals("http") || scheme.equals("https"))) {
         throw new IllegalArgumentException(
-            "an Elasticsearch address must be %s, was \"%s\"".formatted(FORMS, text));
+            "Elasticsearch address must be %s, was \"%s\"".formatted(FORMS, text));
       }
       return node;
     } catch (URISyntaxException e) {
-      throw new IllegalArgumentException("an Elasticsearch address must be " + FORMS, e);
+      throw new IllegalArgumentException("Elasticsearch address must be " + FORMS, e);
     }
   }
 

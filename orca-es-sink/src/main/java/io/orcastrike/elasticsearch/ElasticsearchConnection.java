@@ -68,7 +68,7 @@ final class ElasticsearchConnection implements AutoCloseable {
               .setPathPrefix(prefix(server.nodes().get(0)))
           : RestClient.builder(server.cloudId());
     } catch (IllegalArgumentException | IllegalStateException e) {
-      throw new IOException("a cloud id must be one of Elastic's, was \"%s\"".formatted(server), e);
+      throw new IOException("invalid Elastic Cloud ID: \"%s\"".formatted(server), e);
     }
   }
 

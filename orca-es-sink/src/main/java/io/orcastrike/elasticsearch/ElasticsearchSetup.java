@@ -54,7 +54,7 @@ public final class ElasticsearchSetup {
   public ElasticsearchSetup retention(String time) {
     if (!RETENTION.matcher(time).matches()) {
       throw new IllegalArgumentException(
-          "a retention must be a time such as 30d or 12h, was \"%s\"".formatted(time));
+          "retention must be a duration such as 30d or 12h, was \"%s\"".formatted(time));
     }
     return new ElasticsearchSetup(server, time);
   }

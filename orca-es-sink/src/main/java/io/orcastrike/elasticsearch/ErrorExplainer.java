@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 final class ErrorExplainer {
   private static final int MAX_LENGTH = 300;
   private static final String TOO_LONG =
-      "takes no request as long as this: raise http.max_content_length";
-  private static final String LATER = "a run tries again, and goes on by itself";
+      "rejected the request as too large: increase http.max_content_length";
+  private static final String WILL_RETRY = "a running test retries automatically";
 
   private ErrorExplainer() {}
 
@@ -30,7 +30,7 @@ final class ErrorExplainer {
     }
     String text = ofNetwork(thrown);
     if (text.isEmpty() && answer.status() > 0) {
-      text = ofForeign(answer.status(), String.valueOf(thrown.getMessage()));
+      text = ofHttpStatus(answer.status(), String.valueOf(thrown.getMessage()));
     }
     return text.isEmpty()
         ? "%s: %s".formatted(server, clip(thrown.toString()))
@@ -40,34 +40,36 @@ final class ErrorExplainer {
   private static String ofNetwork(Exception thrown) {
     for (@Nullable Throwable cause = thrown; cause != null; cause = cause.getCause()) {
       if (cause instanceof SSLException) {
-        return "is not trusted by its certificate, or speaks no TLS (%s): give the certificate authority's file, or the right address"
+        return "has an untrusted certificate or does not use TLS (%s): specify the CA certificate file, or check the address"
             .formatted(clip(String.valueOf(cause.getMessage())));
       }
       if (cause instanceof UnknownHostException) {
-        return "has a name that nobody knows: correct the address";
+        return "cannot be resolved (unknown host): check the address";
       }
       if (cause instanceof ConnectException) {
-        return "cannot be reached (%s): %s".formatted(clip(cause.getMessage() + ""), LATER);
+        return "cannot be reached (%s): %s".formatted(clip(cause.getMessage() + ""), WILL_RETRY);
       }
       if (cause instanceof SocketException || cause instanceof ConnectionClosedException) {
-        return "breaks the connection (%s): %s".formatted(clip(cause.getMessage() + ""), LATER);
+        return "closed the connection (%s): %s"
+            .formatted(clip(cause.getMessage() + ""), WILL_RETRY);
       }
       if (cause instanceof SocketTimeoutException || cause instanceof TimeoutException) {
-        return "does not answer in time: " + LATER;
+        return "timed out: " + WILL_RETRY;
       }
     }
     return "";
   }
 
-  private static String ofForeign(int status, String message) {
+  private static String ofHttpStatus(int status, String message) {
     return switch (status) {
-      case 401 -> "refuses user, password or API key (401): correct them";
-      case 403 -> "does not allow this (403): see docs/elasticsearch.md for the privileges";
+      case 401 -> "rejected the credentials (401): check the user and password, or the API key";
+      case 403 -> "denied access (403): see docs/elasticsearch.md for the required privileges";
       case 413 -> TOO_LONG;
-      case 429 -> "is busy (429): " + LATER;
-      case 502, 503, 504 -> "is not there behind its proxy (%s): %s".formatted(status, LATER);
+      case 429 -> "is busy (429): " + WILL_RETRY;
+      case 502, 503, 504 ->
+          "is unavailable behind its proxy (%s): %s".formatted(status, WILL_RETRY);
       default ->
-          "answers, but not as Elasticsearch does (%s, %s): correct the address"
+          "does not appear to be Elasticsearch (%s, %s): check the address"
               .formatted(status, clip(message));
     };
   }
@@ -78,26 +80,23 @@ final class ErrorExplainer {
     String reason = cause == null ? "" : clip(reason(cause));
     String what =
         switch (status) {
-          case 401 -> "refuses user, password or API key (401): correct them";
+          case 401 -> "rejected the credentials (401): check the user and password, or the API key";
           case 403 ->
               isBlock
-                  ? "does not let write (%s): take the block off the index; %s"
-                      .formatted(reason, LATER)
-                  : "does not allow this (%s): give the privileges that docs/elasticsearch.md names"
+                  ? "rejects writes (%s): remove the index block; %s".formatted(reason, WILL_RETRY)
+                  : "denied access (%s): grant the privileges listed in docs/elasticsearch.md"
                       .formatted(reason);
-          case 404 -> "has no data stream for this (%s): run orca es setup".formatted(reason);
-          case 406 ->
-              "is not an Elasticsearch of version 8 or 9 (406, %s): correct the address"
-                  .formatted(reason);
+          case 404 -> "has no matching data stream (%s): run orca es setup".formatted(reason);
+          case 406 -> "is not Elasticsearch 8 or 9 (406, %s): check the address".formatted(reason);
           case 413 -> TOO_LONG;
           case 429 ->
               isBlock
-                  ? "has no disk left (%s): free some; %s".formatted(reason, LATER)
-                  : "is busy (%s): %s".formatted(reason, LATER);
+                  ? "is out of disk space (%s): free up space; %s".formatted(reason, WILL_RETRY)
+                  : "is busy (%s): %s".formatted(reason, WILL_RETRY);
           default ->
               status >= 500
-                  ? "is not ready (%s, %s): %s".formatted(status, reason, LATER)
-                  : "refuses this (%s, %s)".formatted(status, reason);
+                  ? "is not ready (%s, %s): %s".formatted(status, reason, WILL_RETRY)
+                  : "rejected the request (%s, %s)".formatted(status, reason);
         };
     return "%s %s".formatted(server, what);
   }
@@ -105,10 +104,10 @@ final class ErrorExplainer {
   private static String reason(ErrorCause cause) {
     String what = String.valueOf(cause.reason());
     String text = cause.type() == null ? what : "%s: %s".formatted(cause.type(), what);
-    ErrorCause deeper = cause.causedBy();
-    for (int i = 0; i < 5 && deeper != null; i++) {
-      text = text + "; " + deeper.reason();
-      deeper = deeper.causedBy();
+    ErrorCause nested = cause.causedBy();
+    for (int i = 0; i < 5 && nested != null; i++) {
+      text = text + "; " + nested.reason();
+      nested = nested.causedBy();
     }
     return text;
   }

@@ -30,7 +30,7 @@ final class EventDocuments {
 
   Document started() {
     String message =
-        "run %s of %s begins with %s"
+        "run %s of %s started with %s"
             .formatted(
                 run.info().runId(), run.info().plan(), String.join(", ", run.info().drones()));
     return run.end(Dataset.EVENT, begin("run-started", "info", message, 0), "run-started");
@@ -70,7 +70,7 @@ final class EventDocuments {
       ThresholdResult threshold = thresholds.get(i);
       if (threshold.firstBreach().isPresent()) {
         long second = threshold.firstBreach().getAsLong();
-        String message = "threshold %s was broken".formatted(threshold.expression());
+        String message = "threshold failed: %s".formatted(threshold.expression());
         DocumentBuilder body =
             begin("threshold-crossed", "warn", message, second)
                 .put(Fields.THRESHOLD, threshold.expression())

@@ -49,7 +49,7 @@ final class IndexTemplates {
     root.putArray("index_patterns").add(pattern);
     root.putObject("data_stream");
     root.put("priority", PRIORITY);
-    body.put("_meta.description", "Results of load tests by Orca")
+    body.put("_meta.description", "Orca load test results")
         .put("template.lifecycle.data_retention", retention)
         .put("template.settings.index.number_of_shards", 1)
         .put("template.settings.index.codec", "best_compression")

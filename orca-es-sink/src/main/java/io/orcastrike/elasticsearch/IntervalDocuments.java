@@ -59,7 +59,7 @@ final class IntervalDocuments {
   static void putTimes(DocumentBuilder body, SeriesStats series) {
     body.putTimes(Fields.RESPONSE, series.response())
         .putTimes(Fields.SERVICE, series.service())
-        .putAgain(series.key().isIteration() ? Fields.RESPONSE : Fields.SERVICE, Fields.JUDGED);
+        .putCopy(series.key().isIteration() ? Fields.RESPONSE : Fields.SERVICE, Fields.JUDGED);
   }
 
   static void putCount(DocumentBuilder body, SeriesStats series) {

@@ -7,6 +7,6 @@ final class MissingTemplatesException extends IOException {
   private static final long serialVersionUID = 1;
 
   MissingTemplatesException() {
-    super("has no index templates for results: run orca es setup; nothing is lost until then");
+    super("has no Orca index templates: run orca es setup; no results are lost in the meantime");
   }
 }

@@ -26,7 +26,7 @@ public final class TrustedCertificates {
       Collection<? extends Certificate> read =
           CertificateFactory.getInstance("X.509").generateCertificates(pem);
       if (read.isEmpty()) {
-        throw new IOException("a file of certificates must hold one, held none: " + certificates);
+        throw new IOException("no certificates found in " + certificates);
       }
       KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
       store.load(null, null);
@@ -42,9 +42,7 @@ public final class TrustedCertificates {
       return context;
     } catch (GeneralSecurityException e) {
       throw new IOException(
-          "a file of certificates must be PEM, was not: %s (%s)"
-              .formatted(certificates, e.getMessage()),
-          e);
+          "invalid PEM certificate file: %s (%s)".formatted(certificates, e.getMessage()), e);
     }
   }
 }

@@ -78,7 +78,7 @@ class CredentialsTest {
   }
 
   @Test
-  void sendsAUser() throws Exception {
+  void sendsBasicAuth() throws Exception {
     try (FaultyElasticsearch server = FaultyElasticsearch.start()) {
       deliver(ElasticsearchAddress.at(server.url()).user("orca", PASSWORD));
       assertThat(server.authorizations()).containsExactly("Basic " + PAIR);
@@ -86,7 +86,7 @@ class CredentialsTest {
   }
 
   @Test
-  void sendsNothingWhereNobodyIsNamed() throws Exception {
+  void sendsNoCredentialsByDefault() throws Exception {
     try (FaultyElasticsearch server = FaultyElasticsearch.start()) {
       deliver(ElasticsearchAddress.at(server.url()));
       assertThat(server.authorizations()).containsExactly("null");
@@ -107,7 +107,7 @@ class CredentialsTest {
 
   @ParameterizedTest
   @MethodSource("faults")
-  void tellsNobodyWhoAsks(Fault fault) throws Exception {
+  void neverRevealsCredentials(Fault fault) throws Exception {
     try (FaultyElasticsearch server = FaultyElasticsearch.start()) {
       for (ElasticsearchAddress asked :
           List.of(
@@ -115,8 +115,8 @@ class CredentialsTest {
               ElasticsearchAddress.at(server.url()).user("orca", PASSWORD))) {
         server.everywhere(fault);
         texts.add(asked.toString());
-        tell(() -> ElasticsearchSink.to(asked).build().check());
-        tell(() -> ElasticsearchSetup.of(asked).install());
+        capture(() -> ElasticsearchSink.to(asked).build().check());
+        capture(() -> ElasticsearchSetup.of(asked).install());
         sink = settings(asked).pause(backoff -> healed(server)).build();
         Deliveries.deliver(sink, REPORT);
         texts.add(sink.delivery().toString());
@@ -142,7 +142,7 @@ class CredentialsTest {
     void run() throws IOException;
   }
 
-  private void tell(Asking asking) {
+  private void capture(Asking asking) {
     try {
       asking.run();
     } catch (IOException e) {
@@ -153,21 +153,21 @@ class CredentialsTest {
   }
 
   @Test
-  void trustsACertificateThatItIsGiven() throws Exception {
+  void trustsConfiguredCertificate() throws Exception {
     Certificate own = Certificate.make(folder, "own");
     try (FaultyElasticsearch server = FaultyElasticsearch.start(own.ofServer())) {
       ElasticsearchAddress stranger = ElasticsearchAddress.at(server.url());
       assertThatThrownBy(() -> ElasticsearchSink.to(stranger).build().check())
           .isInstanceOf(IOException.class)
-          .hasMessageContaining("is not trusted by its certificate")
-          .hasMessageContaining("give the certificate authority's file");
+          .hasMessageContaining("has an untrusted certificate")
+          .hasMessageContaining("specify the CA certificate file");
       deliver(stranger.trusting(own.pem()));
       assertThat(server.documents()).isNotEmpty();
     }
   }
 
   @Test
-  void saysThatTheFileOfCertificatesIsNone() throws Exception {
+  void reportsInvalidCertificateFile() throws Exception {
     Path empty = Files.writeString(folder.resolve("empty.pem"), "");
     Path text = Files.writeString(folder.resolve("text.pem"), "hello");
     Path missing = folder.resolve("missing.pem");

@@ -58,7 +58,7 @@ class DocumentFieldsTest {
   }
 
   @Test
-  void templatesKeepFieldsAsTheirTypes() {
+  void templatesMapFieldsToTheirTypes() {
     IndexTemplates templates = new IndexTemplates("90d", Set.of());
     Map<String, JsonNode> mapped = new HashMap<>();
     templates

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ElasticsearchAddressTest {
 
   @Test
-  void readsNodesOfACluster() {
+  void parsesClusterNodes() {
     ElasticsearchAddress server = ElasticsearchAddress.at("https://one:9200, https://two/search");
     assertThat(server.nodes())
         .containsExactly(URI.create("https://one:9200"), URI.create("https://two/search"));
@@ -33,7 +33,7 @@ class ElasticsearchAddressTest {
         "http://a b",
         "file:///etc/passwd"
       })
-  void refusesWhatIsNoAddress(String wrong) {
+  void rejectsInvalidAddress(String wrong) {
     assertThatThrownBy(() -> ElasticsearchAddress.at(wrong))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("http://host:port, https://host:port")
@@ -48,16 +48,16 @@ class ElasticsearchAddressTest {
         "orca:hush@host:9200",
         "https://orca:hush hush@host:9200"
       })
-  void refusesAPasswordInAnAddress(String wrong) {
+  void rejectsPasswordInAddress(String wrong) {
     assertThatThrownBy(() -> ElasticsearchAddress.at(wrong))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("no user and password")
+        .hasMessageContaining("must not contain credentials")
         .message()
         .doesNotContain("hush");
   }
 
   @Test
-  void readsACloudId() throws IOException {
+  void parsesCloudId() throws IOException {
     String id = Base64.getEncoder().encodeToString("cloud.example:443$abc$def".getBytes());
     ElasticsearchAddress server = ElasticsearchAddress.at("cloud:staging:" + id);
     assertThat(server).hasToString("cloud:staging:…");
@@ -65,20 +65,20 @@ class ElasticsearchAddressTest {
   }
 
   @Test
-  void saysThatACloudIdIsNone() {
+  void rejectsInvalidCloudId() {
     assertThatThrownBy(
             () -> ElasticsearchSink.to(ElasticsearchAddress.at("cloud:staging:x")).build().check())
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("a cloud id must be one of Elastic's, was \"cloud:staging:…\"");
+        .hasMessageContaining("invalid Elastic Cloud ID: \"cloud:staging:…\"");
   }
 
   @Test
-  void aNamespaceIsOneThatElasticsearchAllows() {
+  void rejectsInvalidNamespace() {
     for (String wrong : new String[] {"", "a-b", "A", "a b", "ä", "x".repeat(101)}) {
       assertThatThrownBy(
               () -> ElasticsearchSink.to(ElasticsearchAddress.at("http://x")).namespace(wrong))
           .isInstanceOf(IllegalArgumentException.class)
-          .hasMessageContaining("a namespace must be 1 to 100 small letters");
+          .hasMessageContaining("namespace must be 1 to 100 lowercase letters");
     }
   }
 }

@@ -45,7 +45,7 @@ class ElasticsearchSinkContractTest extends ResultSinkContract {
   }
 
   @Override
-  protected void assertTells(RunReport report) {
+  protected void assertReported(RunReport report) {
     List<JsonNode> all = api.documents("metrics-orca.summary-" + namespace);
     List<JsonNode> runs = of(all, "/orca/summary/kind", "run");
     assertThat(runs).hasSize(1);

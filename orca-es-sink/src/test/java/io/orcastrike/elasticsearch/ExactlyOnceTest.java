@@ -35,7 +35,7 @@ class ExactlyOnceTest {
   }
 
   @Test
-  void aRunDeliveredAgainIsThereOnce() throws Exception {
+  void storesRedeliveredRunOnce() throws Exception {
     ElasticsearchSink first = deliver();
     Map<String, JsonNode> documents = server.documents();
     assertThat(first.delivery().text()).isEqualTo(documents.size() + " documents");
@@ -45,48 +45,48 @@ class ExactlyOnceTest {
     assertThat(server.creations()).isEqualTo(documents.size());
     assertThat(second.delivery().complete()).isTrue();
     assertThat(second.delivery().text())
-        .isEqualTo("%1$s documents (%1$s of them were there already)".formatted(documents.size()));
+        .isEqualTo("%1$s documents (%1$s already indexed)".formatted(documents.size()));
   }
 
   @Test
-  void aRunDeliveredLaterIsThereOnceAlsoAfterARollOver() throws Exception {
+  void storesRedeliveredRunOnceAfterRollover() throws Exception {
     deliver();
     server.rollOver();
     ElasticsearchSink later = ElasticsearchSink.to(ElasticsearchAddress.at(server.url())).build();
     Deliveries.deliver(later, REPORT);
     assertThat(server.creations()).isEqualTo(server.documents().size());
-    assertThat(later.delivery().text()).contains("of them were there already");
+    assertThat(later.delivery().text()).contains("already indexed");
   }
 
   @Test
-  void asksForNothingWhileEverythingIsNew() throws Exception {
+  void skipsDuplicateCheckForNewDocuments() throws Exception {
     deliver();
     assertThat(server.searches()).isZero();
   }
 
   @Test
-  void aLostAnswerDoublesNothingAlsoAfterARollOver() throws Exception {
+  void avoidsDuplicatesAfterLostResponseAndRollover() throws Exception {
     server.next(Fault.lostAnswer());
     ElasticsearchSink sink = deliver();
     assertThat(troubles).hasSize(1);
-    assertThat(troubles.get(0)).contains("breaks the connection", "goes on by itself");
-    assertTold(sink);
+    assertThat(troubles.get(0)).contains("closed the connection", "retries automatically");
+    assertDelivered(sink);
   }
 
   @Test
-  void aGatewaysAnswerDoublesNothingAlsoAfterARollOver() throws Exception {
+  void avoidsDuplicatesAfterGatewayErrorAndRollover() throws Exception {
     server.next(Fault.gateway());
-    assertTold(deliver());
+    assertDelivered(deliver());
   }
 
   @Test
-  void aDocumentTakenByAServerThatSaysOtherwiseIsThereOnce() throws Exception {
+  void storesDocumentOnceWhenServerFalselyReportsFailure() throws Exception {
     server.next(Fault.takenAndUnavailable());
-    assertTold(deliver());
+    assertDelivered(deliver());
   }
 
   @Test
-  void countsADocumentOnceThatIsSentThreeTimes() throws Exception {
+  void countsDocumentOnceWhenSentThreeTimes() throws Exception {
     server.ofItem(
         new Fault.OfItem(
             document -> document.at("/event/dataset").asText().equals("orca.swarm"),
@@ -95,25 +95,25 @@ class ExactlyOnceTest {
             "queue full"));
     server.next(
         Fault.lostAnswer(), Fault.error(429, "es_rejected_execution_exception", "queue full"));
-    assertTold(deliver());
+    assertDelivered(deliver());
   }
 
   @Test
-  void waitsForWhatItCannotSee() throws Exception {
+  void waitsWhileDuplicateCheckFails() throws Exception {
     server.next(Fault.lostAnswer());
     server.hidesShards();
-    assertTold(deliver());
+    assertDelivered(deliver());
     assertThat(troubles).hasSize(2);
     assertThat(troubles.get(1)).contains("is not ready", "missing shards");
   }
 
   @Test
-  void goesOnWhereItMayNotRead() throws Exception {
+  void continuesWithoutReadPrivilege() throws Exception {
     server.next(Fault.error(503, "process_cluster_event_timeout_exception", "busy"));
     server.ofSearch(Fault.error(403, "security_exception", "unauthorized to read"));
     ElasticsearchSink sink = build(() -> {});
     Deliveries.deliver(sink, REPORT);
-    assertTold(sink);
+    assertDelivered(sink);
     assertThat(server.searches()).isEqualTo(1);
   }
 
@@ -144,7 +144,7 @@ class ExactlyOnceTest {
     return sink;
   }
 
-  private void assertTold(ElasticsearchSink sink) {
+  private void assertDelivered(ElasticsearchSink sink) {
     int all = server.documents().size();
     assertThat(server.creations()).isEqualTo(all);
     assertThat(sink.delivery().complete()).isTrue();

@@ -62,42 +62,43 @@ class FaultsTest {
     return Stream.of(
         arguments(
             Fault.error(401, "security_exception", "unable to authenticate user [orca]"),
-            List.of("refuses user, password or API key", "401", "correct them")),
+            List.of("rejected the credentials", "401", "check the user and password")),
         arguments(
             Fault.error(403, "security_exception", "action [x] is unauthorized for user [orca]"),
-            List.of("does not allow this", "unauthorized for user [orca]", "privileges")),
+            List.of("denied access", "unauthorized for user [orca]", "privileges")),
         arguments(
             Fault.error(429, "es_rejected_execution_exception", "rejected execution of bulk"),
-            List.of("is busy", "rejected execution of bulk", "goes on by itself")),
+            List.of("is busy", "rejected execution of bulk", "retries automatically")),
         arguments(
             Fault.error(503, "cluster_block_exception", "state not recovered"),
-            List.of("is not ready", "503", "state not recovered", "goes on by itself")),
-        arguments(Fault.html(401), List.of("refuses user, password or API key", "401")),
-        arguments(Fault.html(403), List.of("does not allow this", "403")),
+            List.of("is not ready", "503", "state not recovered", "retries automatically")),
+        arguments(Fault.html(401), List.of("rejected the credentials", "401")),
+        arguments(Fault.html(403), List.of("denied access", "403")),
         arguments(Fault.html(429), List.of("is busy", "429")),
-        arguments(Fault.html(503), List.of("behind its proxy", "503", "goes on by itself")),
-        arguments(Fault.html(200), List.of("not as Elasticsearch does", "correct the address")),
+        arguments(Fault.html(503), List.of("behind its proxy", "503", "retries automatically")),
+        arguments(
+            Fault.html(200), List.of("does not appear to be Elasticsearch", "check the address")),
         arguments(
             Fault.openSearch(),
-            List.of(
-                "is not an Elasticsearch of version 8 or 9 (406, Content-Type header [x] is not")),
+            List.of("is not Elasticsearch 8 or 9 (406, Content-Type header [x] is not")),
         arguments(
-            Fault.otherProgram(), List.of("not as Elasticsearch does", "correct the address")));
+            Fault.otherProgram(),
+            List.of("does not appear to be Elasticsearch", "check the address")));
   }
 
   @ParameterizedTest
   @MethodSource("wholeFaults")
-  void saysWhatIsWrongAndGoesOnWhenItIsMended(Fault fault, List<String> words) throws Exception {
+  void reportsFaultAndRecoversOnceFixed(Fault fault, List<String> words) throws Exception {
     server.next(fault);
     deliver();
     assertThat(troubles).hasSize(1);
-    assertThat(troubles.get(0)).contains(words).contains("the rest not yet");
+    assertThat(troubles.get(0)).contains(words).contains("the rest pending");
     assertEverythingIsThereOnce();
   }
 
   @ParameterizedTest
   @MethodSource("wholeFaults")
-  void saysWhatIsWrongFromTheStart(Fault fault, List<String> words) throws Exception {
+  void reportsFaultPresentAtStart(Fault fault, List<String> words) throws Exception {
     server.everywhere(fault);
     if (fault.status() == 403 && fault.product()) {
       newSink().check(); // who may not look whether the server is set up can still write
@@ -117,12 +118,12 @@ class FaultsTest {
     server.setUp(false);
     assertThatThrownBy(() -> newSink().check()).hasMessageContaining("run orca es setup");
     deliver(() -> assertThat(server.documents()).isEmpty());
-    assertThat(troubles.get(0)).contains("0 documents", "orca es setup", "nothing is lost");
+    assertThat(troubles.get(0)).contains("0 documents", "orca es setup", "no results are lost");
     assertEverythingIsThereOnce();
   }
 
   @Test
-  void writesWithoutSetUpWhereTheTemplatesAreTheUsersOwn() throws Exception {
+  void writesWithoutSetupWhenUsingCustomTemplates() throws Exception {
     server.setUp(false);
     sink = settings().ownTemplates().build();
     Deliveries.deliver(sink, REPORT);
@@ -138,17 +139,17 @@ class FaultsTest {
             429,
             "cluster_block_exception",
             "disk usage exceeded flood-stage watermark",
-            List.of("no disk left", "flood-stage", "goes on by itself")),
+            List.of("out of disk space", "flood-stage", "retries automatically")),
         arguments(
             403,
             "cluster_block_exception",
             "FORBIDDEN/8/index write (api)",
-            List.of("does not let write", "index write (api)", "take the block off")),
+            List.of("rejects writes", "index write (api)", "remove the index block")),
         arguments(
             403,
             "security_exception",
             "unauthorized for API key",
-            List.of("does not allow this", "unauthorized for API key")),
+            List.of("denied access", "unauthorized for API key")),
         arguments(404, "index_not_found_exception", "no such index", List.of("run orca es setup")),
         arguments(
             503,
@@ -159,7 +160,7 @@ class FaultsTest {
 
   @ParameterizedTest
   @MethodSource("itemFaults")
-  void sendsAgainOnlyWhatWasNotTaken(int status, String type, String reason, List<String> words)
+  void retriesOnlyFailedDocuments(int status, String type, String reason, List<String> words)
       throws Exception {
     server.ofItem(new Fault.OfItem(FaultsTest::isOfASwarm, status, type, reason));
     deliver();
@@ -174,7 +175,7 @@ class FaultsTest {
   }
 
   @Test
-  void keepsWhatIsRefusedForGood() throws Exception {
+  void savesPermanentlyRejectedDocuments() throws Exception {
     server.ofItem(
         new Fault.OfItem(
             FaultsTest::isOfASwarm,
@@ -186,8 +187,8 @@ class FaultsTest {
     assertThat(server.documents()).hasSize(everything.size() - 2);
     assertThat(sink.delivery().complete()).isFalse();
     assertThat(sink.delivery().text())
-        .contains(", 2 refused: ", "failed to parse field [orca.users.active]")
-        .doesNotContain("not yet");
+        .contains(", 2 rejected: ", "failed to parse field [orca.users.active]")
+        .doesNotContain("pending");
     List<String> lines = Files.readAllLines(folder.resolve("elasticsearch-refused.ndjson"));
     assertThat(lines).hasSize(2);
     for (String line : lines) {
@@ -200,17 +201,17 @@ class FaultsTest {
   }
 
   @Test
-  void countsWhatIsRefusedAlsoWhereItCannotBeKept() throws Exception {
+  void countsRejectedDocumentsThatCannotBeSaved() throws Exception {
     folder = Files.writeString(folder.resolve("file"), "no folder");
     server.ofItem(new Fault.OfItem(FaultsTest::isOfASwarm, 400, "mapper_exception", "no"));
     deliver();
     assertThat(troubles).isEmpty();
-    assertThat(sink.delivery().text()).contains(", 2 refused: ");
+    assertThat(sink.delivery().text()).contains(", 2 rejected: ");
     assertThat(server.documents()).hasSize(everything.size() - 2);
   }
 
   @Test
-  void sendsLessAtOnceWhereRequestsAreTooLong() throws Exception {
+  void splitsBatchWhenRequestIsTooLarge() throws Exception {
     server.maxBytes(60_000);
     deliver();
     assertThat(troubles).isEmpty();
@@ -219,17 +220,17 @@ class FaultsTest {
   }
 
   @Test
-  void refusesADocumentThatIsTooLongByItself() throws Exception {
+  void rejectsSingleOversizedDocument() throws Exception {
     server.maxBytes(10_000);
     deliver();
-    assertThat(sink.delivery().text()).contains("refused", "http.max_content_length");
+    assertThat(sink.delivery().text()).contains("rejected", "http.max_content_length");
     assertThat(server.documents()).isNotEmpty().hasSizeLessThan(everything.size());
     List<String> lines = Files.readAllLines(folder.resolve("elasticsearch-refused.ndjson"));
     assertThat(lines).hasSize(everything.size() - server.documents().size());
   }
 
   @Test
-  void saysThatNobodyListens() throws Exception {
+  void reportsConnectionRefused() throws Exception {
     server.close();
     deliverUntilInterrupted();
     assertThat(sink.delivery().text()).startsWith("0 documents").contains("cannot be reached");
@@ -237,28 +238,28 @@ class FaultsTest {
   }
 
   @Test
-  void saysThatNobodyKnowsTheName() throws Exception {
+  void reportsUnknownHost() throws Exception {
     sink =
         ElasticsearchSink.to(ElasticsearchAddress.at("http://no-such-host.invalid:9200"))
             .pause(FaultsTest::interrupt)
             .build();
     assertThatThrownBy(() -> Deliveries.deliver(sink, REPORT))
         .isInstanceOf(InterruptedException.class);
-    assertThat(sink.delivery().text()).contains("nobody knows", "correct the address");
+    assertThat(sink.delivery().text()).contains("unknown host", "check the address");
   }
 
   @Test
-  void saysWhatIsMissingWhenItIsInterrupted() throws Exception {
+  void reportsPendingDocumentsWhenInterrupted() throws Exception {
     server.next(Fault.error(429, "es_rejected_execution_exception", "queue full"));
     deliverUntilInterrupted();
     assertThat(sink.delivery().complete()).isFalse();
-    assertThat(sink.delivery().text()).contains("the rest not yet", "queue full");
+    assertThat(sink.delivery().text()).contains("the rest pending", "queue full");
     deliver();
     assertEverythingIsThereOnce();
   }
 
   @Test
-  void canBeInterruptedWhileTheServerIsSilent() throws Exception {
+  void canBeInterruptedWhileServerHangs() throws Exception {
     server.hold();
     sink = settings().pause(backoff -> troubles.add("a pause")).build();
     List<Exception> thrown = new ArrayList<>();
@@ -279,11 +280,11 @@ class FaultsTest {
     assertThat(thrown).singleElement().isInstanceOf(InterruptedException.class);
     assertThat(troubles).isEmpty();
     assertThat(sink.delivery().complete()).isFalse();
-    assertThat(sink.delivery().text()).startsWith("0 documents").contains("the rest not yet");
+    assertThat(sink.delivery().text()).startsWith("0 documents").contains("the rest pending");
   }
 
   @Test
-  void isRequiredIfItIsSaid() {
+  void isRequiredWhenConfigured() {
     assertThat(settings().build().isRequired()).isFalse();
     assertThat(settings().required(true).build().isRequired()).isTrue();
   }

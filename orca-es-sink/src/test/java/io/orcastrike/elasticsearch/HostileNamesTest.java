@@ -61,7 +61,7 @@ class HostileNamesTest {
           SampleReports.HOSTILE);
 
   @Test
-  void areInTheDocuments() throws Exception {
+  void storesHostileNamesInDocuments() throws Exception {
     RestApi api = RestApi.any();
     ElasticsearchSetup.of(api.server()).install();
     String namespace = Deliveries.namespace();

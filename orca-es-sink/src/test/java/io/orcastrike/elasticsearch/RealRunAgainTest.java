@@ -25,7 +25,7 @@ class RealRunAgainTest {
   }
 
   @Test
-  void deliveredAgainFromItsRecordAfterARollOverItIsThereOnce() throws Exception {
+  void storesReplayedRunOnceAfterRollover() throws Exception {
     Map<String, Integer> before = sizes();
     for (String stream : new DataStreams(run.namespace()).all()) {
       assertThat(run.api().post("/" + stream + "/_rollover", "").get("rolled_over").asBoolean())
@@ -42,11 +42,11 @@ class RealRunAgainTest {
     assertThat(again.delivery().complete()).isTrue();
     int all = before.values().stream().mapToInt(size -> size).sum();
     assertThat(again.delivery().text())
-        .isEqualTo("%1$s documents (%1$s of them were there already)".formatted(all));
+        .isEqualTo("%1$s documents (%1$s already indexed)".formatted(all));
   }
 
   @Test
-  void twoSinksAtOnceBringItOnce() throws Exception {
+  void storesRunOnceWithTwoConcurrentSinks() throws Exception {
     String other = Deliveries.namespace();
     List<Thread> threads =
         List.of(1, 2).stream()

@@ -49,7 +49,7 @@ class RealRunTest {
   }
 
   @Test
-  void everythingIsDelivered() {
+  void deliversAllDocuments() {
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(report.complete()).isTrue();
     Delivery delivery = report.deliveries().get(0);
@@ -61,7 +61,7 @@ class RealRunTest {
   }
 
   @Test
-  void countsOfEverySeriesAreTheReports() {
+  void seriesCountsMatchReport() {
     String sources =
         List.of("workload", "scenario", "step", "outcome", "warm_up").stream()
             .map(
@@ -120,7 +120,7 @@ class RealRunTest {
   }
 
   @Test
-  void termsCountIterationsOfEachDrone() {
+  void termsAggregationCountsIterationsPerDrone() {
     JsonNode buckets =
         api.aggregate(
                 run.stream("series"),
@@ -140,7 +140,7 @@ class RealRunTest {
   }
 
   @Test
-  void bucketsReadBackAndMergedAreTheReportsBitForBit() {
+  void mergedBucketsMatchReportExactly() {
     assertSame(Merged.of(series, "/orca/response/ms", RealRunTest::key), SeriesStats::response);
     assertSame(Merged.of(series, "/orca/service/ms", RealRunTest::key), SeriesStats::service);
     assertSame(Merged.of(series, "/orca/judged/ms", RealRunTest::key), SeriesStats::judged);
@@ -163,7 +163,7 @@ class RealRunTest {
   }
 
   @Test
-  void bucketsOfOneDroneAreWhatItRecorded() {
+  void droneBucketsMatchRecordedValues() {
     Map<String, Distribution> merged =
         Merged.of(series, "/orca/service/ms", document -> document.at("/agent/id").asText());
     Map<String, Distribution> expected = new HashMap<>();
@@ -178,7 +178,7 @@ class RealRunTest {
   }
 
   @Test
-  void figuresOfADocumentAreItsHistograms() {
+  void documentFiguresMatchItsHistograms() {
     for (JsonNode document : series) {
       Distribution own = Merged.of(List.of(document), "/orca/service/ms", any -> "").get("");
       assertThat(own.count()).isEqualTo(document.at("/orca/count").asLong());
@@ -190,12 +190,12 @@ class RealRunTest {
   }
 
   @Test
-  void theSwarmsDocumentsSumUpToTheTotals() {
+  void swarmDocumentsSumToTotals() {
     assertTotals(documents("swarm"));
   }
 
   @Test
-  void theDronesDocumentsSumUpToTheTotals() {
+  void droneDocumentsSumToTotals() {
     assertTotals(documents("drone"));
   }
 
@@ -217,7 +217,7 @@ class RealRunTest {
   }
 
   @Test
-  void theSummaryIsTheReport() {
+  void summaryMatchesReport() {
     List<JsonNode> all = documents("summary");
     JsonNode run =
         all.stream()
@@ -238,7 +238,7 @@ class RealRunTest {
   }
 
   @Test
-  void eventsTellTheRun() {
+  void recordsRunEvents() {
     List<JsonNode> events = api.documents("logs-orca.event-" + namespace);
     Map<String, Long> actions =
         events.stream()
@@ -257,7 +257,7 @@ class RealRunTest {
   }
 
   @Test
-  void documentsStandAtTheEndOfTheirIntervals() {
+  void timestampsDocumentsAtIntervalEnd() {
     for (JsonNode document : documents("swarm")) {
       String at = document.get("@timestamp").asText();
       Duration since = Duration.between(report.info().startedAt(), Instant.parse(at));
@@ -268,7 +268,7 @@ class RealRunTest {
 
   /** Of a server that has the type; the one that this build brings takes the request only. */
   @Test
-  void percentilesOfHistogramsAreTheReports() {
+  void histogramPercentilesMatchReport() {
     assumeTrue(run.histograms(), "the server has no histogram type: see ORCA_ES_URL");
     for (SeriesStats one : report.series()) {
       JsonNode answer =

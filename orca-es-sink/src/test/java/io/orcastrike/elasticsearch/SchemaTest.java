@@ -35,7 +35,7 @@ class SchemaTest {
 
   /** A field cannot be a value and have fields below it. */
   @Test
-  void noFieldLiesBelowAnother() {
+  void noFieldIsNestedUnderAnother() {
     for (Map<String, Schema.Type> fields : Schema.datasets().values()) {
       for (String field : fields.keySet()) {
         assertThat(fields.keySet()).noneMatch(other -> other.startsWith(field + "."));

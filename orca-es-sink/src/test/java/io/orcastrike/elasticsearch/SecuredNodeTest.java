@@ -120,16 +120,16 @@ class SecuredNodeTest {
               install(as("installer"));
             }));
     assertThat(troubles).hasSize(1);
-    assertThat(troubles.get(0)).contains("0 documents", "run orca es setup", "nothing is lost");
+    assertThat(troubles.get(0)).contains("0 documents", "run orca es setup", "no results are lost");
     assertEverythingIsThere(namespace);
   }
 
   @Test
   @Order(2)
-  void setUpSaysWhichPrivilegeItNeeds() {
+  void setupReportsRequiredPrivilege() {
     assertThatThrownBy(() -> ElasticsearchSetup.of(as("writer")).install())
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("does not allow this")
+        .hasMessageContaining("denied access")
         .hasMessageContaining("manage_index_templates")
         .hasMessageContaining("docs/elasticsearch.md")
         .message()
@@ -148,45 +148,45 @@ class SecuredNodeTest {
 
   @Test
   @Order(4)
-  void saysWhichPrivilegesAreMissing() {
+  void reportsMissingPrivileges() {
     deliverUntilInterrupted(as("nobody"));
     assertThat(sink.delivery().text())
         .startsWith("0 documents")
-        .contains("does not allow this", "nobody", "docs/elasticsearch.md")
+        .contains("denied access", "nobody", "docs/elasticsearch.md")
         .doesNotContain(PASSWORD);
   }
 
   @Test
   @Order(5)
-  void saysThatThePasswordIsWrong() {
+  void reportsWrongPassword() {
     ElasticsearchAddress wrong = as("writer").user("writer", "no-such-password");
     assertThatThrownBy(() -> sink(wrong, "wrong", () -> {}).check())
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("refuses user, password or API key (401)")
+        .hasMessageContaining("rejected the credentials (401)")
         .message()
         .doesNotContain("no-such-password");
     deliverUntilInterrupted(wrong);
     assertThat(sink.delivery().text())
         .startsWith("0 documents")
-        .contains("refuses user, password or API key (401)");
+        .contains("rejected the credentials (401)");
   }
 
   @Test
   @Order(6)
-  void saysThatTheCertificateIsNotTrusted() throws Exception {
+  void reportsUntrustedCertificate() throws Exception {
     ElasticsearchAddress strange =
         ElasticsearchAddress.at(node.url().toString()).user("writer", PASSWORD);
     Path other = Certificate.make(folder, "other").pem();
     for (ElasticsearchAddress wrong : List.of(strange, strange.trusting(other))) {
       assertThatThrownBy(() -> sink(wrong, "wrong", () -> {}).check())
           .isInstanceOf(IOException.class)
-          .hasMessageContaining("is not trusted by its certificate");
+          .hasMessageContaining("has an untrusted certificate");
     }
   }
 
   @Test
   @Order(7)
-  void saysThatAddressesWithoutTlsAreWrongHere() {
+  void reportsPlainHttpToTlsServer() {
     String plain = node.url().toString().replace("https:", "http:");
     assertThatThrownBy(() -> sink(ElasticsearchAddress.at(plain), "wrong", () -> {}).check())
         .isInstanceOf(IOException.class)
@@ -204,13 +204,13 @@ class SecuredNodeTest {
     RunReport other = Deliveries.anotherRun(REPORT);
     deliver(sink(as("writer"), namespace, () -> block(swarm, false)), other);
     assertThat(troubles).hasSize(1);
-    assertThat(troubles.get(0)).contains("does not let write", "take the block off");
+    assertThat(troubles.get(0)).contains("rejects writes", "remove the index block");
     assertThat(node.api().documents(swarm.substring(1))).hasSize(4);
   }
 
   @Test
   @Order(9)
-  void goesOnWithAServerThatWasKilledAndStartedAgain() throws Exception {
+  void resumesAfterServerRestart() throws Exception {
     String namespace = Deliveries.namespace();
     List<RecordedInterval> recorded = Deliveries.recorded(REPORT);
     ElasticsearchSink killed = sink(as("admin"), namespace, node::restart);
@@ -224,7 +224,7 @@ class SecuredNodeTest {
       }
       killed.ended(REPORT);
     }
-    assertThat(troubles.get(0)).contains("goes on by itself").doesNotStartWith("0 documents");
+    assertThat(troubles.get(0)).contains("retries automatically").doesNotStartWith("0 documents");
     assertEverythingIsThere(namespace);
   }
 

@@ -29,12 +29,12 @@ class SetupTest {
     namespace = Deliveries.namespace();
     ElasticsearchSink sink = ElasticsearchSink.to(api.server()).namespace(namespace).build();
     Deliveries.deliver(sink, REPORT);
-    assertThat(sink.delivery().text()).doesNotContain("refused").doesNotContain("there already");
+    assertThat(sink.delivery().text()).doesNotContain("rejected").doesNotContain("already indexed");
     assertThat(sink.delivery().complete()).isTrue();
   }
 
   @Test
-  void installsItsTemplatesOnceAndAgain() throws Exception {
+  void installsTemplatesIdempotently() throws Exception {
     ElasticsearchSetup.Result first = ElasticsearchSetup.of(api.server()).install();
     JsonNode templates = api.get("/_index_template/orca-*");
     assertThat(ElasticsearchSetup.of(api.server()).install()).isEqualTo(first);
@@ -45,7 +45,7 @@ class SetupTest {
   }
 
   @Test
-  void keepsDocumentsForAsLongAsAsked() throws Exception {
+  void appliesConfiguredRetention() throws Exception {
     ElasticsearchSetup.of(api.server()).retention("36h").install();
     assertThat(api.get("/_index_template/orca-*").findValuesAsText("data_retention"))
         .containsExactly("36h", "36h");
@@ -53,17 +53,17 @@ class SetupTest {
   }
 
   @Test
-  void refusesARetentionThatIsNone() {
+  void rejectsInvalidRetention() {
     for (String wrong : List.of("", "0d", "-1d", "90", "3w", "1d ", "1d\n", "1234567d")) {
       assertThatThrownBy(
               () -> ElasticsearchSetup.of(ElasticsearchAddress.at("http://x:1")).retention(wrong))
           .isInstanceOf(IllegalArgumentException.class)
-          .hasMessage("a retention must be a time such as 30d or 12h, was \"%s\"", wrong);
+          .hasMessage("retention must be a duration such as 30d or 12h, was \"%s\"", wrong);
     }
   }
 
   @Test
-  void saysWhetherTheServerKnowsHistograms() throws Exception {
+  void detectsHistogramSupport() throws Exception {
     boolean histograms = ElasticsearchSetup.of(api.server()).install().histograms();
     String mapped =
         api.get("/_index_template/orca-metrics")
@@ -76,7 +76,7 @@ class SetupTest {
   }
 
   @Test
-  void documentsAreTheSameWhetherTheServerKnowsHistograms() {
+  void writesSameDocumentsWithoutHistogramSupport() {
     List<JsonNode> series = api.documents("metrics-orca.series-" + namespace);
     assertThat(series).isNotEmpty();
     for (JsonNode document : series) {
@@ -87,7 +87,7 @@ class SetupTest {
   }
 
   @Test
-  void dataStreamsAppearWithTheFirstDocuments() {
+  void createsDataStreamsOnFirstWrite() {
     for (String stream : new DataStreams(namespace).all()) {
       assertThat(api.documents(stream)).as(stream).isNotEmpty();
       assertThat(api.get("/_resolve/index/" + stream).get("data_streams")).hasSize(1);

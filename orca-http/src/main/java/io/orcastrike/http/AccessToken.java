@@ -27,7 +27,7 @@ public final class AccessToken implements AutoCloseable {
   private @Nullable Grant grant;
   private long renewAt;
   private long expiresAt;
-  private @Nullable FutureTask<Grant> asking;
+  private @Nullable FutureTask<Grant> pendingRequest;
   private @Nullable Throwable failure;
 
   /** When the endpoint answered. A user who pauses may take the answer much later. */
@@ -64,9 +64,9 @@ public final class AccessToken implements AutoCloseable {
    * second.
    */
   private void renew() {
-    FutureTask<Grant> task = asking;
+    FutureTask<Grant> task = pendingRequest;
     if (task != null && task.isDone()) {
-      asking = null;
+      pendingRequest = null;
       if (task.state() == FutureTask.State.SUCCESS) {
         take(task.resultNow());
       } else {
@@ -75,19 +75,19 @@ public final class AccessToken implements AutoCloseable {
       }
     }
     boolean isFirst = grant == null && failure == null;
-    if (asking == null && (isFirst || nanos.getAsLong() - renewAt >= 0)) {
+    if (pendingRequest == null && (isFirst || nanos.getAsLong() - renewAt >= 0)) {
       Grant last = grant;
       failure = null;
-      asking =
+      pendingRequest =
           new FutureTask<>(
               () -> {
                 try {
-                  return ask(last);
+                  return requestToken(last);
                 } finally {
                   answeredAt = nanos.getAsLong();
                 }
               });
-      Thread.ofVirtual().start(asking);
+      Thread.ofVirtual().start(pendingRequest);
     }
   }
 
@@ -99,15 +99,16 @@ public final class AccessToken implements AutoCloseable {
   }
 
   /** Requests a token, trying the refresh token first if there is one. */
-  private Grant ask(@Nullable Grant last) throws IOException, InterruptedException {
+  private Grant requestToken(@Nullable Grant last) throws IOException, InterruptedException {
     if (last != null && last.refresh() != null) {
       try {
-        return endpoint.ask(Map.of("grant_type", "refresh_token", "refresh_token", last.refresh()));
+        return endpoint.requestToken(
+            Map.of("grant_type", "refresh_token", "refresh_token", last.refresh()));
       } catch (IOException e) {
         // It may be expired or already used: fall back to credentials.
       }
     }
-    return endpoint.ask(form);
+    return endpoint.requestToken(form);
   }
 
   /** Forgets the token; its user has ended. */

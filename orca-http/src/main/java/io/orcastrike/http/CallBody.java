@@ -47,7 +47,7 @@ sealed interface CallBody extends RequestBody {
       } catch (IOException e) {
         // thrown below
       }
-      throw new IllegalArgumentException("a body must be a file that can be read, was " + file);
+      throw new IllegalArgumentException("cannot read request body file: " + file);
     }
 
     @Override
@@ -63,8 +63,7 @@ sealed interface CallBody extends RequestBody {
           int count = in.read(buffer, 0, (int) Math.min(buffer.length, left));
           if (count < 0) {
             throw new IOException(
-                "a file must not become shorter while it is sent, did by %s bytes (%s)"
-                    .formatted(left, file));
+                "file shrank by %s bytes while being sent (%s)".formatted(left, file));
           }
           out.write(buffer, 0, count);
           left -= count;

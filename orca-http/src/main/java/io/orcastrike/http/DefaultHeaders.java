@@ -37,7 +37,7 @@ final class DefaultHeaders {
       head.host(origin);
     }
     List<HeaderField> sent = new ArrayList<>(fields);
-    sent.removeIf(field -> isAmong(ofCall, field.name()) || !(isOwn || field.isHarmless()));
+    sent.removeIf(field -> isAmong(ofCall, field.name()) || !(isOwn || field.isSafeForAnyOrigin()));
     head.lines(RequestHead.lines(sent));
   }
 

@@ -73,7 +73,7 @@ public final class Form {
   public Form with(String name, Object value) {
     if (!names.contains(name)) {
       throw new NoSuchElementException(
-          "a form must have the field %s to fill it in, has %s; add(...) is for those that scripts add"
+          "form has no field %s (fields: %s); use add(...) for fields added by scripts"
               .formatted(HeaderField.quoted(name), String.join(", ", names)));
     }
     Field filled = new Field(name, FormEncoding.text(value));

@@ -33,7 +33,7 @@ public final class HttpBuilder {
   private static final List<String> OF_THE_WIRE =
       List.of("Connection", "Content-Length", "Host", "Transfer-Encoding");
 
-  private final List<String> mistakes = new ArrayList<>();
+  private final List<String> errors = new ArrayList<>();
   private final List<HeaderField> headers = new ArrayList<>();
   private final String url;
   private @Nullable Owner owner;
@@ -76,10 +76,10 @@ public final class HttpBuilder {
 
   private HttpBuilder connections(Owner chosen, int max) {
     if (owner != null && owner != chosen) {
-      mistakes.add("connections must be shared or per user, were both");
+      errors.add("sharedConnections(...) and connectionsPerUser(...) are mutually exclusive");
     }
     if (max < 1 || max > MAX_CONNECTIONS) {
-      mistakes.add("the limit of connections must be 1 to 1,000,000, was " + max);
+      errors.add("connection limit must be 1 to 1,000,000, was " + max);
     }
     owner = chosen;
     limit = max;
@@ -95,7 +95,7 @@ public final class HttpBuilder {
       return withoutKeepAlive();
     }
     if (OF_THE_WIRE.stream().anyMatch(name::equalsIgnoreCase)) {
-      mistakes.add("header %s is set for each request and cannot be a default".formatted(name));
+      errors.add("header %s is set for each request and cannot be a default".formatted(name));
     } else {
       tried(() -> headers.add(new HeaderField(name, value)));
     }
@@ -238,18 +238,18 @@ public final class HttpBuilder {
     RequestAddress target = tried(this::target);
     Timeouts timeouts = tried(() -> new Timeouts(wait, connect, tls, firstByte, body));
     if (owner == null) {
-      mistakes.add(
-          "a connection pool must be chosen: sharedConnections(limit) of the drone, or"
-              + " connectionsPerUser(limit), 6 as in a browser");
+      errors.add(
+          "no connection pool configured: call sharedConnections(limit) for one pool per drone, or"
+              + " connectionsPerUser(limit) (browsers use 6)");
     }
     if (maxBody < 0 || maxBody > Integer.MAX_VALUE - 8) {
-      mistakes.add("maxBody must be 0 to 2147483639 bytes, was " + maxBody);
+      errors.add("maxBody must be 0 to 2,147,483,639 bytes, was " + maxBody);
     }
     if (context != null && trustsAll) {
-      mistakes.add("tls(...) and trustAll() exclude each other");
+      errors.add("tls(...) and trustAll() are mutually exclusive");
     }
-    if (!mistakes.isEmpty()) {
-      throw new IllegalArgumentException(String.join("; ", mistakes));
+    if (!errors.isEmpty()) {
+      throw new IllegalArgumentException(String.join("; ", errors));
     }
     RequestAddress checked = Objects.requireNonNull(target);
     return HttpSettingsBuilder.builder()
@@ -280,14 +280,14 @@ public final class HttpBuilder {
         return target;
       }
     } catch (IllegalArgumentException e) {
-      throw noTarget(": " + e.getMessage());
+      throw invalidTarget(": " + e.getMessage());
     }
-    throw noTarget(": it must have no query and no fragment");
+    throw invalidTarget(": query and fragment are not allowed");
   }
 
-  private IllegalArgumentException noTarget(String why) {
+  private IllegalArgumentException invalidTarget(String why) {
     return new IllegalArgumentException(
-        "target must be a URL of scheme, host and perhaps port and path, such as"
+        "target must be a URL with a scheme, a host and an optional port and path, such as"
             + " http://127.0.0.1:8080, was "
             + RequestAddress.shown(url)
             + why);
@@ -313,7 +313,7 @@ public final class HttpBuilder {
     try {
       return part.get();
     } catch (IllegalArgumentException e) {
-      mistakes.add(String.valueOf(e.getMessage()));
+      errors.add(String.valueOf(e.getMessage()));
       return null;
     }
   }

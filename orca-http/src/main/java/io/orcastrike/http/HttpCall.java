@@ -57,7 +57,7 @@ public final class HttpCall {
         || field.is("Transfer-Encoding")
         || (field.is("Connection") && !value.equalsIgnoreCase("close"))) {
       throw new IllegalArgumentException(
-          "header %s follows from the body and cannot be set".formatted(name));
+          "header %s is derived from the body and cannot be set".formatted(name));
     }
     headers = plus(headers, field);
     return this;
@@ -154,7 +154,7 @@ public final class HttpCall {
 
   private HttpCall body(CallBody content, String type) {
     if (body != null) {
-      throw new IllegalStateException("a call must have one body, got a second one");
+      throw new IllegalStateException("request body is already set");
     }
     body = content;
     if (!DefaultHeaders.isAmong(headers, "Content-Type")) {
@@ -202,8 +202,8 @@ public final class HttpCall {
   }
 
   /** Streams the body of an accepted response to a reader. */
-  public HttpCall streaming(BodyReader whileItComes) {
-    reader = whileItComes;
+  public HttpCall streaming(BodyReader bodyReader) {
+    reader = bodyReader;
     return this;
   }
 

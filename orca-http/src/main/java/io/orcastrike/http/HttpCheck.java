@@ -44,7 +44,7 @@ public interface HttpCheck {
     return new NamedCheck(
         "body contains " + text,
         response -> response.text().contains(text),
-        response -> "had %s bytes without it".formatted(response.body().length));
+        response -> "was not found in %s bytes".formatted(response.body().length));
   }
 
   /**

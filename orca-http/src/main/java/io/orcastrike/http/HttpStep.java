@@ -32,7 +32,7 @@ final class HttpStep {
     } catch (IOException | InterruptedException | RuntimeException e) {
       throw e;
     } catch (Exception e) {
-      throw new IllegalStateException("an iteration must throw what its step threw", e);
+      throw new IllegalStateException("the iteration did not rethrow the step's exception", e);
     } finally {
       recordParts(name);
       countChecks();

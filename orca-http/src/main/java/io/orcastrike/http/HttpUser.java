@@ -84,7 +84,7 @@ public final class HttpUser {
     String value = cookies.get(name);
     if (value == null) {
       throw new NoSuchElementException(
-          "the user must have the cookie %s, has %s"
+          "user has no cookie %s (cookies: %s)"
               .formatted(
                   HeaderField.quoted(name),
                   cookies.isEmpty() ? "none" : String.join(", ", cookies.keySet())));

@@ -63,7 +63,7 @@ final class HttpWarmUp {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (IOException e) {
-      throw new UncheckedIOException("a client warms itself up on loopback, and could not", e);
+      throw new UncheckedIOException("HTTP client warm-up on loopback failed", e);
     }
   }
 

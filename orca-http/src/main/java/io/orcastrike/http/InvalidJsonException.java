@@ -5,6 +5,6 @@ public final class InvalidJsonException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   public InvalidJsonException(String reason) {
-    super("a body must be JSON: " + reason);
+    super("invalid JSON body: " + reason);
   }
 }

@@ -5,7 +5,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** A check built from a name and a predicate. */
-record NamedCheck(String name, Predicate<Response> check, Function<Response, String> instead)
+record NamedCheck(String name, Predicate<Response> check, Function<Response, String> actual)
     implements HttpCheck {
   private static final int MAX_CHARACTERS = 60;
 
@@ -21,7 +21,7 @@ record NamedCheck(String name, Predicate<Response> check, Function<Response, Str
   @Override
   public String found(Response response) {
     try {
-      return instead.apply(response);
+      return actual.apply(response);
     } catch (InvalidJsonException e) {
       return String.valueOf(e.getMessage());
     }
@@ -33,6 +33,6 @@ record NamedCheck(String name, Predicate<Response> check, Function<Response, Str
             text ->
                 text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS) + "…")
         .map(text -> "was " + text)
-        .orElse("was not there");
+        .orElse("was missing");
   }
 }

@@ -82,7 +82,7 @@ public final class OAuth {
    *
    * @throws IOException if none is granted; includes the endpoint's response
    */
-  Grant ask(Map<String, String> fields) throws IOException, InterruptedException {
+  Grant requestToken(Map<String, String> fields) throws IOException, InterruptedException {
     Map<String, String> form = new TreeMap<>(fields);
     if (secret.isEmpty()) {
       form.put("client_id", client);
@@ -104,7 +104,7 @@ public final class OAuth {
       String token = reply.status() == 200 ? Json.at(json, "/access_token") : null;
       if (token == null) {
         throw new IOException(
-            "the token endpoint %s gave no token: http %s, %s"
+            "token endpoint %s returned no token: http %s, %s"
                 .formatted(
                     endpoint.uri(), reply.status(), new String(json, StandardCharsets.UTF_8)));
       }

@@ -36,8 +36,7 @@ public final class Page {
     Element found = first(selector);
     if (!(found instanceof FormElement form)) {
       throw new NoSuchElementException(
-          "%s must find a form, found <%s>"
-              .formatted(HeaderField.quoted(selector), found.tagName()));
+          "%s matches <%s>, not a form".formatted(HeaderField.quoted(selector), found.tagName()));
     }
     return new Form(form, document.location());
   }
@@ -61,7 +60,7 @@ public final class Page {
     Element found = first(selector);
     if (!found.hasAttr(name)) {
       throw new NoSuchElementException(
-          "%s must have the attribute %s, was <%s>"
+          "%s has no attribute %s (matched <%s>)"
               .formatted(HeaderField.quoted(selector), name, found.tagName()));
     }
     return value(found, name);
@@ -88,7 +87,7 @@ public final class Page {
     List<String> forms =
         document.select("form").stream().limit(MAX_SHOWN).map(Element::cssSelector).toList();
     throw new NoSuchElementException(
-        "nothing is %s on the page %s, which has %s"
+        "no element matches %s on page %s, which has %s"
             .formatted(
                 HeaderField.quoted(selector),
                 HeaderField.quoted(document.title()),

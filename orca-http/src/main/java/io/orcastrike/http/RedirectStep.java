@@ -10,11 +10,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Immutable.
  *
- * @param hasLeft whether a redirect has led away from the first origin, even if another led back
+ * @param isCrossOrigin whether a redirect has led away from the first origin, even if another led
+ *     back
  * @param fragment the URL's fragment with its {@code #}, or empty; never sent
  */
 record RedirectStep(
-    String method, RequestAddress address, boolean hasLeft, boolean hasBody, String fragment) {
+    String method,
+    RequestAddress address,
+    boolean isCrossOrigin,
+    boolean hasBody,
+    String fragment) {
 
   /**
    * Returns the next request, or null if the response is not a redirect. As in browsers, 301 and
@@ -36,7 +41,7 @@ record RedirectStep(
     return new RedirectStep(
         becomesGet ? "GET" : method,
         next,
-        hasLeft || !(next.origin().equals(origin()) || next.origin().isUpgradeOf(origin())),
+        isCrossOrigin || !(next.origin().equals(origin()) || next.origin().isUpgradeOf(origin())),
         hasBody && !becomesGet,
         location.contains("#") ? location.substring(location.indexOf('#')) : fragment);
   }
@@ -54,7 +59,7 @@ record RedirectStep(
       return address.resolve(location);
     } catch (IllegalArgumentException e) {
       throw new IOException(
-          "Location of a redirect must be a URL of http or https, was %s: %s"
+          "invalid redirect Location %s: %s"
               .formatted(RequestAddress.shown(location), e.getMessage()),
           e);
     }

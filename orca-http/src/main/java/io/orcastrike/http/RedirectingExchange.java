@@ -99,11 +99,11 @@ final class RedirectingExchange {
   private @Nullable RedirectStep next(RedirectStep hop, WireResponse reply) throws IOException {
     RedirectStep next =
         call.redirects() == 0 ? null : hop.next(reply.status(), reply.head().first("Location"));
-    if (next == null || !next.hasBody() || !next.hasLeft()) {
+    if (next == null || !next.hasBody() || !next.isCrossOrigin()) {
       return next;
     }
-    boolean isLessSecure = hop.origin().secure() && !next.origin().secure();
-    if (call.redirectsBody() && !isLessSecure) {
+    boolean isDowngrade = hop.origin().secure() && !next.origin().secure();
+    if (call.redirectsBody() && !isDowngrade) {
       return next;
     }
     user.iteration().count("http redirects not followed", 1);
@@ -113,7 +113,7 @@ final class RedirectingExchange {
   private void follow(RedirectStep next, int followed) throws IOException {
     if (followed == call.redirects()) {
       throw new IOException(
-          "redirects must be at most %s, were more, and led to %s%s (%s)"
+          "too many redirects (limit %s), the last to %s%s (%s)"
               .formatted(
                   followed,
                   next.origin().authority(),
@@ -122,13 +122,13 @@ final class RedirectingExchange {
     }
     if (next.hasBody() && call.body() != null && !call.body().isRepeatable()) {
       throw new IOException(
-          "a redirect must not ask for a body again that is written while it is sent (%s)"
+          "cannot follow redirect: a streamed request body cannot be resent (%s)"
               .formatted(route.call()));
     }
   }
 
   private WireRequest request(RedirectStep hop, boolean isFirst) {
-    boolean isOwn = route.isOwn() && !hop.hasLeft();
+    boolean isOwn = route.isOwn() && !hop.isCrossOrigin();
     List<HeaderField> fields = fields(hop);
     boolean hasCookies =
         DefaultHeaders.isAmong(fields, "Cookie") || (isOwn && settings.headers().has("Cookie"));
@@ -153,9 +153,13 @@ final class RedirectingExchange {
   /** Returns the call's headers. Another origin gets only harmless headers and content headers. */
   private List<HeaderField> fields(RedirectStep hop) {
     boolean isLost = call.body() != null && !hop.hasBody();
-    return isLost || hop.hasLeft()
+    return isLost || hop.isCrossOrigin()
         ? call.headers().stream()
-            .filter(field -> field.isOfBody() ? !isLost : !hop.hasLeft() || field.isHarmless())
+            .filter(
+                field ->
+                    field.describesBody()
+                        ? !isLost
+                        : !hop.isCrossOrigin() || field.isSafeForAnyOrigin())
             .toList()
         : call.headers();
   }

@@ -81,7 +81,7 @@ public final class Response {
   public byte[] body() {
     if (body == null) {
       throw new IllegalStateException(
-          "a body that was streamed or discarded is gone: leave out streaming(...) or discardBody() (%s)"
+          "response body was streamed or discarded: remove streaming(...) or discardBody() (%s)"
               .formatted(call));
     }
     try {
@@ -117,7 +117,7 @@ public final class Response {
     Matcher found = Pattern.compile(expression).matcher(text());
     if (!found.find()) {
       throw new NoSuchElementException(
-          "%s must match in the response of %s, which has %s characters"
+          "no match for %s in the response from %s (%s characters)"
               .formatted(HeaderField.quoted(expression), call, text().length()));
     }
     return found.group(Math.min(1, found.groupCount()));
@@ -138,7 +138,7 @@ public final class Response {
       }
     }
     throw new NoSuchElementException(
-        "the address must have the parameter %s, was %s"
+        "no parameter %s in URL %s"
             .formatted(HeaderField.quoted(name), RequestAddress.shown(address)));
   }
 
@@ -174,7 +174,7 @@ public final class Response {
   private String text(int maxBytes) {
     try {
       return body == null
-          ? "(its body was not kept)"
+          ? "(body not retained)"
           : Transcript.text(body.bytes(), maxBytes, charset());
     } catch (IOException e) {
       return "(%s)".formatted(e.getMessage());

@@ -33,7 +33,7 @@ final class Route {
    * @throws IllegalArgumentException if one of them cannot be sent
    */
   Route(HttpSettings settings, Key key) {
-    HeaderField.requireToken("a method", key.method());
+    HeaderField.requireToken("method", key.method());
     this.method = key.method();
     this.name = key.method() + " " + key.path();
     boolean isUrl = key.path().startsWith("http://") || key.path().startsWith("https://");
@@ -44,7 +44,7 @@ final class Route {
     this.basePath = isUrl ? "" : settings.basePath();
     String rest = key.path().substring(end);
     this.path = PathTemplate.of(isUrl && !rest.startsWith("/") ? "/" + rest : rest);
-    this.plain = path.hasPlaces() ? null : plain(settings);
+    this.plain = path.hasPlaceholders() ? null : plain(settings);
   }
 
   /** Prebuilds the request for calls that never vary. */

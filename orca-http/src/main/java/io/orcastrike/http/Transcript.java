@@ -41,15 +41,13 @@ final class Transcript {
   private static String text(RequestBody body) {
     long length = body.length().orElse(-1);
     if (length < 0 || length > MAX_CHARACTERS) {
-      return length < 0
-          ? "(a body that was written while it was sent)"
-          : String.format(Locale.ROOT, "(%,d bytes)", length);
+      return length < 0 ? "(streamed body)" : String.format(Locale.ROOT, "(%,d bytes)", length);
     }
     ByteArrayOutputStream bytes = new ByteArrayOutputStream((int) length);
     try {
       body.writeTo(bytes);
     } catch (IOException e) {
-      return "(a body that cannot be read again: %s)".formatted(e.getMessage());
+      return "(cannot reread body: %s)".formatted(e.getMessage());
     }
     return text(bytes.toByteArray(), MAX_CHARACTERS, UTF_8);
   }
@@ -59,7 +57,7 @@ final class Transcript {
     String text = new String(body, 0, Math.min(body.length, maxBytes), charset);
     long odd = text.chars().limit(MAX_SCANNED).filter(Transcript::isOdd).count();
     return odd * 10 > Math.min(text.length(), MAX_SCANNED)
-        ? String.format(Locale.ROOT, "(%,d bytes that are not text)", body.length)
+        ? String.format(Locale.ROOT, "(%,d bytes of binary data)", body.length)
         : text;
   }
 

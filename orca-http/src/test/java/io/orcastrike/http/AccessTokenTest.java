@@ -57,7 +57,7 @@ class AccessTokenTest {
   }
 
   @Test
-  void isAskedForOnceAndSentWithEachCall() throws Exception {
+  void fetchesTokenOnceAndSendsItWithEachCall() throws Exception {
     AccessToken token = login.token();
     user.request().bearer(token).get("/a");
     user.request().bearer(token).get("/b");
@@ -71,7 +71,7 @@ class AccessTokenTest {
   }
 
   @Test
-  void renewsItselfWhileItIsUsed() throws Exception {
+  void renewsTokenWhileInUse() throws Exception {
     AccessToken token = login.token();
     user.request().bearer(token).get("/a");
     nanos.addAndGet(Duration.ofSeconds(200).toNanos());
@@ -92,7 +92,7 @@ class AccessTokenTest {
   }
 
   @Test
-  void isWaitedForOnceItHasExpired() throws Exception {
+  void waitsForRenewalOfExpiredToken() throws Exception {
     AccessToken token = login.token();
     user.request().bearer(token).get("/a");
     nanos.addAndGet(Duration.ofSeconds(301).toNanos());
@@ -102,7 +102,7 @@ class AccessTokenTest {
   }
 
   @Test
-  void agesWhileItsUserPauses() throws Exception {
+  void expiresWhileUserPauses() throws Exception {
     BlockingQueue<Thread> askers = new LinkedBlockingQueue<>();
     LongSupplier clock =
         () -> {
@@ -123,7 +123,7 @@ class AccessTokenTest {
   }
 
   @Test
-  void ofAUserIsKeptForTheNextIteration() throws Exception {
+  void reusesUserTokenInNextIteration() throws Exception {
     user.request().bearer(login.token(it, "ann", "x")).get("/a");
     user.request().bearer(login.token(it, "ann", "x")).get("/b");
 
@@ -133,14 +133,15 @@ class AccessTokenTest {
   }
 
   @Test
-  void saysWhyThereIsNone() {
+  void reportsTokenEndpointFailure() {
     target.on(
         "/refused", exchange -> Target.answer(exchange, 401, "{\"error\": \"invalid_client\"}"));
     AccessToken token = http.oauth(target.url() + "/refused", "load", "").token();
 
     assertThatThrownBy(() -> user.request().bearer(token))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("/refused gave no token: http 401, {\"error\": \"invalid_client\"}");
+        .hasMessageContaining(
+            "/refused returned no token: http 401, {\"error\": \"invalid_client\"}");
     assertThat(target.last().body()).contains("client_id=load");
     assertThatThrownBy(() -> user.request().bearer(token)).hasMessageContaining("http 401");
     assertThat(target.asked()).as("of two who need it at the same time").hasSize(1);

@@ -19,7 +19,7 @@ class CallBodyTest {
   @TempDir Path folder;
 
   @Test
-  void aFormIsEncoded() {
+  void encodesForm() {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("user", "a b&c");
     fields.put("n", 7);
@@ -27,11 +27,11 @@ class CallBodyTest {
     assertThat(new String(FormEncoding.of(fields), UTF_8)).isEqualTo("user=a+b%26c&n=7");
     assertThat(new String(FormEncoding.of("ü", "=", "n", 7), UTF_8)).isEqualTo("%C3%BC=%3D&n=7");
     assertThatThrownBy(() -> FormEncoding.of("a", 1, "b"))
-        .hasMessage("a form must get a value for each name, got 3 names and values");
+        .hasMessage("form fields must be name-value pairs, got 3 arguments");
   }
 
   @Test
-  void aFormOfPartsHasTheLengthThatItSays() throws IOException {
+  void multipartBodyMatchesDeclaredLength() throws IOException {
     Path file = Files.writeString(folder.resolve("pic \"1\".txt"), "picture");
     CallBody body =
         new CallBody.Multipart(
@@ -68,7 +68,7 @@ class CallBodyTest {
   }
 
   @Test
-  void aPartCannotBeginAnotherOne() {
+  void preventsPartInjection() {
     String head = new String(Part.field("a\"\r\nContent-Type: x", "v").head("edge"), UTF_8);
 
     assertThat(head.lines().toList())
@@ -79,7 +79,7 @@ class CallBodyTest {
   }
 
   @Test
-  void aFileIsSentInTheSizeThatItHad() throws IOException {
+  void sendsFileWithItsOriginalSize() throws IOException {
     Path file = Files.writeString(folder.resolve("f"), "0123456789");
     CallBody body = CallBody.File.of(file);
 
@@ -87,15 +87,14 @@ class CallBodyTest {
     assertThat(new String(written(body), UTF_8)).isEqualTo("0123456789");
     Files.writeString(file, "0123");
     assertThatThrownBy(() -> written(body))
-        .hasMessage(
-            "a file must not become shorter while it is sent, did by 6 bytes (%s)".formatted(file));
+        .hasMessage("file shrank by 6 bytes while being sent (%s)".formatted(file));
   }
 
   @Test
-  void aFileMustBeThere() {
+  void rejectsMissingFile() {
     assertThatThrownBy(() -> CallBody.File.of(folder))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("a body must be a file that can be read, was " + folder);
+        .hasMessage("cannot read request body file: " + folder);
   }
 
   private static byte[] written(CallBody body) throws IOException {

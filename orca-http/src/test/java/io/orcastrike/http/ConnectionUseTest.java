@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(30)
 class ConnectionUseTest {
   @Test
-  void usersShareTheConnectionsOfTheDrone() throws Exception {
+  void usersShareDroneConnections() throws Exception {
     try (Target target = new Target();
         Http http = Http.to(target.url()).sharedConnections(1).open()) {
       for (int i = 0; i < 3; i++) {
@@ -32,7 +32,7 @@ class ConnectionUseTest {
   }
 
   @Test
-  void aUserHasItsOwnConnectionUntilItEnds() throws Exception {
+  void keepsPerUserConnectionUntilUserEnds() throws Exception {
     try (Target target = new Target();
         Http http = Http.to(target.url()).connectionsPerUser(1).open()) {
       try (FakeIteration one = new FakeIteration();
@@ -51,7 +51,7 @@ class ConnectionUseTest {
   }
 
   @Test
-  void aRequestHasAConnectionOfItsOwnWithoutKeepAlive() throws Exception {
+  void opensConnectionPerRequestWithoutKeepAlive() throws Exception {
     try (Target target = new Target();
         Http without = Http.to(target.url()).sharedConnections(1).withoutKeepAlive().open();
         Http with = Http.to(target.url()).sharedConnections(1).open();
@@ -69,7 +69,7 @@ class ConnectionUseTest {
   }
 
   @Test
-  void aUserLoadsManyThingsAtOnceAsABrowserDoes() throws Exception {
+  void sendsRequestsOfOneUserInParallel() throws Exception {
     try (Target target = new Target();
         Http http = Http.to(target.url()).connectionsPerUser(6).open();
         FakeIteration it = new FakeIteration()) {
@@ -99,7 +99,7 @@ class ConnectionUseTest {
   }
 
   @Test
-  void whoFindsNoConnectionWaitsWithinTheStep() throws Exception {
+  void includesConnectionWaitInStep() throws Exception {
     CountDownLatch go = new CountDownLatch(1);
     CyclicBarrier arrived = new CyclicBarrier(2);
     try (Target target = new Target();

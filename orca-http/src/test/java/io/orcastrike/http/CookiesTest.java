@@ -39,7 +39,7 @@ class CookiesTest {
   }
 
   @Test
-  void areKeptByTheirUserAlsoThroughARedirect() throws Exception {
+  void keepsCookiesPerUserAcrossRedirects() throws Exception {
     try (FakeIteration one = new FakeIteration();
         FakeIteration other = new FakeIteration()) {
       http.user(one).get("/login?one");
@@ -57,7 +57,7 @@ class CookiesTest {
   }
 
   @Test
-  void areForgottenWhenToldSo() throws Exception {
+  void clearsCookiesOnRequest() throws Exception {
     try (FakeIteration it = new FakeIteration()) {
       HttpUser user = http.user(it);
       user.get("/login?one");
@@ -69,7 +69,7 @@ class CookiesTest {
   }
 
   @Test
-  void giveWayToThoseOfTheCall() throws Exception {
+  void prefersCookiesSetOnCall() throws Exception {
     try (FakeIteration it = new FakeIteration()) {
       HttpUser user = http.user(it);
       user.get("/login?one");
@@ -80,7 +80,7 @@ class CookiesTest {
   }
 
   @Test
-  void giveWayToThoseOfTheClient() throws Exception {
+  void prefersCookiesSetOnClient() throws Exception {
     try (Http own =
             Http.to(target.url()).sharedConnections(1).header("Cookie", "consent=1").open();
         FakeIteration it = new FakeIteration()) {
@@ -92,7 +92,7 @@ class CookiesTest {
   }
 
   @Test
-  void costNothingUntilThereAreAny() throws Exception {
+  void createsCookieJarLazily() throws Exception {
     try (FakeIteration it = new FakeIteration()) {
       HttpUser user = http.user(it);
       user.get("/");

@@ -39,7 +39,7 @@ class FailedCallTest {
   }
 
   @Test
-  void handsOutTheResponse() {
+  void exposesResponse() {
     HttpStatusException thrown = failed(() -> user.get("/no"));
 
     assertThat(thrown.status()).isEqualTo(503);
@@ -50,7 +50,7 @@ class FailedCallTest {
   }
 
   @Test
-  void keepsTheBodyThatWasToBeStreamedOrDiscarded() {
+  void retainsStreamedOrDiscardedBody() {
     for (HttpCall call :
         List.of(user.request().discardBody(), user.request().streaming(body -> body.read()))) {
       assertThat(failed(() -> call.get("/no")).response().text()).contains("busy");
@@ -58,7 +58,7 @@ class FailedCallTest {
   }
 
   @Test
-  void keepsTheBeginningOfABodyThatIsTooLongOrBreaksOff() {
+  void retainsStartOfOversizedOrTruncatedBody() {
     target.on("/long", exchange -> Target.answer(exchange, 500, "y".repeat(1_000_000)));
     target.on(
         "/broken", exchange -> Target.answer(exchange, 502, "plain", "Content-Encoding", "gzip"));
@@ -69,7 +69,7 @@ class FailedCallTest {
   }
 
   @Test
-  void saysHowLongABodyIsThatIsNoText() {
+  void reportsLengthOfBinaryBody() {
     byte[] picture = new byte[5_000];
     for (int i = 0; i < picture.length; i++) {
       picture[i] = (byte) (i * 37);
@@ -77,11 +77,11 @@ class FailedCallTest {
     target.on("/png", exchange -> Target.answer(exchange, 500, picture));
 
     assertThat(failed(() -> user.get("/png")).responseText())
-        .endsWith("\n(5,000 bytes that are not text)");
+        .endsWith("\n(5,000 bytes of binary data)");
   }
 
   @Test
-  void aRequirementBringsTheResponseAlong() {
+  void failedRequirementExposesResponse() {
     RequirementException thrown =
         catchThrowableOfType(
             RequirementException.class,
@@ -93,7 +93,7 @@ class FailedCallTest {
   }
 
   @Test
-  void tellsWhatWasSentAndReceivedWithoutCredentials() throws Exception {
+  void transcriptOmitsCredentials() throws Exception {
     target.on("/old", exchange -> Target.answer(exchange, 302, "", "Location", "/"));
     user.request().header("Authorization", "Basic YW5uOng=").json(Map.of("a", 1)).post("/old");
     user.request().body(new byte[] {0, 1, 2, 3}, "x/y").put("/");
@@ -110,7 +110,7 @@ class FailedCallTest {
         .startsWith("POST /old HTTP/1.1\n")
         .contains("\nAuthorization: Basic ***\n", "\n\n{\"a\":1}\nHTTP/1.1 302 ");
     assertThat(told.get(1)).startsWith("GET / HTTP/1.1\n").endsWith("\n\nhello\n");
-    assertThat(told.get(2)).contains("\n\n(4 bytes that are not text)\nHTTP/1.1 200 OK\n");
+    assertThat(told.get(2)).contains("\n\n(4 bytes of binary data)\nHTTP/1.1 200 OK\n");
     assertThat(told.get(3)).startsWith("DELETE /gone HTTP/1.1\n").contains("Exception");
     assertThat(new String(target.asked().get(0).content(), UTF_8)).isEqualTo("{\"a\":1}");
   }

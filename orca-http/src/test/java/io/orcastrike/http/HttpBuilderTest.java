@@ -16,19 +16,19 @@ class HttpBuilderTest {
   private static final String GOOD = "http://127.0.0.1:1";
 
   @Test
-  void mustBeToldWhoOwnsConnections() {
+  void requiresConnectionPool() {
     assertThatThrownBy(() -> Http.to(GOOD).open())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
-            "a connection pool must be chosen: sharedConnections(limit) of the drone, or"
-                + " connectionsPerUser(limit), 6 as in a browser");
+            "no connection pool configured: call sharedConnections(limit) for one pool per drone,"
+                + " or connectionsPerUser(limit) (browsers use 6)");
     assertThatThrownBy(
             () -> Http.to(GOOD).sharedConnections(1).connectionsPerUser(6).open(new FakeDrone()))
-        .hasMessage("connections must be shared or per user, were both");
+        .hasMessage("sharedConnections(...) and connectionsPerUser(...) are mutually exclusive");
   }
 
   @Test
-  void refusesWhatIsNoTarget() {
+  void rejectsInvalidTarget() {
     for (String url :
         new String[] {
           "",
@@ -48,18 +48,18 @@ class HttpBuilderTest {
           .as(url)
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageStartingWith(
-              "target must be a URL of scheme, host and perhaps port and path, such as"
+              "target must be a URL with a scheme, a host and an optional port and path, such as"
                   + " http://127.0.0.1:8080, was \"%s\": ",
               url.replaceFirst("[?#]$", ""));
     }
     assertThatThrownBy(() -> Http.to("http://ann:s3cret@h?key=s3cret").sharedConnections(1).open())
         .hasMessageEndingWith(
-            "was \"http://***@h\": a URL must have no name and password, which belong in"
-                + " header(\"Authorization\", ...)");
+            "was \"http://***@h\": URL must not contain credentials; use header(\"Authorization\","
+                + " ...)");
   }
 
   @Test
-  void saysAllMistakesAtOnce() throws Exception {
+  void reportsAllErrorsTogether() throws Exception {
     assertThatThrownBy(
             () ->
                 Http.to("shop")
@@ -74,18 +74,18 @@ class HttpBuilderTest {
                     .open())
         .message()
         .contains(
-            "the limit of connections must be 1 to 1,000,000, was 0; ",
+            "connection limit must be 1 to 1,000,000, was 0; ",
             "header name must be",
             "header Content-Length is set for each request",
             "target must be a URL",
             "timeout connect must be",
             "redirects must be 0 to 100, was -1; ",
             "maxBody must be",
-            "tls(...) and trustAll() exclude each other");
+            "tls(...) and trustAll() are mutually exclusive");
   }
 
   @Test
-  void itsHeadersAreSentWithEachRequest() throws Exception {
+  void sendsDefaultHeadersWithEachRequest() throws Exception {
     try (Target target = new Target();
         FakeIteration it = new FakeIteration();
         Http http =
@@ -103,7 +103,7 @@ class HttpBuilderTest {
   }
 
   @Test
-  void itsTimeoutsHold() throws Exception {
+  void appliesTimeouts() throws Exception {
     try (Target target = new Target();
         FakeIteration it = new FakeIteration();
         Http http =

@@ -59,26 +59,26 @@ class HttpCallTest {
   }
 
   @Test
-  void refusesHeadersThatWouldContradictTheBody() {
+  void rejectsHeadersDerivedFromBody() {
     for (String name : new String[] {"content-length", "Transfer-Encoding", "Connection"}) {
       assertThatThrownBy(() -> user.request().header(name, "5"))
           .isInstanceOf(IllegalArgumentException.class)
-          .hasMessage("header %s follows from the body and cannot be set".formatted(name));
+          .hasMessage("header %s is derived from the body and cannot be set".formatted(name));
     }
   }
 
   @Test
-  void refusesToBeginAnotherRequest() {
+  void preventsRequestInjection() {
     assertThatThrownBy(() -> user.get("/\r\nGET /admin"))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> user.request().send("GET / HTTP/1.1\r\n", "/"))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("a method must be letters");
+        .hasMessageStartingWith("method must be letters");
     assertThat(target.asked()).isEmpty();
   }
 
   @Test
-  void addsToTheQuery() throws Exception {
+  void appendsQueryParameters() throws Exception {
     user.request().query("q", "a b&c").query("n", 7).get("/search");
     user.request().query("b", 2).get("/search?a={a}", 1);
 
@@ -117,7 +117,7 @@ class HttpCallTest {
   }
 
   @Test
-  void sendsPartsOfAForm() throws Exception {
+  void sendsMultipartForm() throws Exception {
     user.request()
         .multipart(Part.field("a", "1"), Part.file("f", "f.bin", new byte[] {7}, "x/y"))
         .post("/");
@@ -146,21 +146,21 @@ class HttpCallTest {
   }
 
   @Test
-  void saysThatABodyWithoutOneIsEmpty() throws Exception {
+  void sendsZeroContentLengthWithoutBody() throws Exception {
     user.post("/");
 
     assertThat(target.last().header("Content-Length")).isEqualTo("0");
   }
 
   @Test
-  void hasOneBody() {
+  void rejectsSecondBody() {
     assertThatThrownBy(() -> user.request().json("{}").form("a", 1))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessage("a call must have one body, got a second one");
+        .hasMessage("request body is already set");
   }
 
   @Test
-  void failsTheStepByAStatusThatIsNotAccepted() throws Exception {
+  void failsStepOnUnacceptedStatus() throws Exception {
     target.on("/gone", exchange -> Target.answer(exchange, 410, "no"));
 
     assertThatThrownBy(() -> user.step("gone").get("/gone/{id}", 3))
@@ -173,7 +173,7 @@ class HttpCallTest {
   }
 
   @Test
-  void countsChecksAlsoOfAStatusThatFails() throws Exception {
+  void countsChecksOnFailingStatus() throws Exception {
     target.on("/bad", exchange -> Target.answer(exchange, 500, "oops"));
 
     user.request().check(HttpCheck.status(200), HttpCheck.bodyContains("hello")).get("/");
@@ -186,7 +186,7 @@ class HttpCallTest {
   }
 
   @Test
-  void aRequirementFailsTheStep() throws Exception {
+  void failsStepOnUnmetRequirement() throws Exception {
     user.step("good").require(HttpCheck.status(200)).get("/");
 
     assertThatThrownBy(
@@ -195,13 +195,13 @@ class HttpCallTest {
                     .require(HttpCheck.header("Content-Type", "text/html"), HttpCheck.status(200))
                     .get("/"))
         .isInstanceOf(io.orcastrike.api.RequirementException.class)
-        .hasMessage("required: Content-Type: text/html, was not there");
+        .hasMessage("required: Content-Type: text/html, was missing");
     assertThat(it.failedSteps()).containsExactly("bad");
     assertThat(it.checks()).containsExactly("status 200", "Content-Type: text/html");
   }
 
   @Test
-  void decodesWhatIsCompressed() throws Exception {
+  void decompressesBody() throws Exception {
     target.on(
         "/z",
         exchange ->
@@ -212,7 +212,7 @@ class HttpCallTest {
   }
 
   @Test
-  void readsTextAndJsonInTheCharsetThatIsNamed() throws Exception {
+  void readsTextAndJsonInDeclaredCharset() throws Exception {
     byte[] latin = "{\"name\":\"caf\u00e9\"}".getBytes(ISO_8859_1);
     target.on(
         "/latin",
@@ -227,7 +227,7 @@ class HttpCallTest {
   }
 
   @Test
-  void keepsABoundedBodyAlsoWhenItGrowsByDecoding() {
+  void appliesBodyLimitAfterDecompression() {
     target.on("/long", exchange -> Target.answer(exchange, 200, "y".repeat(100_001)));
     target.on(
         "/bomb",
@@ -238,13 +238,13 @@ class HttpCallTest {
       assertThatThrownBy(() -> user.get(path))
           .isInstanceOf(IOException.class)
           .hasMessage(
-              "a body must be at most 100,000 bytes to be kept, was longer: streaming(...), discardBody() or maxBody(...) (GET %s)"
+              "response body exceeds 100,000 bytes: use streaming(...), discardBody() or maxBody(...) (GET %s)"
                   .formatted(path));
     }
   }
 
   @Test
-  void keepsABodyOfExactlyTheLimit() throws Exception {
+  void acceptsBodyExactlyAtLimit() throws Exception {
     target.on("/limit", exchange -> Target.answer(exchange, 200, "y".repeat(100_000)));
     target.on(
         "/zlimit",
@@ -270,7 +270,7 @@ class HttpCallTest {
   }
 
   @Test
-  void streamsABodyDecodedWithinTheStep() throws Exception {
+  void streamsDecodedBodyWithinStep() throws Exception {
     target.on(
         "/z",
         exchange ->
@@ -284,7 +284,7 @@ class HttpCallTest {
   }
 
   @Test
-  void streamsOnlyWhatIsAccepted() {
+  void streamsOnlyAcceptedResponses() {
     target.on("/bad", exchange -> Target.answer(exchange, 500, "oops"));
     List<Integer> read = new ArrayList<>();
 
@@ -294,7 +294,7 @@ class HttpCallTest {
   }
 
   @Test
-  void readsTextInTheCharsetOfItsType() throws Exception {
+  void readsTextInContentTypeCharset() throws Exception {
     target.on(
         "/utf16",
         exchange ->
@@ -329,7 +329,7 @@ class HttpCallTest {
     user.request().check(HttpCheck.json("/total", 42)).get("/html");
     assertThatThrownBy(() -> user.request().require(HttpCheck.json("/total", 42)).get("/html"))
         .message()
-        .startsWith("required: json /total is 42, a body must be JSON: Unexpected character");
+        .startsWith("required: json /total is 42, invalid JSON body: Unexpected character");
     assertThat(it.failedChecks()).hasSize(4);
   }
 

@@ -30,7 +30,7 @@ class HttpUserTest {
   }
 
   @Test
-  void aVerbIsAStepOfMethodAndPathAsTheyAreWritten() throws Exception {
+  void namesStepAfterMethodAndPathTemplate() throws Exception {
     HttpUser user = http.user(it);
 
     user.get("/items/{item}", 17);
@@ -67,7 +67,7 @@ class HttpUserTest {
   }
 
   @Test
-  void sendsWhatEveryRequestNeeds() throws Exception {
+  void sendsStandardHeaders() throws Exception {
     http.user(it).get("/a");
 
     assertThat(target.last().headers()).containsOnlyKeys("Host", "User-Agent", "Accept-Encoding");
@@ -77,7 +77,7 @@ class HttpUserTest {
   }
 
   @Test
-  void givesTheResponse() throws Exception {
+  void returnsResponse() throws Exception {
     target.on(
         "/x",
         exchange ->
@@ -96,7 +96,7 @@ class HttpUserTest {
   }
 
   @Test
-  void partsFollowTheirStep() throws Exception {
+  void recordsPhasesAfterTheirStep() throws Exception {
     http.user(it).step("first").get("/");
     http.user(it).step("second").form("a", 1).post("/");
 
@@ -114,7 +114,7 @@ class HttpUserTest {
   }
 
   @Test
-  void partsAreLeftOutWhenToldSo() throws Exception {
+  void omitsPhasesWhenDisabled() throws Exception {
     http.close();
     http = Http.to(target.url()).sharedConnections(1).withoutPhases().open();
 
@@ -124,7 +124,7 @@ class HttpUserTest {
   }
 
   @Test
-  void aBasePathStandsBeforeEachPath() throws Exception {
+  void prependsBasePath() throws Exception {
     http.close();
     http = Http.to(target.url() + "/api/v1/").sharedConnections(1).withoutPhases().open();
 
@@ -135,7 +135,7 @@ class HttpUserTest {
   }
 
   @Test
-  void aWholeUrlLeadsElsewhereAndTakesNoCredentialsAlong() throws Exception {
+  void sendsAbsoluteUrlToOtherOriginWithoutCredentials() throws Exception {
     http.close();
     http =
         Http.to(target.url())
@@ -158,7 +158,7 @@ class HttpUserTest {
   }
 
   @Test
-  void whatCannotBeConnectedFailsTheStep() {
+  void failsStepWhenConnectFails() {
     target.close();
 
     assertThatThrownBy(() -> http.user(it).get("/")).isInstanceOf(ConnectException.class);
@@ -166,7 +166,7 @@ class HttpUserTest {
   }
 
   @Test
-  void manyPathsAreSentThoughNotAllAreKept() throws Exception {
+  void sendsMorePathsThanRouteCacheHolds() throws Exception {
     for (int i = 0; i < BoundedCache.MAX_ENTRIES + 10; i++) {
       http.user(it).request().discardBody().get("/" + i);
     }

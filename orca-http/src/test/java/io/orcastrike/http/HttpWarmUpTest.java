@@ -20,7 +20,7 @@ class HttpWarmUpTest {
   private static final AtomicInteger LENGTHS = new AtomicInteger();
 
   @Test
-  void callsAnEchoOfItsOwnAndNotTheTarget() throws Exception {
+  void callsLocalEchoServerInsteadOfTarget() throws Exception {
     try (Target target = new Target();
         FakeIteration it = new FakeIteration()) {
       for (HttpBuilder builder :
@@ -41,7 +41,7 @@ class HttpWarmUpTest {
   }
 
   @Test
-  void leavesNoThread() throws Exception {
+  void leaksNoThreads() throws Exception {
     Http.to("http://127.0.0.1:1").sharedConnections(4).open(drone(longer())).close();
 
     List<Thread> left =
@@ -55,7 +55,7 @@ class HttpWarmUpTest {
   }
 
   @Test
-  void theEchoAnswersWhoeverCallsIt() throws Exception {
+  void echoServerRespondsToAnyClient() throws Exception {
     Http http;
     try (EchoServer echo = new EchoServer();
         FakeIteration it = new FakeIteration()) {
@@ -73,7 +73,7 @@ class HttpWarmUpTest {
   }
 
   @Test
-  void isDoneOnceInAProcess() {
+  void runsOncePerProcess() {
     Duration length = longer();
     try (Http http = Http.to("http://127.0.0.1:1").sharedConnections(4).open()) {
       assertThat(HttpWarmUp.once(http.settings(), drone(length))).isTrue();

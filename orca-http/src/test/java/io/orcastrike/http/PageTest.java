@@ -58,7 +58,7 @@ class PageTest {
   }
 
   @Test
-  void loadsWhatAPageNeedsAndKeepsWhatItMay() throws Exception {
+  void loadsAndCachesPageResources() throws Exception {
     target.on(
         "/home",
         exchange ->
@@ -100,7 +100,7 @@ class PageTest {
   }
 
   @Test
-  void aFormIsSentAsABrowserSendsIt() throws Exception {
+  void submitsFormLikeBrowser() throws Exception {
     user.submit(page().form("#login").with("username", "ann").with("password", SECRET));
 
     assertThat(target.last().method()).isEqualTo("POST");
@@ -110,7 +110,7 @@ class PageTest {
   }
 
   @Test
-  void aCodeOfTheSessionMakesNoNewStep() throws Exception {
+  void ignoresSessionCodeInStepName() throws Exception {
     user.submit(page().form("#login"));
     user.step("log in").submit(page().form("#login").with("cancel", 1).add("js", 1));
 
@@ -120,7 +120,7 @@ class PageTest {
   }
 
   @Test
-  void aSessionInThePathIsSentAndMakesNoNewStep() throws Exception {
+  void sendsPathSessionIdWithoutAddingStep() throws Exception {
     String forms = "<form method=post action='/a;jsessionid=1'></form><form id=b action='/b;s=2'>";
     Page page = new Page(forms, target.url() + "/");
     user.submit(page.form("form"));
@@ -131,7 +131,7 @@ class PageTest {
   }
 
   @Test
-  void aSecretIsSentAsItIsInAnAddressAndInJson() throws Exception {
+  void sendsSecretValueInUrlAndJson() throws Exception {
     user.request().query("key", SECRET).json("[%s, %s, %s]", SECRET, "\"", 7).post("/{s}", SECRET);
 
     assertThat(target.last().path()).isEqualTo("/x%20y?key=x%20y");
@@ -139,7 +139,7 @@ class PageTest {
   }
 
   @Test
-  void aRedirectLeavesItsCookiesAndItsFragment() throws Exception {
+  void retainsCookiesAndFragmentOfRedirect() throws Exception {
     target.on(
         "/in",
         exchange ->
@@ -147,11 +147,11 @@ class PageTest {
 
     assertThat(user.get("/in").parameter("code")).isEqualTo("c");
     assertThat(user.cookie("XSRF")).isEqualTo("x");
-    assertThatThrownBy(() -> user.cookie("csrf")).hasMessageEndingWith("\"csrf\", has XSRF");
+    assertThatThrownBy(() -> user.cookie("csrf")).hasMessageEndingWith("\"csrf\" (cookies: XSRF)");
   }
 
   @Test
-  void theOriginOfAFormIsItsPageWhateverItsBase() throws Exception {
+  void usesPageAsFormOriginRegardlessOfBase() throws Exception {
     String html = "<base href='%s'><form method=post action=/a>".formatted(target.url());
     user.submit(new Page(html, "https://shop.example/cart").form("form"));
 
@@ -159,14 +159,14 @@ class PageTest {
   }
 
   @Test
-  void aFormWithoutAMethodIsAQuery() throws Exception {
+  void submitsFormWithoutMethodAsQuery() throws Exception {
     user.submit(page().form("form[action=/search]").with("q", "red shoes"));
 
     assertThat(target.last().path()).isEqualTo("/search?q=red%20shoes");
   }
 
   @Test
-  void textsAndLinksAreFoundBySelectors() throws Exception {
+  void findsTextAndLinksBySelector() throws Exception {
     Page page = page();
     assertThat(page.text("h1")).isEqualTo("Welcome back");
     assertThat(page.attribute("a.next", "href")).isEqualTo(target.url() + "/items/7");
@@ -175,19 +175,19 @@ class PageTest {
   }
 
   @Test
-  void whatIsNotThereIsToldWithWhatIs() throws Exception {
+  void listsAlternativesWhenLookupFails() throws Exception {
     Page page = page();
     assertThatThrownBy(() -> page.form("#signin"))
         .isInstanceOf(NoSuchElementException.class)
-        .hasMessageContaining("\"#signin\" on the page \"Sign in\", which has the forms #login");
-    assertThatThrownBy(() -> page.form("h1")).hasMessageContaining("must find a form, found <h1>");
+        .hasMessageContaining("\"#signin\" on page \"Sign in\", which has the forms #login");
+    assertThatThrownBy(() -> page.form("h1")).hasMessageContaining("matches <h1>, not a form");
     assertThatThrownBy(() -> page.form("#login").with("user", "ann"))
-        .hasMessageContaining("the field \"user\" to fill it in, has csrf, username, password");
+        .hasMessageContaining("no field \"user\" (fields: csrf, username, password");
     assertThatThrownBy(() -> page.attribute("h1", "id")).hasMessageContaining("attribute id");
   }
 
   @Test
-  void aResponseGivesWhatTheNextCallNeeds() throws Exception {
+  void extractsValuesFromResponse() throws Exception {
     target.on(
         "/end",
         exchange ->
@@ -198,14 +198,14 @@ class PageTest {
     assertThat(response.parameter("code")).isEqualTo("x/y");
     assertThat(response.match("token: '(\\w+)'")).isEqualTo("a1");
     assertThatThrownBy(() -> response.parameter("token"))
-        .hasMessageContaining("the parameter \"token\", was \"/back\"");
+        .hasMessageContaining("no parameter \"token\" in URL \"/back\"");
     assertThatThrownBy(() -> response.match("none"))
-        .hasMessageContaining("\"none\" must match in the response of GET /end");
+        .hasMessageContaining("no match for \"none\" in the response from GET /end");
     assertThat(user.get("/auth/login?a=b").parameter("a")).isEqualTo("b");
   }
 
   @Test
-  void credentialsAreAHeaderField() throws Exception {
+  void sendsCredentialsAsHeader() throws Exception {
     user.request().basicAuth("ann", "secret").get("/x");
     assertThat(target.last().header("Authorization")).isEqualTo("Basic YW5uOnNlY3JldA==");
     user.request().bearer("abc").get("/x");

@@ -29,7 +29,7 @@ class PermittedTargetsTest {
   }
 
   @Test
-  void aClientOfAnotherTargetIsNotOpened() {
+  void rejectsClientForForbiddenTarget() {
     for (String url : new String[] {other.url(), "http://no-such-host.invalid"}) {
       HttpBuilder client = Http.to(url).sharedConnections(2);
       assertThatThrownBy(() -> client.open(drone))
@@ -39,7 +39,7 @@ class PermittedTargetsTest {
   }
 
   @Test
-  void wholeUrlsAndRedirectsLeadNowhereElse() throws Exception {
+  void rejectsAbsoluteUrlsAndRedirectsToForbiddenTargets() throws Exception {
     permitted.on("/away", exchange -> Target.answer(exchange, 302, "", "Location", other.url()));
     for (HttpBuilder client :
         new HttpBuilder[] {

@@ -23,7 +23,7 @@ class ProxyTest {
   }
 
   @Test
-  void forwardsRequestsWithTheirWholeAddress() throws Exception {
+  void forwardsRequestsWithAbsoluteUrl() throws Exception {
     try (Target target = new Target();
         ForwardProxy proxy = new ForwardProxy(LOGIN);
         Http http = through("me:p%40ss@", proxy, target).open();
@@ -53,22 +53,22 @@ class ProxyTest {
   }
 
   @Test
-  void saysThatTheProxyWantsALogin() throws Exception {
+  void reportsProxyAuthenticationRequired() throws Exception {
     try (Target target = Target.secure(context);
         ForwardProxy proxy = new ForwardProxy(LOGIN);
         Http http = through("", proxy, target).tls(context).open();
         FakeIteration it = new FakeIteration()) {
       assertThatThrownBy(() -> http.user(it).get("/"))
-          .hasMessageContaining("status 407, so it wants a user and a password");
+          .hasMessageContaining("status 407: proxy authentication required");
     }
   }
 
   @Test
-  void neverRepeatsAPasswordInAMistake() {
+  void omitsPasswordFromErrors() {
     HttpBuilder wrong =
         Http.to("http://shop").sharedConnections(1).proxy("https://me:se cret@proxy:3128");
     assertThatThrownBy(wrong::open)
-        .hasMessageContaining("a proxy must be like http://proxy:3128")
+        .hasMessageContaining("proxy must be a URL such as http://proxy:3128")
         .hasMessageNotContaining("cret");
   }
 

@@ -68,7 +68,7 @@ class RealServersTest {
 
   @ParameterizedTest
   @MethodSource("servers")
-  void answerOverOneConnection(Start start, @TempDir Path folder) throws Exception {
+  void reusesOneConnection(Start start, @TempDir Path folder) throws Exception {
     try (Running server = start.in(folder);
         Http http = Http.to(server.url()).sharedConnections(1).open();
         FakeIteration it = new FakeIteration()) {

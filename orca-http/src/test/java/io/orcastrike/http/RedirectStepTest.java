@@ -10,13 +10,12 @@ import org.junit.jupiter.api.Test;
 class RedirectStepTest {
 
   @Test
-  void saysWhatIsNoLocation() {
+  void rejectsInvalidLocation() {
     assertThatThrownBy(() -> hop("GET").next(302, "ftp://ann:s3cret@x/?key=s3cret"))
         .isInstanceOf(IOException.class)
         .hasMessage(
-            "Location of a redirect must be a URL of http or https, was \"ftp://***@x/\": a URL"
-                + " must have no name and password, which belong in header(\"Authorization\","
-                + " ...)");
+            "invalid redirect Location \"ftp://***@x/\": URL must not contain credentials; use"
+                + " header(\"Authorization\", ...)");
   }
 
   @Test
@@ -35,7 +34,7 @@ class RedirectStepTest {
   }
 
   @Test
-  void leadsNowhereByOtherStatuses() throws IOException {
+  void ignoresNonRedirectStatuses() throws IOException {
     for (int status : new int[] {200, 201, 300, 304, 305, 404}) {
       assertThat(next("GET", status)).isNull();
     }
@@ -44,15 +43,15 @@ class RedirectStepTest {
   }
 
   @Test
-  void knowsWhetherItHasLeftItsOrigin() throws IOException {
+  void detectsCrossOriginRedirect() throws IOException {
     RedirectStep away = hop("GET").next(302, "http://shop.example:8080/");
 
-    assertThat(next("GET", 302).hasLeft()).isFalse();
-    assertThat(hop("GET").next(302, "https://shop.example/").hasLeft()).isFalse();
-    assertThat(hop("GET").next(302, "https://shop.example:444/").hasLeft()).isTrue();
-    assertThat(away.hasLeft()).isTrue();
-    assertThat(away.next(302, "/further").hasLeft()).isTrue();
-    assertThat(away.next(302, "http://shop.example/").hasLeft()).isTrue();
+    assertThat(next("GET", 302).isCrossOrigin()).isFalse();
+    assertThat(hop("GET").next(302, "https://shop.example/").isCrossOrigin()).isFalse();
+    assertThat(hop("GET").next(302, "https://shop.example:444/").isCrossOrigin()).isTrue();
+    assertThat(away.isCrossOrigin()).isTrue();
+    assertThat(away.next(302, "/further").isCrossOrigin()).isTrue();
+    assertThat(away.next(302, "http://shop.example/").isCrossOrigin()).isTrue();
   }
 
   private static RedirectStep next(String method, int status) throws IOException {

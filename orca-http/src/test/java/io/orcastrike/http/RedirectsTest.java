@@ -37,7 +37,7 @@ class RedirectsTest {
   }
 
   @Test
-  void areFollowedWithinOneStep() throws Exception {
+  void followsRedirectsWithinOneStep() throws Exception {
     redirect("/a", 302, "b/c");
     redirect("/b", 301, "/end?x=1");
 
@@ -53,7 +53,7 @@ class RedirectsTest {
   }
 
   @Test
-  void addUpInTheParts() throws Exception {
+  void sumsPhaseTimesAcrossRedirects() throws Exception {
     for (String path : new String[] {"/a", "/b"}) {
       target.on(
           path,
@@ -85,7 +85,7 @@ class RedirectsTest {
   }
 
   @Test
-  void turnAPostIntoAGetWithoutItsBody() throws Exception {
+  void turnsPostIntoGetWithoutBody() throws Exception {
     redirect("/old", 302, "/home");
     target.on(
         "/login",
@@ -109,7 +109,7 @@ class RedirectsTest {
   }
 
   @Test
-  void keepMethodAndBodyBy307And308() throws Exception {
+  void preservesMethodAndBodyOn307And308() throws Exception {
     redirect("/temporarily", 307, "/permanently");
     redirect("/permanently", 308, "/home");
 
@@ -121,30 +121,29 @@ class RedirectsTest {
   }
 
   @Test
-  void cannotSendAgainWhatIsWrittenWhileItIsSent() {
+  void failsToResendStreamedBody() {
     redirect("/a", 307, "/b");
 
     assertThatThrownBy(() -> user.request().body(out -> out.write(1), "a/b").post("/a"))
         .isInstanceOf(IOException.class)
-        .hasMessage(
-            "a redirect must not ask for a body again that is written while it is sent (POST /a)");
+        .hasMessage("cannot follow redirect: a streamed request body cannot be resent (POST /a)");
   }
 
   @Test
-  void areBounded() {
+  void limitsNumberOfRedirects() {
     redirect("/loop", 302, "/loop?key=s3cret");
 
     assertThatThrownBy(() -> user.get("/loop?key=s3cret"))
         .isInstanceOf(IOException.class)
         .hasMessage(
-            "redirects must be at most 5, were more, and led to %s/loop (GET /loop)"
+            "too many redirects (limit 5), the last to %s/loop (GET /loop)"
                 .formatted(target.url().substring("http://".length())));
     assertThat(target.asked()).hasSize(6);
     assertThat(it.steps()).contains("GET /loop?key=s3cret > first byte");
   }
 
   @Test
-  void areNotFollowedWhenToldSo() throws Exception {
+  void doesNotFollowRedirectsWhenDisabled() throws Exception {
     redirect("/a", 302, "/b");
 
     Response response = user.request().redirects(0).get("/a");
@@ -156,7 +155,7 @@ class RedirectsTest {
   }
 
   @Test
-  void takeNoCredentialsToAnotherOrigin() throws Exception {
+  void dropsCredentialsOnCrossOriginRedirect() throws Exception {
     try (Target other = new Target()) {
       redirect("/a", 302, other.url() + "/away");
       other.on("/away", exchange -> Target.answer(exchange, 302, "", "Location", "/b"));
@@ -185,7 +184,7 @@ class RedirectsTest {
   }
 
   @Test
-  void takeABodyToAnotherOriginOnlyIfTheyMay() throws Exception {
+  void sendsBodyCrossOriginOnlyWhenAllowed() throws Exception {
     try (Target other = new Target()) {
       redirect("/store", 307, other.url() + "/node");
 
@@ -203,7 +202,7 @@ class RedirectsTest {
   }
 
   @Test
-  void leaveAConnectionWhoseBodyIsTooLongToSkip() throws Exception {
+  void closesConnectionWhenBodyIsTooLongToSkip() throws Exception {
     target.on(
         "/a", exchange -> Target.answer(exchange, 302, "x".repeat(1_000_000), "Location", "/"));
 

@@ -34,7 +34,7 @@ class TlsTest {
   }
 
   @Test
-  void theHandshakeIsAPartOfTheFirstCall() throws Exception {
+  void recordsHandshakeAsPhaseOfFirstCall() throws Exception {
     try (Http http = Http.to(target.url()).sharedConnections(1).tls(context).open();
         FakeIteration it = new FakeIteration()) {
       assertThat(http.user(it).get("/").text()).isEqualTo("hello");
@@ -47,7 +47,7 @@ class TlsTest {
   }
 
   @Test
-  void secureCookiesAreSentBack() throws Exception {
+  void sendsSecureCookies() throws Exception {
     try (Http http = Http.to(target.url()).connectionsPerUser(1).tls(context).open();
         FakeIteration it = new FakeIteration()) {
       http.user(it).get("/login");
@@ -58,7 +58,7 @@ class TlsTest {
   }
 
   @Test
-  void takesNoCertificateOfNobodyItKnows() throws Exception {
+  void rejectsUntrustedCertificate() throws Exception {
     try (Http http = Http.to(target.url()).sharedConnections(1).open();
         FakeIteration it = new FakeIteration()) {
       assertThatThrownBy(() -> http.user(it).get("/")).isInstanceOf(IOException.class);
@@ -67,7 +67,7 @@ class TlsTest {
   }
 
   @Test
-  void takesNoCertificateOfAnotherHostUnlessItTrustsAll() throws Exception {
+  void rejectsHostnameMismatchUnlessTrustingAll() throws Exception {
     String other = target.url().replace("localhost", "127.0.0.1");
     try (Http http = Http.to(other).sharedConnections(1).tls(context).open();
         Http trusting = Http.to(other).sharedConnections(1).trustAll().open();

@@ -29,7 +29,7 @@ class TracedTest {
   }
 
   @Test
-  void eachCallIsOfANewTraceWhoseIdTheIterationKnows() throws Exception {
+  void startsNewTracePerCallAndRecordsItsId() throws Exception {
     try (Http http = http().traced().open()) {
       http.user(it).get("/a");
       http.user(it).step("b").form("x", 1).post("/b");
@@ -44,7 +44,7 @@ class TracedTest {
   }
 
   @Test
-  void theTargetIsAskedToKeepTracesUnlessToldOtherwise() throws Exception {
+  void marksTracesAsSampledByDefault() throws Exception {
     try (Http http = http().traced(false).open()) {
       http.user(it).get("/");
     }
@@ -53,7 +53,7 @@ class TracedTest {
   }
 
   @Test
-  void aTraceOfTheAuthorsIsTaken() throws Exception {
+  void usesCallerSuppliedTraceparent() throws Exception {
     try (Http http = http().traced().open()) {
       http.user(it).request().header("Traceparent", GIVEN).get("/");
     }
@@ -66,7 +66,7 @@ class TracedTest {
   }
 
   @Test
-  void redirectsAreOfTheTraceOfTheirCall() throws Exception {
+  void keepsTraceIdAcrossRedirects() throws Exception {
     target.on(
         "/from",
         exchange -> {
@@ -83,7 +83,7 @@ class TracedTest {
   }
 
   @Test
-  void nothingIsSentUnlessAskedFor() throws Exception {
+  void sendsNoTraceparentByDefault() throws Exception {
     try (Http http = http().open()) {
       http.user(it).get("/");
     }

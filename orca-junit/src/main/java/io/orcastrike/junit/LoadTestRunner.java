@@ -37,7 +37,7 @@ public final class LoadTestRunner {
     try {
       return run.await();
     } catch (InterruptedException e) {
-      run.abort(Verdict.NOT_COMPLETED, "the test of JUnit was interrupted");
+      run.abort(Verdict.NOT_COMPLETED, "the JUnit test was interrupted");
       run.await();
       throw e;
     }

@@ -23,7 +23,8 @@ final class OrcaTestReader {
       int equals = parameter.indexOf('=');
       if (equals < 1) {
         throw new IllegalArgumentException(
-            "parameters of @OrcaTest must be as \"rate=20\", one was \"%s\"".formatted(parameter));
+            "@OrcaTest parameter must be name=value, such as \"rate=20\", was \"%s\""
+                .formatted(parameter));
       }
       run.parameter(parameter.substring(0, equals), parameter.substring(equals + 1));
     }
@@ -33,7 +34,7 @@ final class OrcaTestReader {
   private static void requireConstructor(Class<?> type) {
     if (Arrays.stream(type.getDeclaredConstructors()).noneMatch(c -> c.getParameterCount() == 0)) {
       throw new IllegalArgumentException(
-          "the class of @OrcaTest must have a constructor without parameters, %s has none; take an OrcaRunner instead, or make an inner class static"
+          "@OrcaTest class %s has no no-argument constructor; use an OrcaRunner instead, or make the inner class static"
               .formatted(type.getName()));
     }
   }

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Timeout;
 class BadInputTest {
 
   @Test
-  void aScenarioThatAlwaysThrowsFailsEveryIterationWithOneError() throws Exception {
+  void groupsFailuresOfThrowingScenarioIntoOneError() throws Exception {
     Plan plan =
         plan(
                 iterations(500).users(10),
@@ -58,7 +58,7 @@ class BadInputTest {
   }
 
   @Test
-  void aScenarioThatNeverReturnsIsCutAtTheEndOfItsGrace() throws Exception {
+  void interruptsHangingScenarioAfterGracePeriod() throws Exception {
     CountDownLatch never = new CountDownLatch(1);
     LoadProfile load = Truth.rate(50, Duration.ofSeconds(1)).grace(Duration.ofMillis(500));
 
@@ -93,7 +93,7 @@ class BadInputTest {
   }
 
   @Test
-  void aScenarioThatNotEvenAnInterruptEndsIsNamed() throws Exception {
+  void reportsScenarioThatIgnoresInterrupts() throws Exception {
     AtomicBoolean over = new AtomicBoolean();
     LoadProfile load = iterations(3).users(3).maxDuration(Duration.ofSeconds(1));
     Plan plan = plan(load.grace(Duration.ofMillis(200)), it -> sleepDeeply(over)).build();
@@ -110,7 +110,7 @@ class BadInputTest {
   }
 
   @Test
-  void aMillionStepNamesDoNotTakeTheMemory() throws Exception {
+  void boundsMemoryWithMillionStepNames() throws Exception {
     // Kept apart, they would take some 50 GB: a series has 50 KB.
     Plan plan = plan(iterations(1_000).users(6), BadInputTest::visitAThousandPages).build();
 
@@ -125,7 +125,7 @@ class BadInputTest {
   }
 
   @Test
-  void anEmptyCsvIsRefusedBeforeTheRun() {
+  void rejectsEmptyCsvBeforeRun() {
     Feeder<?> header = Feeder.csv("io/orcastrike/junit/header.csv");
     Feeder<?> empty = Feeder.csv("io/orcastrike/junit/empty.csv");
     for (Feeder<?> feeder : List.of(header, empty)) {
@@ -139,7 +139,7 @@ class BadInputTest {
   }
 
   @Test
-  void hostileNamesAreNamesLikeOthers() throws Exception {
+  void handlesHostileNames() throws Exception {
     String hostile = SampleReports.HOSTILE;
     String arrived = hostile.replace('\ud800', '?'); // half a surrogate pair cannot be sent
     LoadTest test =

@@ -22,7 +22,7 @@ class EndingTest {
   private static final Duration LONG = Duration.ofSeconds(60);
 
   @Test
-  void anAbortByThresholdReachesTheTargetWithinTwoSeconds() throws Exception {
+  void thresholdAbortStopsRequestsWithinTwoSeconds() throws Exception {
     StubScript script =
         StubScript.after(Duration.ofMillis(2)).from(Duration.ofSeconds(2), StubScript.Kind.FAILURE);
     try (StubServer server = StubServer.start(script);
@@ -50,7 +50,7 @@ class EndingTest {
   }
 
   @Test
-  void aGentleStopLetsFinishWhatRuns() throws Exception {
+  void stopLetsRunningIterationsFinish() throws Exception {
     try (StubServer server = StubServer.start(StubScript.after(Duration.ofMillis(300)));
         StubClient client = new StubClient(server)) {
       Run run = Truth.runAnywhere(Truth.calls(Truth.rate(200, LONG), client).build()).start();
@@ -69,7 +69,7 @@ class EndingTest {
   }
 
   @Test
-  void anAbortInterruptsWhatRuns() throws Exception {
+  void abortInterruptsRunningIterations() throws Exception {
     try (StubServer server = StubServer.start(StubScript.after(LONG));
         StubClient client = new StubClient(server)) {
       Run run = Truth.runAnywhere(Truth.calls(Truth.rate(100, LONG), client).build()).start();

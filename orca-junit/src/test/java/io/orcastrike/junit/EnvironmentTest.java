@@ -57,14 +57,14 @@ class EnvironmentTest {
   }
 
   @Test
-  void secretsAndParametersAreThoseOfTheCommandLine() throws Exception {
+  void readsSecretsAndParametersLikeCommandLine() throws Exception {
     assertThat(build(Map.of("ORCA_SECRET_BACKEND", "s3cret", "ORCA_PARAM_visits", "7")))
         .contains("SUCCESSFUL")
         .doesNotContain("FAILED");
   }
 
   @Test
-  void aSecretThatIsMissingNamesTheVariableToSet() throws Exception {
+  void namesVariableForMissingSecret() throws Exception {
     assertThat(build(Map.of())).containsOnlyOnce("FAILED").contains("set ORCA_SECRET_BACKEND,");
   }
 }

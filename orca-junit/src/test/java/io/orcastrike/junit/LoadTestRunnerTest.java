@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 class LoadTestRunnerTest {
 
   @Test
-  void runsATestToItsEnd() throws Exception {
+  void runsTestToCompletion() throws Exception {
     LoadTest test =
         parameters ->
             Plan.named("small").load("load", iterations(5)).scenario("scenario", it -> {}).build();
@@ -33,7 +33,7 @@ class LoadTestRunnerTest {
   }
 
   @Test
-  void isOverWhenATimeOutInterruptsIt() throws Exception {
+  void stopsRunWhenInterruptedByTimeout() throws Exception {
     CountDownLatch running = new CountDownLatch(1);
     AtomicBoolean interrupted = new AtomicBoolean();
     AtomicBoolean over = new AtomicBoolean();
@@ -67,7 +67,7 @@ class LoadTestRunnerTest {
   }
 
   @Test
-  void aTestThatIsNotThereFailsTheTest() {
+  void failsWhenTestIsNotFound() {
     TestLoader loader =
         test -> {
           throw new TestNotFoundException("no test " + test);

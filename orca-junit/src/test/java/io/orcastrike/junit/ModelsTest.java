@@ -68,7 +68,7 @@ class ModelsTest {
   }
 
   @Test
-  void aFixedNumberOfIterationsIsSharedExactly() throws Exception {
+  void splitsFixedIterationCountExactly() throws Exception {
     Queue<Long> numbers = new ConcurrentLinkedQueue<>();
 
     RunReport report = run(iterations(1_001).users(8), it -> numbers.add(it.number()));
@@ -109,7 +109,7 @@ class ModelsTest {
   }
 
   @Test
-  void warmUpIsShownAndNotJudged() throws Exception {
+  void reportsWarmUpWithoutEvaluatingIt() throws Exception {
     Duration warmUp = Duration.ofSeconds(1);
     StubScript slowAtFirst =
         (number, elapsed) ->
@@ -136,7 +136,7 @@ class ModelsTest {
   }
 
   @Test
-  void anIterationHasItsGraceFromTheEndOfTheLoad() throws Exception {
+  void startsGracePeriodWhenWorkloadEnds() throws Exception {
     // The last arrival is due at 0.1 s; the load ends at 1.1 s and its grace at 1.3 s.
     LoadProfile load =
         Truth.rate(100, Duration.ofMillis(100))
@@ -151,7 +151,7 @@ class ModelsTest {
   }
 
   @Test
-  void severalLeadersAtOnceDoNotMeet() throws Exception {
+  void isolatesConcurrentLeaders() throws Exception {
     List<AutoCloseable> opened = new ArrayList<>();
     List<StubServer> servers = new ArrayList<>();
     List<Run> runs = new ArrayList<>();

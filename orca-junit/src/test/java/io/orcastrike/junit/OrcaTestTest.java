@@ -62,7 +62,7 @@ class OrcaTestTest {
   }
 
   @Test
-  void runsTheLoadAndGivesItsReportToTheMethod() {
+  void runsTestAndInjectsReport() {
     EngineExecutionResults results = run(Examples.Good.class);
 
     assertThat(results.testEvents().failed().map(OrcaTestTest::failure)).isEmpty();
@@ -70,7 +70,7 @@ class OrcaTestTest {
   }
 
   @Test
-  void theReportIsWrittenAndItsPlacePublished() {
+  void writesReportAndPublishesItsPath() {
     List<Map<String, String>> published = published(run(Examples.Good.class));
 
     Path folder = reports.resolve(Examples.Good.class.getName());
@@ -86,7 +86,7 @@ class OrcaTestTest {
   }
 
   @Test
-  void aFailureShowsTheRunAndWhereItsReportIs() {
+  void failureDescribesRunAndReportPath() {
     EngineExecutionResults results = run(Examples.Bad.class);
 
     results.testEvents().assertStatistics(stats -> stats.succeeded(0).failed(3));
@@ -109,18 +109,18 @@ class OrcaTestTest {
   }
 
   @Test
-  void aSmokeRunAsksWhetherTheTestWorks() {
+  void smokeRunChecksOnlyThatTestWorks() {
     EngineExecutionResults results = run(Examples.Small.class);
 
     results.testEvents().assertStatistics(stats -> stats.succeeded(1).failed(1));
     assertThat(failure(results, "isAskedForFailures"))
-        .hasMessageContaining("expected an iteration that succeeds")
+        .hasMessageContaining("expected at least one successful iteration")
         .hasMessageContaining("card refused");
     assertThat(published(results)).allMatch(entry -> "true".equals(entry.get("orca.smoke")));
   }
 
   @Test
-  void everyRunIsASmokeRunWhenThatIsSet() throws Exception {
+  void smokeSettingAppliesToEveryRun() throws Exception {
     settings.put("orca.smoke", "");
     settings.put("orca.smoke.scale", "0.2");
     EngineExecutionResults results = run(Examples.Bad.class);
@@ -132,16 +132,16 @@ class OrcaTestTest {
   }
 
   @Test
-  void somethingMustSucceedHoweverManyMayFail() {
+  void requiresOneSuccessRegardlessOfFailureLimit() {
     settings.put("orca.smoke", "true");
     settings.put("orca.smoke.failures", "1");
     EngineExecutionResults results = run(Examples.Bad.class);
 
-    assertThat(failure(results, "fails")).hasMessageContaining("an iteration that succeeds");
+    assertThat(failure(results, "fails")).hasMessageContaining("at least one successful iteration");
   }
 
   @Test
-  void aSettingThatIsWrongIsNamed() {
+  void reportsInvalidSetting() {
     settings.put("orca.smoke.duration", "soon");
 
     assertThat(failure(run(Examples.Good.class), "paysQuickly"))
@@ -150,13 +150,13 @@ class OrcaTestTest {
   }
 
   @Test
-  void aParameterThatIsWrongIsNamed() {
+  void reportsInvalidParameter() {
     assertThat(failure(run(Examples.Wrong.class), "hasAParameterWithoutValue"))
-        .hasMessage("parameters of @OrcaTest must be as \"rate=20\", one was \"rate\"");
+        .hasMessage("@OrcaTest parameter must be name=value, such as \"rate=20\", was \"rate\"");
   }
 
   @Test
-  void whatMachinesMayLagIsSetOutside() {
+  void readsLagLimitFromConfiguration() {
     settings.put("orca.max-lag", "never");
 
     assertThat(failure(run(Examples.Good.class), "needsNoBody"))
@@ -164,7 +164,7 @@ class OrcaTestTest {
   }
 
   @Test
-  void aParameterSetOutsideCounts() {
+  void appliesExternalParameter() {
     System.setProperty("orca.param.fails", "true");
     try {
       run(Examples.Good.class).testEvents().assertStatistics(stats -> stats.failed(2));
@@ -174,7 +174,7 @@ class OrcaTestTest {
   }
 
   @Test
-  void aTimeOutEndsTheRun() {
+  void timeoutStopsRun() {
     EngineExecutionResults results = run(Examples.Stuck.class);
 
     assertThat(failure(results, "ends")).hasMessageContaining("timed out after 500 milliseconds");
@@ -182,7 +182,7 @@ class OrcaTestTest {
   }
 
   @Test
-  void runsOfOnesOwnHaveTheSameFilesAndSettings() throws Exception {
+  void orcaRunnerUsesSameFilesAndSettings() throws Exception {
     EngineExecutionResults results = run(Examples.Own.class);
 
     assertThat(failure(results, "runsTwice"))
@@ -196,7 +196,7 @@ class OrcaTestTest {
   }
 
   @Test
-  void runsOfOnesOwnAreSmokeRunsToo() {
+  void orcaRunnerHonorsSmokeSetting() {
     settings.put("orca.smoke", "true");
 
     run(Examples.Own.class)

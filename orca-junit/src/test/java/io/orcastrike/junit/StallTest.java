@@ -34,7 +34,7 @@ class StallTest {
       StubScript.after(Duration.ZERO).stalling(Duration.ofSeconds(8), Duration.ofSeconds(2));
 
   @Test
-  void isSeenAsLongAsItIs() throws Exception {
+  void measuresFullLengthOfStall() throws Exception {
     Patience.untilUndisturbed(() -> measure());
   }
 

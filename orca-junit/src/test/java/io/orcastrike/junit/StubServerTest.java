@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 class StubServerTest {
 
   @Test
-  void doesAsItsScriptSaysAndLogsIt() throws Exception {
+  void followsScriptAndLogsRequests() throws Exception {
     StubScript script =
         (number, elapsed) ->
             switch ((int) number) {
@@ -51,7 +51,7 @@ class StubServerTest {
   }
 
   @Test
-  void aStallLetsNobodyGoBeforeItsEnd() throws Exception {
+  void holdsAllRepliesUntilStallEnds() throws Exception {
     Duration end = Duration.ofMillis(300);
     StubScript script = StubScript.after(Duration.ZERO).stalling(Duration.ZERO, end);
     try (StubServer server = StubServer.start(script);
@@ -74,7 +74,7 @@ class StubServerTest {
   }
 
   @Test
-  void speaksHttp() throws Exception {
+  void servesHttp() throws Exception {
     try (StubServer server = StubServer.start(StubScript.after(Duration.ZERO));
         HttpClient client = HttpClient.newHttpClient()) {
       URI uri = URI.create(server.address() + "/catalog");

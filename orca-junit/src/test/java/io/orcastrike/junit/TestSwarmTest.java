@@ -49,7 +49,7 @@ class TestSwarmTest {
   }
 
   @Test
-  void aRunWithoutFaultsPasses() throws Exception {
+  void passesWithoutFaults() throws Exception {
     try (TestSwarm swarm = swarm(3, ofSeconds(1))) {
       RunReport report = LoadTestRunner.run(swarm.test());
 
@@ -59,7 +59,7 @@ class TestSwarmTest {
   }
 
   @Test
-  void aDroneThatIsKilledEndsTheRunAndIsNamed() throws Exception {
+  void endsRunAndNamesKilledDrone() throws Exception {
     try (TestSwarm swarm = swarm(3, ofSeconds(30))) {
       Run run = swarm.test().start();
       iterations.acquire(30);
@@ -75,7 +75,7 @@ class TestSwarmTest {
   }
 
   @Test
-  void theOthersCarryOnWithoutADroneThatIsKilled() throws Exception {
+  void continuesWithoutKilledDrone() throws Exception {
     try (TestSwarm swarm = swarm(3, ofSeconds(4))) {
       Run run = swarm.test().onLoss(new LossPolicy(Kind.CARRY_ON, 0.5)).start();
       iterations.acquire(20);
@@ -91,13 +91,13 @@ class TestSwarmTest {
   }
 
   @Test
-  void aPartitionThatHealsCostsNothing() throws Exception {
+  void losesNothingWhenPartitionHeals() throws Exception {
     try (TestSwarm swarm = swarm(2, ofSeconds(3))) {
       Run run = swarm.test().start();
       iterations.acquire(40);
       swarm.drone(1).link().cutOff();
       iterations.acquire(30); // half a second, of the 1.5 s after which it would be lost
-      swarm.drone(1).link().letIn();
+      swarm.drone(1).link().reconnect();
       RunReport report = run.await();
 
       assertThat(report).passed().isBalanced().isComplete();
@@ -107,7 +107,7 @@ class TestSwarmTest {
   }
 
   @Test
-  void lostAndLateMessagesAreSaidAgain() throws Exception {
+  void resendsLostAndLateMessages() throws Exception {
     try (TestSwarm swarm = swarm(2, ofSeconds(2))) {
       swarm.leaderLink().lose(0.2);
       swarm.drone(1).link().delay(ofMillis(100));
@@ -120,7 +120,7 @@ class TestSwarmTest {
   }
 
   @Test
-  void aWatchAwaitsHowARunStands() throws Exception {
+  void progressWatchAwaitsCondition() throws Exception {
     ProgressWatch watch = new ProgressWatch();
     try (TestSwarm swarm = swarm(2, ofSeconds(30))) {
       Run run = swarm.test().sink(watch).start();
@@ -131,8 +131,8 @@ class TestSwarmTest {
       assertThat(report).hasVerdict(Verdict.NOT_COMPLETED).hasReason("drone-1 was lost");
       assertThatThrownBy(() -> watch.await(now -> false))
           .isInstanceOf(AssertionError.class)
-          .hasMessageContaining("it ended before");
-      assertThatThrownBy(() -> swarm.drone(3)).hasMessage("a drone's number must be 1 to 2, was 3");
+          .hasMessageContaining("the run ended first");
+      assertThatThrownBy(() -> swarm.drone(3)).hasMessage("drone number must be 1 to 2, was 3");
     }
   }
 }

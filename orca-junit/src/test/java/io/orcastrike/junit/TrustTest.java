@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 class TrustTest {
 
   @Test
-  void aHealthyRunOfThreeDronesIsBelieved() throws Exception {
+  void healthyRunOnThreeDronesIsValid() throws Exception {
     Patience.untilUndisturbed(
         () -> {
           try (StubServer server = StubServer.start(StubScript.after(Duration.ofMillis(5)));
@@ -42,7 +42,7 @@ class TrustTest {
   }
 
   @Test
-  void aSlowTargetIsNotTheGeneratorsFault() throws Exception {
+  void doesNotBlameGeneratorForSlowTarget() throws Exception {
     try (StubServer server = StubServer.start(StubScript.after(Duration.ofSeconds(1)));
         StubClient client = new StubClient(server)) {
       var load = Truth.rate(100, Duration.ofSeconds(3)).maxInFlight(60, WhenFull.DROP);
@@ -58,7 +58,7 @@ class TrustTest {
 
   @Test
   @Tag("machine")
-  void aRateThatNoMachineReachesIsInvalid() throws Exception {
+  void unreachableRateMakesRunInvalid() throws Exception {
     Plan plan =
         Plan.named("too much")
             .load("load", Truth.rate(8_000_000, Duration.ofSeconds(3)))
@@ -76,7 +76,7 @@ class TrustTest {
 
   @Test
   @Tag("machine")
-  void aTestThatBurnsAllProcessorsIsInvalid() throws Exception {
+  void cpuSaturationMakesRunInvalid() throws Exception {
     int processors = Runtime.getRuntime().availableProcessors();
     Plan plan =
         Plan.named("burning")
@@ -97,7 +97,7 @@ class TrustTest {
   }
 
   @Test
-  void whatWasDueIsStartedAlsoByALateDrone() throws Exception {
+  void lateDroneStillStartsDueIterations() throws Exception {
     Plan plan =
         Plan.named("late")
             .load("load", Truth.rate(200, Duration.ofSeconds(2)))

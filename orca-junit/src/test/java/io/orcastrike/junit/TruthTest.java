@@ -32,7 +32,7 @@ class TruthTest {
           StubScript.Reply.after(Duration.ofNanos(10_000_000 + number * 7_919 % 5_000 * 10_000));
 
   @Test
-  void countsAndQuantilesAreTheServers() throws Exception {
+  void countsAndPercentilesMatchServerLog() throws Exception {
     Patience.untilUndisturbed(() -> measure());
   }
 

@@ -68,7 +68,7 @@ final class ArtifactResolver {
             session.getDependencySelector(), new ExclusionDependencySelector(OF_THE_HOST)));
   }
 
-  static boolean isOfHost(Coordinates library) {
+  static boolean isProvidedByHost(Coordinates library) {
     return OF_THE_HOST.stream()
         .anyMatch(
             each ->
@@ -133,7 +133,7 @@ final class ArtifactResolver {
           session, new VersionRequest(artifact(test, test.version()), repositories.all(), "test"));
     } catch (VersionResolutionException e) {
       throw new RepositoryErrors(List.of(e))
-          .trouble(wanted + " cannot be found", repositories.described());
+          .toException(wanted + " cannot be found", repositories.described());
     }
   }
 
@@ -150,17 +150,16 @@ final class ArtifactResolver {
       List<Throwable> thrown = new ArrayList<>(version.getExceptions());
       thrown.add(e);
       throw new RepositoryErrors(thrown)
-          .trouble(
+          .toException(
               e.getCause() instanceof ArtifactResolutionException
                   ? wanted + " cannot be found"
-                  : "the POM of %s cannot be read: %s"
-                      .formatted(wanted, RepositoryError.innermost(e)),
+                  : "cannot read the POM of %s: %s".formatted(wanted, RepositoryError.innermost(e)),
               repositories.described());
     }
     if (!result.getRelocations().isEmpty()) {
       String moved = LocalArtifact.name(result.getArtifact());
       throw TestNotFoundException.of(
-          "%s has moved to %s".formatted(wanted, moved),
+          "%s has been relocated to %s".formatted(wanted, moved),
           "its POM",
           "the project was renamed",
           moved);
@@ -174,8 +173,8 @@ final class ArtifactResolver {
     } catch (DependencyCollectionException e) {
       String from = request.getRootArtifact() == null ? "" : wanted + " -> ";
       throw new RepositoryErrors(List.of(e))
-          .trouble(
-              "the libraries of %s cannot be found: %s%s"
+          .toException(
+              "cannot resolve the dependencies of %s: %s%s"
                   .formatted(wanted, from, ClassPath.path(e)),
               RepositoryError.innermost(e));
     }
@@ -186,9 +185,9 @@ final class ArtifactResolver {
     for (DependencyNode each : classPath.nodes()) {
       if (!options.snapshots() && each.getArtifact().isSnapshot()) {
         throw TestNotFoundException.of(
-            "%s needs a snapshot, and snapshots may not be loaded here".formatted(wanted),
+            "%s depends on a snapshot, and snapshots are not allowed".formatted(wanted),
             ClassPath.path(root, each.getArtifact()),
-            "a snapshot is another file after each build, so it must be wanted",
+            "snapshots change with every build, so they must be enabled explicitly",
             "--snapshots, here and on every drone, or a release");
       }
     }
@@ -219,16 +218,16 @@ final class ArtifactResolver {
               .orElse(requests.getFirst().getArtifact());
       RepositoryErrors answers = new RepositoryErrors(List.of(e));
       if (test == null) {
-        throw answers.trouble(
+        throw answers.toException(
             ClassPath.path(root, missing) + " cannot be found", repositories.described());
       }
       throw missing.equals(test)
-          ? answers.trouble(
-              "%s has a POM, and no jar".formatted(wanted),
+          ? answers.toException(
+              "%s has a POM but no jar".formatted(wanted),
               repositories.described(),
-              "a POM for other POMs (packaging pom), or a deployment that was not completed")
-          : answers.trouble(
-              "a library of %s cannot be found: %s"
+              "a parent POM or BOM (packaging pom), or an incomplete deployment")
+          : answers.toException(
+              "a dependency of %s cannot be found: %s"
                   .formatted(wanted, ClassPath.path(root, missing)),
               repositories.described());
     }

@@ -38,11 +38,11 @@ public record Coordinates(
     require(NAME, "artifact", artifact);
     if (RANGE.matcher(version).matches()) {
       throw new IllegalArgumentException(
-          "there must be one version, was the range \"%s\"".formatted(version));
+          "version ranges are not supported: \"%s\"".formatted(version));
     }
     if (MOVING.matcher(version).matches()) {
       throw new IllegalArgumentException(
-          "%s is another version each day, and all drones must have the same".formatted(version));
+          "%s is not a fixed version, and all drones must use the same one".formatted(version));
     }
     require(NAME, "version", version);
     className.ifPresent(name -> require(CLASS, "class", name));
@@ -65,7 +65,7 @@ public record Coordinates(
     try {
       Matcher matcher = TEXT.matcher(text);
       if (!matcher.matches()) {
-        throw new IllegalArgumentException("there are fewer than three parts");
+        throw new IllegalArgumentException("expected group:artifact:version");
       }
       return new Coordinates(
           matcher.group(1),
@@ -74,9 +74,9 @@ public record Coordinates(
           Optional.ofNullable(matcher.group(4)));
     } catch (IllegalArgumentException e) {
       throw TestNotFoundException.of(
-          "these are not coordinates: " + e.getMessage(),
+          "invalid Maven coordinates: " + e.getMessage(),
           "\"%s\"".formatted(text),
-          "a typo; extensions and classifiers have no place there",
+          "a typo; extensions and classifiers are not supported",
           "com.acme:shop-test:1.2, or com.acme:shop-test:1.2#com.acme.ShopTest");
     }
   }
@@ -86,7 +86,7 @@ public record Coordinates(
       throw new IllegalArgumentException(
           value.isEmpty()
               ? "the %s is empty".formatted(part)
-              : "\"%s\" is no %s".formatted(value, part));
+              : "\"%s\" is not a valid %s".formatted(value, part));
     }
   }
 

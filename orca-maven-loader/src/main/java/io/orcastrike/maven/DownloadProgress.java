@@ -29,7 +29,7 @@ final class DownloadProgress {
   private int files;
   private int expected;
   private long bytes;
-  private boolean tooMuch;
+  private boolean overLimit;
   private String from = "";
   private long nextNanos;
 
@@ -75,10 +75,10 @@ final class DownloadProgress {
   }
 
   /** Tells whether the download was cancelled for exceeding the size limit. */
-  boolean isTooMuch() {
+  boolean isOverLimit() {
     lock.lock();
     try {
-      return tooMuch;
+      return overLimit;
     } finally {
       lock.unlock();
     }
@@ -110,7 +110,7 @@ final class DownloadProgress {
   }
 
   private void transferred(TransferEvent event) throws TransferCancelledException {
-    requireRoom(event.getDataLength());
+    checkLimit(event.getDataLength());
     update(
         () -> {
           bytes += event.getDataLength();
@@ -119,12 +119,12 @@ final class DownloadProgress {
   }
 
   /** Throws if the download is cancelled, or the additional bytes would exceed the limit. */
-  private void requireRoom(long more) throws TransferCancelledException {
+  private void checkLimit(long more) throws TransferCancelledException {
     lock.lock();
     try {
-      tooMuch |= bytes + more > options.maxBytes();
-      if (cancelled || tooMuch) {
-        throw new TransferCancelledException("the search has ended");
+      overLimit |= bytes + more > options.maxBytes();
+      if (cancelled || overLimit) {
+        throw new TransferCancelledException("resolution was cancelled");
       }
     } finally {
       lock.unlock();
@@ -144,12 +144,12 @@ final class DownloadProgress {
     return new AbstractTransferListener() {
       @Override
       public void transferInitiated(TransferEvent event) throws TransferCancelledException {
-        requireRoom(0);
+        checkLimit(0);
       }
 
       @Override
       public void transferStarted(TransferEvent event) throws TransferCancelledException {
-        requireRoom(Math.max(0, event.getResource().getContentLength()));
+        checkLimit(Math.max(0, event.getResource().getContentLength()));
       }
 
       @Override

@@ -30,7 +30,7 @@ record LocalArtifact(Path path, LockedFile locked) {
   static LocalArtifact of(Artifact artifact) throws TestNotFoundException {
     Path path = artifact.getFile().toPath();
     try {
-      requireWhole(path);
+      requireIntact(path);
       MessageDigest sha1 = digest("SHA-1");
       MessageDigest sha256 = digest("SHA-256");
       byte[] buffer = new byte[64 * 1024];
@@ -41,7 +41,7 @@ record LocalArtifact(Path path, LockedFile locked) {
         }
       }
       String actual = HexFormat.of().formatHex(sha1.digest());
-      Optional<String> expected = checksumBeside(path);
+      Optional<String> expected = storedChecksum(path);
       if (expected.isPresent() && !expected.get().equalsIgnoreCase(actual)) {
         throw damaged(path, "its SHA-1 is %s, not %s".formatted(actual, expected.get()));
       }
@@ -66,7 +66,7 @@ record LocalArtifact(Path path, LockedFile locked) {
   }
 
   /** Checks the zip signatures at the start and end of a jar, but not its content. */
-  private static void requireWhole(Path path) throws IOException {
+  private static void requireIntact(Path path) throws IOException {
     try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
       byte[] end = new byte[(int) Math.min(file.length(), MAX_END_BYTES)];
       file.seek(file.length() - end.length);
@@ -75,7 +75,7 @@ record LocalArtifact(Path path, LockedFile locked) {
       file.seek(0);
       file.readFully(begin);
       if (!text(begin).equals("PK") || !text(end).contains("PK\005\006")) {
-        throw new IOException("it is not a jar, or not a whole one");
+        throw new IOException("invalid or truncated jar");
       }
     }
   }
@@ -85,7 +85,7 @@ record LocalArtifact(Path path, LockedFile locked) {
   }
 
   /** Returns the checksum downloaded with the file; empty if it was installed locally. */
-  private static Optional<String> checksumBeside(Path path) throws IOException {
+  private static Optional<String> storedChecksum(Path path) throws IOException {
     Path file = path.resolveSibling(path.getFileName() + ".sha1");
     if (!Files.isRegularFile(file) || Files.size(file) > 1_000) {
       return Optional.empty();
@@ -96,9 +96,9 @@ record LocalArtifact(Path path, LockedFile locked) {
 
   private static TestNotFoundException damaged(Path path, String reason) {
     return TestNotFoundException.of(
-        "a file in the local repository is damaged: " + reason,
+        "corrupt file in the local repository: " + reason,
         path.toAbsolutePath(),
-        "a download that was cut, or somebody changed the file",
+        "an incomplete download, or the file was modified",
         "rm -r " + path.toAbsolutePath().getParent());
   }
 
@@ -106,7 +106,7 @@ record LocalArtifact(Path path, LockedFile locked) {
     try {
       return MessageDigest.getInstance(algorithm);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has " + algorithm, e);
+      throw new IllegalStateException("digest algorithm not available: " + algorithm, e);
     }
   }
 }

@@ -67,7 +67,7 @@ public final class MavenLoader implements TestLoader {
     List<Coordinates> all = new ArrayList<>();
     for (String each : coordinates) {
       Coordinates library = Coordinates.parse(each);
-      if (!ArtifactResolver.isOfHost(library)) {
+      if (!ArtifactResolver.isProvidedByHost(library)) {
         all.add(library);
       }
     }
@@ -91,18 +91,18 @@ public final class MavenLoader implements TestLoader {
   private void requireAllowed(Coordinates wanted) throws TestNotFoundException {
     if (!options.all() && options.allowed().stream().noneMatch(wanted::isBelow)) {
       throw TestNotFoundException.of(
-          "%s may not be loaded here".formatted(wanted.withoutClass()),
+          "%s is not on the allow-list".formatted(wanted.withoutClass()),
           options.allowed().isEmpty()
               ? "no group is allowed"
-              : "allowed are " + String.join(", ", options.allowed()) + ", and groups below",
-          "this group was not meant to run here, or was forgotten",
+              : "allowed groups: " + String.join(", ", options.allowed()) + ", and their subgroups",
+          "the group is excluded on purpose, or has not been added yet",
           "--allow " + wanted.group());
     }
     if (wanted.isSnapshot() && !options.snapshots()) {
       throw TestNotFoundException.of(
-          "%s is a snapshot, and snapshots may not be loaded here".formatted(wanted.withoutClass()),
+          "%s is a snapshot, and snapshots are not allowed".formatted(wanted.withoutClass()),
           "version " + wanted.version(),
-          "a snapshot is another file after each build, so it must be wanted",
+          "snapshots change with every build, so they must be enabled explicitly",
           "--snapshots, here and on every drone, or a release");
     }
   }
@@ -138,23 +138,23 @@ public final class MavenLoader implements TestLoader {
     public Builder repository(String id, String url) {
       if (!id.matches("[\\w.-]{1,100}")) {
         throw new IllegalArgumentException(
-            "a repository's id must be of letters, digits, dots and dashes, was \"%s\""
+            "repository ID must contain only letters, digits, dots and dashes, was \"%s\""
                 .formatted(id));
       }
       URI uri = uri(id, url);
       if (uri.getScheme() == null || !uri.getScheme().matches("https?|file")) {
         throw new IllegalArgumentException(
-            "a repository's URL must be http, https or file, was %s (repository \"%s\")"
+            "repository URL must be http, https or file, was %s (repository \"%s\")"
                 .formatted(RepositoryError.withoutUser(url), id));
       }
       if (uri.getRawUserInfo() != null) {
         throw new IllegalArgumentException(
-            "a repository's user and password must be under <server> in settings.xml, not in %s"
+            "repository credentials must be under <server> in settings.xml, not in %s"
                     .formatted(RepositoryError.withoutUser(url))
                 + " (repository \"%s\")".formatted(id));
       }
       if (repositories.putIfAbsent(id, url) != null) {
-        throw new IllegalArgumentException("two repositories have the id \"%s\"".formatted(id));
+        throw new IllegalArgumentException("duplicate repository ID \"%s\"".formatted(id));
       }
       return this;
     }
@@ -165,7 +165,7 @@ public final class MavenLoader implements TestLoader {
         return new URI(url);
       } catch (URISyntaxException e) {
         throw new IllegalArgumentException(
-            "a repository's URL must be well-formed, was not: %s at index %s (repository \"%s\")"
+            "malformed repository URL: %s at index %s (repository \"%s\")"
                 .formatted(e.getReason(), e.getIndex(), id));
       }
     }

@@ -109,10 +109,10 @@ final class Repositories implements AutoCloseable {
     for (Map.Entry<Object, Object> each : System.getProperties().entrySet()) {
       if (!(each.getKey() instanceof String && each.getValue() instanceof String)) {
         throw TestNotFoundException.of(
-            "Maven's settings cannot be read, as a system property is not a string",
+            "cannot read Maven settings: a system property is not a string",
             "%s, a %s".formatted(each.getKey(), each.getValue().getClass().getName()),
-            "a test that ran in this process before has put it there",
-            "to start this process anew, and System.setProperty in that test");
+            "an earlier test in this process set it",
+            "restarting this process, and using System.setProperty in that test");
       }
     }
   }
@@ -120,9 +120,9 @@ final class Repositories implements AutoCloseable {
   private static void requireFile(Path settings) throws TestNotFoundException {
     if (!Files.isRegularFile(settings)) {
       throw TestNotFoundException.of(
-          "there are no such settings",
+          "settings file not found",
           settings.toAbsolutePath(),
-          "a misspelt path",
+          "a typo in the path",
           "ls " + settings.toAbsolutePath().getParent());
     }
   }
@@ -138,9 +138,9 @@ final class Repositories implements AutoCloseable {
               .collect(Collectors.joining(", ", " (", ")"));
     }
     return TestNotFoundException.of(
-        "Maven's settings cannot be read",
+        "cannot read Maven settings",
         where,
-        "no XML, or a value that Maven does not know",
+        "malformed XML, or an invalid value",
         "mvn help:effective-settings");
   }
 

@@ -23,19 +23,21 @@ record RepositoryError(RemoteRepository repository, Kind kind, String text) {
   /** The kinds of error, most informative first. */
   enum Kind {
     CHECKSUM(
-        "a file that was damaged or exchanged on its way or in the repository; nothing was kept",
-        "once more, then ask who keeps the repository"),
+        "the file was corrupted or replaced in transit or in the repository; it was not cached",
+        "again, then contact the repository's administrator"),
     DENIED(
-        "no user and password for this id in settings.xml, or wrong ones",
+        "missing or wrong credentials for this repository ID in settings.xml",
         "<server> with the repository's id in settings.xml"),
-    SILENT("a network or a repository that is overloaded or hangs", "the repository's URL in curl"),
+    SILENT(
+        "the network or the repository is overloaded or unresponsive",
+        "the repository's URL in curl"),
     UNREACHABLE("a wrong URL, no network, or a proxy is needed", "the repository's URL in curl"),
-    OTHER("the repository is not as it should be", "the repository's URL in curl"),
+    OTHER("an unexpected response from the repository", "the repository's URL in curl"),
     OFFLINE(
-        "it was never fetched, or from a repository with another id than these",
+        "it was never downloaded, or came from a repository with a different ID",
         "once without --offline"),
     MISSING(
-        "a misspelt name, a version that was not deployed, or a repository that is not asked",
+        "a typo, a version that was not deployed, or a repository that is not configured",
         "--repository ID=URL of the repository that has it");
 
     final String cause;
@@ -63,21 +65,21 @@ record RepositoryError(RemoteRepository repository, Kind kind, String text) {
   private static @Nullable RepositoryError known(RemoteRepository repository, Throwable thrown) {
     return switch (thrown) {
       case ChecksumFailureException e ->
-          new RepositoryError(repository, Kind.CHECKSUM, "wrong checksum: " + e.getMessage());
+          new RepositoryError(repository, Kind.CHECKSUM, "checksum mismatch: " + e.getMessage());
       case HttpResponseException e -> status(repository, e.getStatusCode());
       case ConnectTimeoutException e ->
-          new RepositoryError(repository, Kind.UNREACHABLE, "no connection in time");
+          new RepositoryError(repository, Kind.UNREACHABLE, "connect timed out");
       case SocketTimeoutException e ->
-          new RepositoryError(repository, Kind.SILENT, "silent for too long");
+          new RepositoryError(repository, Kind.SILENT, "read timed out");
       case ConnectException e ->
           new RepositoryError(repository, Kind.UNREACHABLE, "connection refused");
       case UnknownHostException e ->
           new RepositoryError(repository, Kind.UNREACHABLE, "unknown host");
       case SSLException e ->
           new RepositoryError(
-              repository, Kind.UNREACHABLE, "no TLS: " + withoutUser("" + e.getMessage()));
+              repository, Kind.UNREACHABLE, "TLS error: " + withoutUser("" + e.getMessage()));
       case RepositoryOfflineException e ->
-          new RepositoryError(repository, Kind.OFFLINE, "not asked");
+          new RepositoryError(repository, Kind.OFFLINE, "skipped (offline)");
       default -> null;
     };
   }
@@ -90,8 +92,8 @@ record RepositoryError(RemoteRepository repository, Kind kind, String text) {
               Kind.DENIED,
               status
                   + (repository.getAuthentication() == null
-                      ? ", without a user"
-                      : ", with the user of settings.xml"));
+                      ? ", without credentials"
+                      : ", with the credentials from settings.xml"));
       case 404, 410 -> new RepositoryError(repository, Kind.MISSING, "not found");
       default -> new RepositoryError(repository, Kind.OTHER, "status " + status);
     };

@@ -31,24 +31,23 @@ final class RepositoryErrors {
    *
    * @param otherwise the text to use if no repository reported an error
    */
-  TestNotFoundException trouble(String what, String otherwise) {
+  TestNotFoundException toException(String what, String otherwise) {
     Optional<RepositoryError> mostSpecific =
         byRepository.values().stream().min(Comparator.comparing(RepositoryError::kind));
     return mostSpecific.isEmpty()
-        ? TestNotFoundException.of(
-            what, otherwise, "what a POM says is not right", "mvn dependency:tree")
+        ? TestNotFoundException.of(what, otherwise, "an invalid POM", "mvn dependency:tree")
         : TestNotFoundException.of(
             what, this, mostSpecific.get().kind().cause, mostSpecific.get().kind().remedy);
   }
 
   /** Builds the exception, with the likely cause to report if the file is simply missing. */
-  TestNotFoundException trouble(String what, String otherwise, String causeOfMissing) {
+  TestNotFoundException toException(String what, String otherwise, String causeOfMissing) {
     boolean missing =
         byRepository.values().stream()
             .allMatch(each -> each.kind() == RepositoryError.Kind.MISSING);
     return missing && !byRepository.isEmpty()
         ? TestNotFoundException.of(what, this, causeOfMissing, RepositoryError.Kind.MISSING.remedy)
-        : trouble(what, otherwise);
+        : toException(what, otherwise);
   }
 
   private void read(@Nullable Throwable thrown) {

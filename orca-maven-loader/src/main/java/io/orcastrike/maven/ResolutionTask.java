@@ -17,7 +17,7 @@ final class ResolutionTask {
 
   /** What to ask of the resolver. */
   interface Query<T> {
-    T ask(ArtifactResolver resolver) throws TestNotFoundException;
+    T execute(ArtifactResolver resolver) throws TestNotFoundException;
   }
 
   static <T> T run(List<Coordinates> all, MavenLoaderSettings options, Query<T> query)
@@ -26,7 +26,7 @@ final class ResolutionTask {
     DownloadProgress progress = new DownloadProgress(wanted, options);
     try (Repositories repositories = Repositories.open(options, progress)) {
       ArtifactResolver resolver = new ArtifactResolver(wanted, options, repositories, progress);
-      FutureTask<T> task = new FutureTask<>(() -> query.ask(resolver));
+      FutureTask<T> task = new FutureTask<>(() -> query.execute(resolver));
       Thread.ofPlatform().daemon().name("orca-maven").start(task);
       try {
         return task.get(options.deadline().toNanos(), TimeUnit.NANOSECONDS);
@@ -34,22 +34,22 @@ final class ResolutionTask {
         throw TestNotFoundException.of(
             String.format(
                 Locale.ROOT,
-                "%s was not found within %,.3g s",
+                "%s was not resolved within %,.3g s",
                 wanted,
                 options.deadline().toNanos() / 1e9),
             repositories.described(),
             "a slow repository or network; %s".formatted(progress.text()),
-            "once more: what has come is kept");
+            "again; completed downloads are cached");
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw TestNotFoundException.of(
-            "the search for %s was interrupted".formatted(wanted),
+            "resolution of %s was interrupted".formatted(wanted),
             repositories.described(),
-            "somebody ended it",
-            "once more: what has come is kept");
+            "the operation was cancelled",
+            "again; completed downloads are cached");
       } catch (ExecutionException e) {
-        throw progress.isTooMuch()
-            ? tooMuch(wanted, options, repositories, progress)
+        throw progress.isOverLimit()
+            ? overLimit(wanted, options, repositories, progress)
             : failure(wanted, repositories, e.getCause() == null ? e : e.getCause());
       } finally {
         progress.cancel();
@@ -58,7 +58,7 @@ final class ResolutionTask {
     }
   }
 
-  private static TestNotFoundException tooMuch(
+  private static TestNotFoundException overLimit(
       String wanted,
       MavenLoaderSettings options,
       Repositories repositories,
@@ -66,12 +66,12 @@ final class ResolutionTask {
     return TestNotFoundException.of(
         String.format(
             Locale.ROOT,
-            "%s and its libraries must have at most %,d bytes to be fetched, have more",
+            "%s and its dependencies exceed the download limit of %,d bytes",
             wanted,
             options.maxBytes()),
         repositories.described(),
-        "a wrong file, or libraries that a load test does not need; " + progress.text(),
-        "mvn dependency:tree, to see who needs what");
+        "the wrong artifact, or dependencies that a load test does not need; " + progress.text(),
+        "mvn dependency:tree, to see where they come from");
   }
 
   private static TestNotFoundException failure(
@@ -86,7 +86,7 @@ final class ResolutionTask {
         "%s cannot be found: %s"
             .formatted(wanted, RepositoryError.withoutUser(String.valueOf(cause))),
         repositories.described(),
-        "a POM or a file that is not as it should be",
+        "an invalid POM or artifact",
         "mvn dependency:get -Dartifact=" + wanted);
   }
 }

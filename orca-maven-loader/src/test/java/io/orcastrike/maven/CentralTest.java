@@ -18,7 +18,7 @@ class CentralTest {
   @TempDir Path folder;
 
   @Test
-  void fetchesALibraryWithAllItNeeds() throws Exception {
+  void downloadsLibraryWithDependencies() throws Exception {
     RepositoryFolder repository = new RepositoryFolder(folder.resolve("repository"));
     repository.deploy(
         Artifact.test("com.acme:shop:1.2", "com.acme.ShopTest")

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CoordinatesTest {
   @Test
-  void readsThreeParts() throws TestNotFoundException {
+  void parsesGroupArtifactAndVersion() throws TestNotFoundException {
     assertThat(Coordinates.parse("com.acme:shop-test:1.2"))
         .isEqualTo(new Coordinates("com.acme", "shop-test", "1.2", Optional.empty()))
         .hasToString("com.acme:shop-test:1.2");
@@ -20,7 +20,7 @@ class CoordinatesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"com.acme:shop:1.2:com.acme.Shop$A", "com.acme:shop:1.2#com.acme.Shop$A"})
-  void readsAClassAfterAColonOrAHash(String text) throws TestNotFoundException {
+  void parsesClassAfterColonOrHash(String text) throws TestNotFoundException {
     assertThat(Coordinates.parse(text))
         .isEqualTo(new Coordinates("com.acme", "shop", "1.2", Optional.of("com.acme.Shop$A")))
         .hasToString("com.acme:shop:1.2:com.acme.Shop$A");
@@ -34,18 +34,18 @@ class CoordinatesTest {
         "com.acme::1|the artifact is empty",
         ":shop:1|the group is empty",
         "com.acme:shop:1:|the class is empty",
-        "com.acme:shop|fewer than three parts",
-        "com.acme:shop:[1.0,2.0)|there must be one version, was the range \"[1.0,2.0)\"",
-        "com.acme:shop:(,1]|was the range",
-        "com.acme:shop:LATEST|LATEST is another version each day",
-        "com.acme:shop:release|release is another version each day",
-        "com.acme:shop:jar:1.2|\"1.2\" is no class",
-        "com.acme:..:1|\"..\" is no artifact",
-        "com.acme:shop:../../x|\"../../x\" is no version",
-        "com acme:shop:1|\"com acme\" is no group",
-        "com.acme:shop:${env.HOME}|is no version"
+        "com.acme:shop|expected group:artifact:version",
+        "com.acme:shop:[1.0,2.0)|version ranges are not supported: \"[1.0,2.0)\"",
+        "com.acme:shop:(,1]|version ranges are not supported",
+        "com.acme:shop:LATEST|LATEST is not a fixed version",
+        "com.acme:shop:release|release is not a fixed version",
+        "com.acme:shop:jar:1.2|\"1.2\" is not a valid class",
+        "com.acme:..:1|\"..\" is not a valid artifact",
+        "com.acme:shop:../../x|\"../../x\" is not a valid version",
+        "com acme:shop:1|\"com acme\" is not a valid group",
+        "com.acme:shop:${env.HOME}|is not a valid version"
       })
-  void refusesOthersAndSaysWhy(String text, String reason) {
+  void rejectsInvalidCoordinatesWithReason(String text, String reason) {
     assertThatThrownBy(() -> Coordinates.parse(text))
         .isInstanceOf(TestNotFoundException.class)
         .hasMessageContainingAll(
@@ -53,7 +53,7 @@ class CoordinatesTest {
   }
 
   @Test
-  void refusesALineFeedInAName() {
+  void rejectsLineFeedInName() {
     assertThatThrownBy(() -> Coordinates.parse("com.acme:shop:1\n2"))
         .isInstanceOf(TestNotFoundException.class);
   }
@@ -61,7 +61,7 @@ class CoordinatesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"com.acme:shop:1", "com.acme:shop:1:a.B", "com.acme:shop:1#a.B", "com.acme::1"})
-  void areToldFromPaths(String text) {
+  void recognizesCoordinates(String text) {
     assertThat(Coordinates.isCoordinates(text)).isTrue();
   }
 
@@ -76,7 +76,7 @@ class CoordinatesTest {
         "/a:b:c/shop.jar",
         "shop/"
       })
-  void pathsAreNone(String text) {
+  void doesNotTreatPathsAsCoordinates(String text) {
     assertThat(Coordinates.isCoordinates(text)).isFalse();
   }
 
@@ -88,7 +88,7 @@ class CoordinatesTest {
     "1.0,false",
     "1.0-20261122,false"
   })
-  void knowsSnapshots(String version, boolean expected) throws TestNotFoundException {
+  void detectsSnapshots(String version, boolean expected) throws TestNotFoundException {
     assertThat(Coordinates.parse("com.acme:shop:" + version).isSnapshot()).isEqualTo(expected);
   }
 }

@@ -13,7 +13,7 @@ class DownloadProgressTest {
   @TempDir Path folder;
 
   @Test
-  void tellsFilesAndBytesAtMostFourTimesASecond() throws Exception {
+  void reportsProgressAtMostFourTimesPerSecond() throws Exception {
     RepositoryFolder repository = new RepositoryFolder(folder.resolve("repository"));
     repository
         .deploy(Artifact.test("com.acme:shop:1.2", "com.acme.ShopTest").needing("org.lib:a:1"))

@@ -13,7 +13,7 @@ class ManifestTest {
   @TempDir Path folder;
 
   @Test
-  void theClassPathOfAManifestIsNotFollowed() throws Exception {
+  void ignoresManifestClassPath() throws Exception {
     RepositoryFolder repository = new RepositoryFolder(folder.resolve("repository"));
     repository.deploy(
         Artifact.test("com.acme:shop:1.2", "com.acme.ShopTest")

@@ -42,7 +42,7 @@ class MavenLoaderTest {
   }
 
   @Test
-  void findsATestAndWhatItNeedsInTheOrderOfTheClassPath() throws Exception {
+  void resolvesTestAndDependenciesInClassPathOrder() throws Exception {
     repository
         .deploy(shop().needing("org.lib:a:1").needing("org.lib:b:1", "<scope>runtime</scope>"))
         .deploy(Artifact.of("org.lib:a:1").needing("org.lib:c:3"))
@@ -72,7 +72,7 @@ class MavenLoaderTest {
   }
 
   @Test
-  void aLibraryIsLoadedFromTheLocalRepository() throws Exception {
+  void loadsLibraryFromLocalRepository() throws Exception {
     repository
         .deploy(shop().needing("org.lib:a:1"))
         .deploy(
@@ -87,7 +87,7 @@ class MavenLoaderTest {
   }
 
   @Test
-  void leavesOutWhatIsNotNeededToRunAndWhatComesFromTheHost() throws Exception {
+  void excludesNonRuntimeAndHostDependencies() throws Exception {
     repository
         .deploy(
             shop()
@@ -110,7 +110,7 @@ class MavenLoaderTest {
   }
 
   @Test
-  void theVersionsThatTheTestsOwnPomManagesHold() throws Exception {
+  void appliesDependencyManagementOfTestPom() throws Exception {
     repository
         .deploy(shop().needing("org.lib:a:1").managing("org.lib:c:4"))
         .deploy(Artifact.of("org.lib:a:1").needing("org.lib:c:3"))
@@ -122,7 +122,7 @@ class MavenLoaderTest {
   }
 
   @Test
-  void anAddressNamesTheClassIfOneWasNamed() throws Exception {
+  void includesClassInAddressWhenGiven() throws Exception {
     repository.deploy(shop().withTest("com.acme.OtherTest", ""));
     MavenLoader loader = loader().build();
 
@@ -138,7 +138,7 @@ class MavenLoaderTest {
   }
 
   @Test
-  void aJarWithoutATestSaysSo() throws Exception {
+  void reportsJarWithoutTest() throws Exception {
     repository.deploy(
         Artifact.of("com.acme:shop:1.2")
             .withSource("com/acme/A.java", "package com.acme; class A {}"));
@@ -149,7 +149,7 @@ class MavenLoaderTest {
   }
 
   @Test
-  void aPomCannotAddARepository() throws Exception {
+  void ignoresRepositoriesDeclaredInPom() throws Exception {
     RepositoryFolder elsewhere = new RepositoryFolder(folder.resolve("elsewhere"));
     elsewhere.deploy(Artifact.of("org.lib:b:1"));
     String element =
@@ -166,7 +166,7 @@ class MavenLoaderTest {
   }
 
   @Test
-  void ownRepositoriesComeBeforeCentral() throws Exception {
+  void prefersConfiguredRepositoriesToCentral() throws Exception {
     new RepositoryFolder(machine.folder().resolve("central"))
         .deploy(shop().withTest("com.acme.Impostor", ""));
     repository.deploy(shop());
@@ -177,7 +177,7 @@ class MavenLoaderTest {
   }
 
   @Test
-  void whatWasFetchedIsFoundOffline() throws Exception {
+  void resolvesCachedArtifactOffline() throws Exception {
     repository.deploy(shop().needing("org.lib:a:1")).deploy(Artifact.of("org.lib:a:1"));
     List<LockedFile> online = loader().build().find("com.acme:shop:1.2").lock();
 
@@ -185,7 +185,7 @@ class MavenLoaderTest {
   }
 
   @Test
-  void whatWasInstalledOnThisMachineIsFound() throws Exception {
+  void resolvesLocallyInstalledArtifact() throws Exception {
     machine
         .localRepository()
         .deploy(shop())
@@ -197,7 +197,7 @@ class MavenLoaderTest {
   }
 
   @Test
-  void manyFindTheSameAtOnce() throws Exception {
+  void resolvesSameArtifactConcurrently() throws Exception {
     repository.deploy(shop().needing("org.lib:a:1")).deploy(Artifact.of("org.lib:a:1"));
     MavenLoader loader = loader().build();
     Callable<List<LockedFile>> find = () -> loader.find("com.acme:shop:1.2").lock();

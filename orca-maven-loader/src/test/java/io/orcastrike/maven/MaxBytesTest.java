@@ -50,29 +50,30 @@ class MaxBytesTest {
   }
 
   @Test
-  void endsBeforeAFileThatIsTooMuch() {
+  void failsBeforeDownloadingOversizedFile() {
     trouble(100_000)
         .hasMessageContaining(
-            "com.acme:shop:1.2 and its libraries must have at most 100,000 bytes to be fetched")
+            "com.acme:shop:1.2 and its dependencies exceed the download limit of 100,000 bytes")
         .hasMessageContaining("where: acme (%s)".formatted(server.url()));
     assertThat(fetched()).doesNotExist();
   }
 
   @Test
-  void endsInTheMiddleOfAFileOfUnknownLength() {
+  void abortsOversizedDownloadOfUnknownLength() {
     server.mode(Mode.CHUNKED);
-    trouble(100_000).hasMessageContaining("must have at most 100,000 bytes");
+    trouble(100_000).hasMessageContaining("exceed the download limit of 100,000 bytes");
     assertThat(fetched()).doesNotExist();
   }
 
   @Test
-  void fetchesWhatIsNotTooMuch() {
-    trouble(500_000).hasMessageContaining("is damaged: it is not a jar");
+  void downloadsWithinLimit() {
+    trouble(500_000)
+        .hasMessageContaining("corrupt file in the local repository: invalid or truncated jar");
     assertThat(fetched()).hasBinaryContent(large);
   }
 
   @Test
-  void mustBePositive() {
+  void rejectsNonPositiveLimit() {
     assertThatThrownBy(() -> machine.loader().maxBytes(0))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("maxBytes must be >= 1, was 0");

@@ -31,13 +31,13 @@ class PolicyTest {
   }
 
   @Test
-  void withoutAnAllowedGroupNothingIsLoaded() throws Exception {
+  void loadsNothingWithoutAllowedGroup() throws Exception {
     repository.deploy(Artifact.test("com.acme:shop:1", "com.acme.ShopTest"));
 
     assertThatThrownBy(() -> loader.build().find("com.acme:shop:1"))
         .isInstanceOf(TestNotFoundException.class)
         .hasMessageContainingAll(
-            "com.acme:shop:1 may not be loaded here",
+            "com.acme:shop:1 is not on the allow-list",
             "where: no group is allowed",
             "try: --allow com.acme");
     assertThat(folder.resolve("machine/local")).doesNotExist();
@@ -53,7 +53,7 @@ class PolicyTest {
     "evil.com.acme,false",
     "COM.ACME,false"
   })
-  void allowsAGroupAndThoseBelow(String group, boolean allowed) throws Exception {
+  void allowsGroupAndSubgroups(String group, boolean allowed) throws Exception {
     repository.deploy(Artifact.test(group + ":shop:1", "com.acme.ShopTest"));
     loader.allow("org.other").allow("com.acme");
 
@@ -62,19 +62,19 @@ class PolicyTest {
     } else {
       assertThatThrownBy(() -> loader.build().find(group + ":shop:1"))
           .isInstanceOf(TestNotFoundException.class)
-          .hasMessageContainingAll("allowed are org.other, com.acme, and groups below");
+          .hasMessageContainingAll("allowed groups: org.other, com.acme, and their subgroups");
     }
   }
 
   @Test
-  void allowsEverythingWhenTold() throws Exception {
+  void allowAllPermitsEveryGroup() throws Exception {
     repository.deploy(Artifact.test("net.any:shop:1", "com.acme.ShopTest"));
 
     assertThat(loader.allowAll().build().find("net.any:shop:1").lock()).hasSize(1);
   }
 
   @Test
-  void aTestThatHasMovedIsNotFollowedOutOfWhatIsAllowed() throws Exception {
+  void doesNotFollowRelocationOutsideAllowedGroups() throws Exception {
     repository
         .deploy(
             Artifact.test("com.acme:shop:1", "com.acme.ShopTest")
@@ -88,7 +88,7 @@ class PolicyTest {
 
     assertThatThrownBy(() -> loader.allow("com.acme").build().find("com.acme:shop:1"))
         .isInstanceOf(TestNotFoundException.class)
-        .hasMessageContaining("com.acme:shop:1 has moved to net.any:shop:2");
+        .hasMessageContaining("com.acme:shop:1 has been relocated to net.any:shop:2");
   }
 
   @ParameterizedTest
@@ -99,10 +99,11 @@ class PolicyTest {
         "acme|repo.acme.example|must be http, https or file",
         "acme|https://joe:secret@repo.acme.example/r|<server> in settings.xml, not in"
             + " https://repo.",
-        "acme|https://joe:se secret@repo.acme.example/r|must be well-formed, was not: Illegal",
-        "a b|https://repo.acme.example|must be of letters, digits, dots and dashes, was \"a b\""
+        "acme|https://joe:se secret@repo.acme.example/r|malformed repository URL: Illegal",
+        "a b|https://repo.acme.example|must contain only letters, digits, dots and dashes, was \"a"
+            + " b\""
       })
-  void refusesRepositoriesThatCannotBe(String id, String url, String reason) {
+  void rejectsInvalidRepositories(String id, String url, String reason) {
     assertThatThrownBy(() -> MavenLoader.builder().repository(id, url))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(reason)
@@ -110,9 +111,9 @@ class PolicyTest {
   }
 
   @Test
-  void refusesAnIdGivenTwiceAndTimesThatCannotBe() {
+  void rejectsDuplicateIdAndInvalidTimeouts() {
     assertThatThrownBy(() -> loader.repository("acme", "https://repo.acme.example"))
-        .hasMessageContaining("two repositories have the id \"acme\"");
+        .hasMessageContaining("duplicate repository ID \"acme\"");
     assertThatThrownBy(() -> loader.timeout(Duration.ZERO))
         .hasMessageContaining("timeout must be from 1 ms to 1 day, was PT0S");
     assertThatThrownBy(() -> loader.deadline(Duration.ofDays(400)))

@@ -58,7 +58,7 @@ class SettingsTest {
   }
 
   @Test
-  void aServersUserAndPasswordAreUsed() throws Exception {
+  void usesServerCredentials() throws Exception {
     server.requiring("joe", PASSWORD);
     machine.configure(serverElement("acme", PASSWORD));
 
@@ -66,7 +66,7 @@ class SettingsTest {
   }
 
   @Test
-  void aPasswordMayComeFromTheEnvironment() throws Exception {
+  void readsPasswordFromEnvironment() throws Exception {
     server.requiring("joe", System.getenv("PATH"));
     machine.configure(serverElement("acme", "${env.PATH}"));
 
@@ -74,17 +74,17 @@ class SettingsTest {
   }
 
   @Test
-  void aWrongPasswordIsNotShown() throws Exception {
+  void omitsWrongPasswordFromError() throws Exception {
     server.requiring("joe", "another");
     machine.configure(serverElement("acme", PASSWORD));
 
     assertTrouble(
         machine.loader().repository("acme", server.url()),
-        "acme (%s): 401, with the user of settings.xml".formatted(server.url()));
+        "acme (%s): 401, with the credentials from settings.xml".formatted(server.url()));
   }
 
   @Test
-  void anEncryptedPasswordIsUsed() throws Exception {
+  void decryptsPassword() throws Exception {
     DefaultPlexusCipher cipher = new DefaultPlexusCipher();
     String master =
         cipher.encryptAndDecorate("master", DefaultSecDispatcher.SYSTEM_PROPERTY_SEC_LOCATION);
@@ -100,7 +100,7 @@ class SettingsTest {
   }
 
   @Test
-  void aMirrorIsAskedInstead() throws Exception {
+  void usesMirror() throws Exception {
     server.requiring("joe", PASSWORD);
     machine.configure(
         serverElement("office", PASSWORD),
@@ -114,11 +114,11 @@ class SettingsTest {
             .repository("acme", "https://repo.invalid/releases")
             .offline(true)
             .localRepository(folder.resolve("empty")),
-        "office (%s): not asked".formatted(server.url()));
+        "office (%s): skipped (offline)".formatted(server.url()));
   }
 
   @Test
-  void theRepositoryOfAnActiveProfileIsAsked() throws Exception {
+  void usesRepositoryOfActiveProfile() throws Exception {
     machine.configure(
         """
         <profiles><profile><id>office</id><repositories>
@@ -132,7 +132,7 @@ class SettingsTest {
   }
 
   @Test
-  void userAndPasswordInAUrlOfTheSettingsAreUsedAndNotShown() throws Exception {
+  void usesAndHidesCredentialsInUrl() throws Exception {
     server.requiring("joe", PASSWORD);
     machine.configure(
         """
@@ -150,7 +150,7 @@ class SettingsTest {
   }
 
   @Test
-  void aProxyIsAskedForOtherHosts() throws Exception {
+  void usesProxyForOtherHosts() throws Exception {
     server.requiring("joe", PASSWORD);
     machine.configure(
         serverElement("acme", PASSWORD)
@@ -167,7 +167,7 @@ class SettingsTest {
   }
 
   @Test
-  void theLocalRepositoryOfTheSettingsIsUsed() throws Exception {
+  void usesConfiguredLocalRepository() throws Exception {
     Path local = folder.resolve("from-settings");
     machine.configure("<localRepository>%s</localRepository>".formatted(local));
 
@@ -182,28 +182,25 @@ class SettingsTest {
   }
 
   @Test
-  void settingsThatAreNotThereAreNamed() {
+  void reportsMissingSettingsFile() {
     Path settings = folder.resolve("no/settings.xml");
 
     assertTrouble(
-        machine.loader().settings(settings), "there are no such settings", "where: " + settings);
+        machine.loader().settings(settings), "settings file not found", "where: " + settings);
   }
 
   @Test
-  void settingsThatCannotBeReadAreNamedWithoutQuotingThem() throws Exception {
+  void reportsInvalidSettingsWithoutQuotingThem() throws Exception {
     Files.writeString(
         machine.settings(),
         "<settings><servers><server><password>%s</pasword></server>".formatted(PASSWORD));
 
     assertTrouble(
-        machine.loader(),
-        "Maven's settings cannot be read",
-        "where: " + machine.settings(),
-        "line 1");
+        machine.loader(), "cannot read Maven settings", "where: " + machine.settings(), "line 1");
   }
 
   @Test
-  void aSystemPropertyThatIsNoTextIsNamed() {
+  void reportsNonStringSystemProperty() {
     System.getProperties().put("left.by.a.test", List.of(1));
     try {
       assertTrouble(

@@ -42,7 +42,7 @@ class SnapshotTest {
   }
 
   @Test
-  void aDroneLoadsTheBuildOfTheLeaderWhenThereIsANewerOne() throws Exception {
+  void droneLoadsLeadersBuildDespiteNewerOne() throws Exception {
     TestBundle led = on(leader).find("com.acme:shop:1.0-SNAPSHOT");
     deploySecond();
     on(drone).find("com.acme:shop:1.0-SNAPSHOT"); // it has the newer one, and metadata of it
@@ -59,7 +59,7 @@ class SnapshotTest {
   }
 
   @Test
-  void aNewBuildIsFoundByTheMachineThatHasAnOldOne() throws Exception {
+  void findsNewBuildWhenOldOneIsCached() throws Exception {
     on(leader).find("com.acme:shop:1.0-SNAPSHOT");
     deploySecond();
 
@@ -68,7 +68,7 @@ class SnapshotTest {
   }
 
   @Test
-  void aFoundBuildIsStillThatOneAfterANewerWasFetched() throws Exception {
+  void keepsResolvedBuildAfterNewerDownload() throws Exception {
     TestBundle found = on(leader).find("com.acme:shop:1.0-SNAPSHOT");
     deploySecond();
     on(leader).find("com.acme:shop:1.0-SNAPSHOT");
@@ -79,7 +79,7 @@ class SnapshotTest {
   }
 
   @Test
-  void aLibrarysNewerBuildShowsInTheLock() throws Exception {
+  void lockReflectsNewerDependencyBuild() throws Exception {
     repository
         .deploy(Artifact.of("org.lib:a:1-SNAPSHOT"), "20261122.101112", 1)
         .deploy(
@@ -98,7 +98,7 @@ class SnapshotTest {
   }
 
   @Test
-  void noSnapshotIsLoadedUnlessWanted() throws Exception {
+  void rejectsSnapshotsByDefault() throws Exception {
     repository.deploy(
         Artifact.test("com.acme:shop:2", "com.acme.ShopTest").needing("org.lib:a:1-SNAPSHOT"));
     repository.deploy(Artifact.of("org.lib:a:1-SNAPSHOT"), "20261122.101112", 1);
@@ -112,7 +112,7 @@ class SnapshotTest {
     assertThatThrownBy(() -> loader.find("com.acme:shop:2"))
         .isInstanceOf(TestNotFoundException.class)
         .hasMessageContainingAll(
-            "com.acme:shop:2 needs a snapshot",
+            "com.acme:shop:2 depends on a snapshot",
             "where: com.acme:shop:2 -> org.lib:a:1-SNAPSHOT",
             "try: --snapshots");
   }

@@ -58,7 +58,7 @@ class TroubleTest {
   }
 
   @Test
-  void anUnknownArtifactNamesEachRepositoryAsked() {
+  void listsRepositoriesSearchedForUnknownArtifact() {
     assertTrouble(
         loader(),
         "com.acme:shop:1.3",
@@ -66,25 +66,25 @@ class TroubleTest {
         "acme (%s): not found".formatted(server.url()),
         "no-central (file:",
         "central/): not found",
-        "likely cause: a misspelt name",
+        "likely cause: a typo",
         "try: --repository ID=URL");
     assertThat(server.requests()).contains("/com/acme/shop/1.3/shop-1.3.pom");
   }
 
   @Test
-  void aMissingLibraryIsNamedWithTheWayToIt() throws IOException {
+  void reportsPathToMissingDependency() throws IOException {
     Files.delete(repository.file("org.lib:b:1", ".jar"));
 
     assertTrouble(
         loader(),
         TEST,
-        "a library of com.acme:shop:1.2 cannot be found: "
-            + "com.acme:shop:1.2 -> org.lib:a:1 -> org.lib:b:1",
+        "a dependency of com.acme:shop:1.2 cannot be found: com.acme:shop:1.2 -> org.lib:a:1 ->"
+            + " org.lib:b:1",
         "acme (%s): not found".formatted(server.url()));
   }
 
   @Test
-  void aLibraryWithoutAnyFileIsNamedWithTheWayToIt() throws IOException {
+  void reportsPathToDependencyWithoutFiles() throws IOException {
     Files.delete(repository.file("org.lib:b:1", ".jar"));
     Files.delete(repository.file("org.lib:b:1", ".pom"));
 
@@ -92,30 +92,30 @@ class TroubleTest {
   }
 
   @Test
-  void aLibrarysPomThatCannotBeFetchedIsNamedWithTheWayToIt() throws IOException {
+  void reportsPathToDependencyWithUnavailablePom() throws IOException {
     Files.writeString(repository.file("org.lib:b:1", ".pom.sha1"), "0".repeat(40));
 
     assertTrouble(
         loader(),
         TEST,
-        "the libraries of com.acme:shop:1.2 cannot be found: "
-            + "com.acme:shop:1.2 -> org.lib:a:1 -> org.lib:b:1",
-        "acme (%s): wrong checksum".formatted(server.url()));
+        "cannot resolve the dependencies of com.acme:shop:1.2: com.acme:shop:1.2 -> org.lib:a:1 ->"
+            + " org.lib:b:1",
+        "acme (%s): checksum mismatch".formatted(server.url()));
   }
 
   @Test
-  void aPomForPomsIsNoTest() throws IOException {
+  void rejectsPomOnlyArtifact() throws IOException {
     repository.deploy(Artifact.of("com.acme:all:1").packagedAs("pom"));
 
     assertTrouble(
         loader(),
         "com.acme:all:1",
-        "com.acme:all:1 has a POM, and no jar",
-        "likely cause: a POM for other POMs (packaging pom)");
+        "com.acme:all:1 has a POM but no jar",
+        "likely cause: a parent POM or BOM (packaging pom)");
   }
 
   @Test
-  void aParentThatIsMissingIsNamed() throws IOException {
+  void reportsMissingParent() throws IOException {
     repository.deploy(
         Artifact.test("com.acme:child:1", "com.acme.ShopTest")
             .withPom(
@@ -125,76 +125,79 @@ class TroubleTest {
     assertTrouble(
         loader(),
         "com.acme:child:1",
-        "the POM of com.acme:child:1 cannot be read: ",
+        "cannot read the POM of com.acme:child:1: ",
         "com.acme:parent:pom:7",
         "acme (%s): not found".formatted(server.url()));
   }
 
   @Test
-  void aPomThatIsNoneIsNamed() throws IOException {
+  void reportsInvalidPom() throws IOException {
     repository.deploy(Artifact.test("com.acme:odd:1", "com.acme.ShopTest").withPom("<oops"));
 
-    assertTrouble(loader(), "com.acme:odd:1", "the POM of com.acme:odd:1 cannot be read: ");
+    assertTrouble(loader(), "com.acme:odd:1", "cannot read the POM of com.acme:odd:1: ");
   }
 
   @Test
-  void aFileThatIsNotItsChecksumsIsRefusedAndNotKept() {
+  void rejectsAndDiscardsFileWithWrongChecksum() {
     server.mode(Mode.CORRUPTING);
 
     assertTrouble(
-        loader(), TEST, "acme (%s): wrong checksum: ".formatted(server.url()), "nothing was kept");
+        loader(),
+        TEST,
+        "acme (%s): checksum mismatch: ".formatted(server.url()),
+        "it was not cached");
     assertThat(machine.localRepository().file(TEST, ".jar")).doesNotExist();
   }
 
   @Test
-  void aFileWithoutAChecksumIsRefused() throws IOException {
+  void rejectsFileWithoutChecksum() throws IOException {
     Files.delete(repository.file("org.lib:a:1", ".jar.sha1"));
 
     assertTrouble(
-        loader(), TEST, "com.acme:shop:1.2 -> org.lib:a:1", "wrong checksum", "no checksums");
+        loader(), TEST, "com.acme:shop:1.2 -> org.lib:a:1", "checksum mismatch", "no checksums");
   }
 
   @Test
-  void withoutAPasswordTheRepositoryIsNamed() {
+  void reportsRepositoryThatRequiresCredentials() {
     server.requiring("joe", "secret");
 
     assertTrouble(
         loader(),
         TEST,
-        "acme (%s): 401, without a user".formatted(server.url()),
+        "acme (%s): 401, without credentials".formatted(server.url()),
         "try: <server> with the repository's id in settings.xml");
   }
 
   @Test
-  void aRepositoryThatFailsIsNamedWithItsStatus() {
+  void reportsStatusOfFailingRepository() {
     assertTrouble(
         loader().repository("b", server.mode(Mode.FAILING).url()), TEST, "status 500", "b (http:");
   }
 
   @Test
-  void aRepositoryThatNeverAnswersIsGivenUp() {
+  void timesOutOnUnresponsiveRepository() {
     server.mode(Mode.HANGING);
 
     assertTrouble(
         loader().timeout(Duration.ofMillis(300)),
         TEST,
-        "acme (%s): silent for too long".formatted(server.url()));
+        "acme (%s): read timed out".formatted(server.url()));
   }
 
   @Test
-  void aRepositoryThatSendsAByteNowAndThenIsGivenUp() throws Exception {
+  void enforcesDeadlineOnSlowDownload() throws Exception {
     server.mode(Mode.TRICKLING);
 
     assertTrouble(
         loader().timeout(Duration.ofSeconds(30)).deadline(Duration.ofMillis(1_500)),
         TEST,
-        "com.acme:shop:1.2 was not found within 1.50 s",
+        "com.acme:shop:1.2 was not resolved within 1.50 s",
         "acme (%s), no-central".formatted(server.url()));
     awaitEndOfSearch();
   }
 
   @Test
-  void anInterruptionEndsTheSearch() throws Exception {
+  void stopsResolutionOnInterrupt() throws Exception {
     server.mode(Mode.HANGING);
     CompletableFuture<Throwable> thrown = new CompletableFuture<>();
     Thread searching =
@@ -212,12 +215,12 @@ class TroubleTest {
     searching.interrupt();
 
     assertThat(thrown.get(20, TimeUnit.SECONDS))
-        .hasMessageContaining("the search for com.acme:shop:1.2 was interrupted");
+        .hasMessageContaining("resolution of com.acme:shop:1.2 was interrupted");
     awaitEndOfSearch();
   }
 
   @Test
-  void aRepositoryThatIsNotThereIsNamed() {
+  void reportsUnreachableRepository() {
     String url = server.url();
     server.close();
 
@@ -225,7 +228,7 @@ class TroubleTest {
   }
 
   @Test
-  void aHostThatIsNotThereIsNamed() {
+  void reportsUnknownHost() {
     assertTrouble(
         machine.loader().repository("acme", "https://repo.invalid/r"),
         TEST,
@@ -233,27 +236,27 @@ class TroubleTest {
   }
 
   @Test
-  void offlineWhatIsNotCachedIsNotFound() {
+  void failsOfflineWhenNotCached() {
     assertTrouble(
         loader().offline(true),
         TEST,
-        "acme (%s): not asked".formatted(server.url()),
+        "acme (%s): skipped (offline)".formatted(server.url()),
         "try: once without --offline");
     assertThat(server.requests()).isEmpty();
   }
 
   @Test
-  void offlineAFileOfARepositoryWithAnotherIdIsNotTaken() throws Exception {
+  void ignoresFileCachedUnderOtherRepositoryIdOffline() throws Exception {
     loader().build().find(TEST);
 
     assertTrouble(
         machine.loader().repository("other", server.url()).offline(true),
         TEST,
-        "or from a repository with another id than these");
+        "or came from a repository with a different ID");
   }
 
   @Test
-  void aCachedFileThatWasCutIsNamed() throws Exception {
+  void reportsTruncatedCachedFile() throws Exception {
     loader().build().find(TEST);
     Path jar = machine.localRepository().file("org.lib:b:1", ".jar");
     byte[] whole = Files.readAllBytes(jar);
@@ -262,22 +265,22 @@ class TroubleTest {
     assertTrouble(
         loader(),
         TEST,
-        "a file in the local repository is damaged",
+        "corrupt file in the local repository",
         "where: " + jar,
         "try: rm -r " + jar.getParent());
   }
 
   @Test
-  void aCachedFileThatIsNoJarIsNamed() throws Exception {
+  void reportsCachedFileThatIsNotJar() throws Exception {
     loader().build().find(TEST);
     Path jar = machine.localRepository().file("org.lib:b:1", ".jar");
     Files.writeString(jar, "<html>please log in</html>");
 
-    assertTrouble(loader(), TEST, "where: " + jar, "it is not a jar, or not a whole one");
+    assertTrouble(loader(), TEST, "where: " + jar, "invalid or truncated jar");
   }
 
   @Test
-  void aCachedFileThatWasExchangedIsNamed() throws Exception {
+  void reportsModifiedCachedFile() throws Exception {
     loader().build().find(TEST);
     Path jar = machine.localRepository().file("org.lib:b:1", ".jar");
     Files.write(jar, Artifact.of("org.lib:c:2").jar());
@@ -286,9 +289,9 @@ class TroubleTest {
   }
 
   @Test
-  void afterTheRemedyItIsFound() throws Exception {
+  void resolvesAfterSuggestedFix() throws Exception {
     server.mode(Mode.HANGING);
-    assertTrouble(loader().timeout(Duration.ofMillis(300)), TEST, "silent");
+    assertTrouble(loader().timeout(Duration.ofMillis(300)), TEST, "read timed out");
     server.mode(Mode.FINE);
 
     assertThat(loader().build().find(TEST).lock()).hasSize(3);

@@ -39,7 +39,7 @@ class MicrometerSinkTest extends ResultSinkContract {
   }
 
   @Override
-  protected void assertTells(RunReport report) {
+  protected void assertReported(RunReport report) {
     Tags sink = Tags.of("sink", "0", "plan", report.info().plan());
     assertThat(gauge("orca.running", sink)).isZero();
     assertThat(gauge("orca.verdict", sink.and("verdict", MeterUpdater.word(report.verdict()))))
@@ -53,10 +53,10 @@ class MicrometerSinkTest extends ResultSinkContract {
               .and("state", MeterUpdater.word(threshold.state()));
       assertThat(gauge("orca.threshold.state", its)).isEqualTo(1);
     }
-    report.series().forEach(series -> assertTells(series, sink));
+    report.series().forEach(series -> assertReported(series, sink));
   }
 
-  private void assertTells(SeriesStats series, Tags sink) {
+  private void assertReported(SeriesStats series, Tags sink) {
     boolean isIteration = series.key().isIteration();
     Tags scenario =
         sink.and("workload", series.key().workload(), "scenario", series.key().scenario());
@@ -76,7 +76,7 @@ class MicrometerSinkTest extends ResultSinkContract {
   }
 
   @Test
-  void countersNeverFall() {
+  void countersNeverDecrease() {
     RunReport report = SampleReports.failed();
     MicrometerSink sink = MicrometerSink.to(registry);
     sink.started(report.info());
@@ -89,7 +89,7 @@ class MicrometerSinkTest extends ResultSinkContract {
   }
 
   @Test
-  void aRunTakesThePlaceOfTheOneBefore() {
+  void newRunReplacesPreviousRun() {
     for (int run = 0; run < 3; run++) {
       MicrometerSink sink = MicrometerSink.to(registry);
       sink.ended(SampleReports.passed());
@@ -108,7 +108,7 @@ class MicrometerSinkTest extends ResultSinkContract {
   }
 
   @Test
-  void metersGoWithTheRunWhereWished() {
+  void removesMetersAtEndWhenConfigured() {
     registry.counter("of.somebody.else");
     MicrometerSink sink = MicrometerSink.to(registry).removedAtEnd();
     sink.ended(SampleReports.big());
@@ -119,7 +119,7 @@ class MicrometerSinkTest extends ResultSinkContract {
   }
 
   @Test
-  void metersAreHeldByTheRegistryAlone() {
+  void metersSurviveWithOnlyRegistryReference() {
     RunReport report = SampleReports.passed();
     MicrometerSink.to(registry).ended(report);
     System.gc();

@@ -47,7 +47,7 @@ class RegistriesTest {
   }
 
   @Test
-  void openTelemetryTakesThemToo() {
+  void exportsToOpenTelemetry() {
     OtlpConfig silent = key -> key.equals("otlp.enabled") ? "false" : null;
     OtlpMeterRegistry registry = new OtlpMeterRegistry(silent, Clock.SYSTEM);
     RunReport report = SampleReports.failed();

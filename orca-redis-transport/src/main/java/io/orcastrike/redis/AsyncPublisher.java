@@ -38,8 +38,7 @@ final class AsyncPublisher {
   void send(RedisConnection link, String channel, byte[] message) throws IOException {
     int bytes = Math.max(message.length, MIN_BYTES);
     if (!room.tryAcquire(bytes) && !awaitRoom(bytes)) {
-      throw new IOException(
-          "too many messages are not acknowledged yet (channel %s)".formatted(channel));
+      throw new IOException("too many unacknowledged messages (channel %s)".formatted(channel));
     }
     try {
       link.publish(channel, message)
@@ -47,12 +46,12 @@ final class AsyncPublisher {
               (receivers, failure) -> {
                 room.release(bytes);
                 if (failure != null) {
-                  unreported.compareAndSet(null, answers.explained(failure));
+                  unreported.compareAndSet(null, answers.explain(failure));
                 }
               });
     } catch (RedisException e) {
       room.release(bytes);
-      throw answers.explained(e);
+      throw answers.explain(e);
     }
     IOException earlier = unreported.getAndSet(null);
     if (earlier != null) {

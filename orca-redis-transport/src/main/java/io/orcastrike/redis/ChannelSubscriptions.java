@@ -27,7 +27,7 @@ final class ChannelSubscriptions extends RedisPubSubAdapter<String, byte[]> {
   private final ReentrantLock lock = new ReentrantLock();
 
   private @Nullable RedisConnection link;
-  private @Nullable IOException whyNone;
+  private @Nullable IOException disconnectCause;
   private boolean closed;
 
   @Override
@@ -57,7 +57,7 @@ final class ChannelSubscriptions extends RedisPubSubAdapter<String, byte[]> {
     lock.lock();
     try {
       link = null;
-      whyNone = reason;
+      disconnectCause = reason;
     } finally {
       lock.unlock();
     }
@@ -97,7 +97,7 @@ final class ChannelSubscriptions extends RedisPubSubAdapter<String, byte[]> {
       }
       if (now == null) {
         throw new IOException(
-            "not connected, so %s cannot be received".formatted(channel), whyNone);
+            "cannot subscribe to %s: not connected".formatted(channel), disconnectCause);
       }
       Set<Mailbox> readers =
           mailboxes.computeIfAbsent(channel, unused -> ConcurrentHashMap.newKeySet());

@@ -23,7 +23,7 @@ final class ConnectionMonitor implements AutoCloseable {
   private final Semaphore ended = new Semaphore(0);
   private final Thread thread;
   private volatile @Nullable RedisConnection link;
-  private volatile @Nullable IOException whyNone;
+  private volatile @Nullable IOException disconnectCause;
 
   ConnectionMonitor(
       RedisAddress address,
@@ -51,7 +51,7 @@ final class ConnectionMonitor implements AutoCloseable {
   RedisConnection link() throws IOException {
     RedisConnection now = link;
     if (now == null) {
-      throw new IOException("not connected to %s now".formatted(address), whyNone);
+      throw new IOException("not connected to %s".formatted(address), disconnectCause);
     }
     return now;
   }
@@ -71,7 +71,7 @@ final class ConnectionMonitor implements AutoCloseable {
         } else {
           Thread.sleep(jittered(pause));
           pause = longer(pause);
-          connectAgain();
+          reconnect();
         }
       }
     } catch (InterruptedException e) {
@@ -87,18 +87,18 @@ final class ConnectionMonitor implements AutoCloseable {
       }
     } catch (IOException e) {
       if (!Thread.currentThread().isInterrupted()) {
-        LOG.warn("lost {}, connecting again: {}", address, e.getMessage());
+        LOG.warn("lost connection to {}, reconnecting: {}", address, e.getMessage());
       }
       disconnect(e);
     }
   }
 
-  private void connectAgain() {
+  private void reconnect() {
     try {
       connect();
-      LOG.info("connected to {} again", address);
+      LOG.info("reconnected to {}", address);
     } catch (IOException e) {
-      whyNone = e;
+      disconnectCause = e;
       LOG.debug("not connected to {} yet", address, e);
     }
   }
@@ -118,7 +118,7 @@ final class ConnectionMonitor implements AutoCloseable {
 
   private void disconnect(IOException reason) {
     RedisConnection last = link;
-    whyNone = reason;
+    disconnectCause = reason;
     link = null;
     readers.leave(reason);
     if (last != null) {
@@ -142,7 +142,7 @@ final class ConnectionMonitor implements AutoCloseable {
   public void close() {
     thread.interrupt();
     link = null;
-    whyNone = new IOException("the transport is closed");
+    disconnectCause = new IOException("the transport is closed");
     try {
       thread.join(timing.connecting());
     } catch (InterruptedException e) {

@@ -110,7 +110,7 @@ public final class RedisAcl {
   private static String checked(String what, String name) {
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(
-          "%s must be 1 to 64 of letters, digits and ._-, was \"%s\"".formatted(what, name));
+          "%s must be 1 to 64 letters, digits or ._-, was \"%s\"".formatted(what, name));
     }
     return name;
   }
@@ -120,7 +120,7 @@ public final class RedisAcl {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
       return HexFormat.of().formatHex(digest.digest(password.getBytes(StandardCharsets.UTF_8)));
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("each JVM has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available", e);
     }
   }
 }

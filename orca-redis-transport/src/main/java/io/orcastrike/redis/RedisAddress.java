@@ -30,9 +30,9 @@ public final class RedisAddress {
           "(rediss?)(\\+srv|-sentinel|-cluster)?://(?:([^@]*)@)?"
               + "([^@/?#]+)/?(?:\\?dns=([^@/?#]+))?(?:#([^/?#]+))?");
   private static final String FORMS =
-      "redis://[user[:password]@]host[:port], redis+srv://name of a service, "
-          + "redis-sentinel://host:port,…#name of the master or redis-cluster://host:port,…;"
-          + " rediss for TLS";
+      "redis://[user[:password]@]host[:port], redis+srv://service-name,"
+          + " redis-sentinel://host:port,…#master-name or redis-cluster://host:port,…; rediss for"
+          + " TLS";
   private static final int DNS_PORT = 53;
 
   private final RedisTopology place;
@@ -122,7 +122,7 @@ public final class RedisAddress {
 
   private static IllegalArgumentException none(String uri) {
     return new IllegalArgumentException(
-        "the address of a Redis must be %s; was %s".formatted(FORMS, masked(uri)));
+        "Redis address must be %s; was %s".formatted(FORMS, masked(uri)));
   }
 
   private static String masked(String uri) {
@@ -130,7 +130,7 @@ public final class RedisAddress {
   }
 
   /** Returns a shell command that tests this address without Orca. */
-  public String howToAsk() {
+  public String diagnosticCommand() {
     return place instanceof RedisTopology.Service service
         ? "dig +short SRV " + service.name()
         : "redis-cli -u %s ping".formatted(this);

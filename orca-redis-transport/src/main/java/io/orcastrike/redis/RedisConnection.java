@@ -41,7 +41,7 @@ final class RedisConnection implements AutoCloseable {
   private final boolean masterOnly;
   private final RedisReplies answers;
   private final RedisTimeouts timing;
-  private final AtomicInteger largeUnderWay = new AtomicInteger();
+  private final AtomicInteger largeInFlight = new AtomicInteger();
 
   RedisConnection(
       StatefulRedisConnection<String, byte[]> publishing,
@@ -78,8 +78,8 @@ final class RedisConnection implements AutoCloseable {
     if (message.length < LARGE) {
       return sent;
     }
-    largeUnderWay.incrementAndGet();
-    return sent.whenComplete((receivers, failure) -> largeUnderWay.decrementAndGet());
+    largeInFlight.incrementAndGet();
+    return sent.whenComplete((receivers, failure) -> largeInFlight.decrementAndGet());
   }
 
   /** Subscribes to channels. One command for each, since only the first of several is confirmed. */
@@ -107,7 +107,7 @@ final class RedisConnection implements AutoCloseable {
   void check() throws IOException {
     CompletionStage<Map<String, Object>> hello = hello();
     CompletionStage<String> pong = receiving.async().ping();
-    boolean isBehind = largeUnderWay.get() > 0;
+    boolean isBehind = largeInFlight.get() > 0;
     Duration timeout = isBehind ? timing.answerBehindMessage() : timing.answer();
     Object role = answers.await(hello, timeout).get("role");
     answers.await(pong, timing.answerBehindMessage());
@@ -143,7 +143,7 @@ final class RedisConnection implements AutoCloseable {
         .join();
   }
 
-  static void closeSoon(StatefulConnection<?, ?> connection) {
+  static void closeAsync(StatefulConnection<?, ?> connection) {
     var unused = connection.closeAsync();
   }
 }

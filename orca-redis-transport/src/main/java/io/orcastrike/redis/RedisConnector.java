@@ -37,13 +37,13 @@ final class RedisConnector {
     for (HostAndPort host : hosts()) {
       try {
         return address.place() instanceof RedisTopology.Sentinels known
-            ? open(masterKnownTo(host, known.master()))
+            ? open(queryMaster(host, known.master()))
             : open(host);
       } catch (IOException e) {
         failures.add(e);
       } catch (RuntimeException e) {
         // From the password supplier or the client library; a retry may succeed.
-        failures.add(new RedisReplies("the Redis at " + host).explained(e));
+        failures.add(new RedisReplies("Redis at " + host).explain(e));
       }
     }
     IOException first = failures.removeFirst();
@@ -70,25 +70,25 @@ final class RedisConnector {
     return shuffled;
   }
 
-  private HostAndPort masterKnownTo(HostAndPort sentinel, String name) throws IOException {
-    RedisReplies answers = new RedisReplies("the sentinel at " + sentinel);
-    StatefulRedisConnection<String, String> asking =
-        made(client.lettuce().connectAsync(StringCodec.UTF8, client.sentinel(sentinel)), answers);
+  private HostAndPort queryMaster(HostAndPort sentinel, String name) throws IOException {
+    RedisReplies replies = new RedisReplies("the sentinel at " + sentinel);
+    StatefulRedisConnection<String, String> connection =
+        made(client.lettuce().connectAsync(StringCodec.UTF8, client.sentinel(sentinel)), replies);
     try {
-      List<String> master = answers.await(master(asking, name), timing.answer());
+      List<String> master = replies.await(master(connection, name), timing.answer());
       if (master.size() != 2) {
         throw new IOException(
-            "the sentinel at %s knows no master \"%s\"".formatted(sentinel, name));
+            "the sentinel at %s has no master named \"%s\"".formatted(sentinel, name));
       }
       return new HostAndPort(master.get(0), Integer.parseInt(master.get(1)));
     } finally {
-      RedisConnection.closeSoon(asking);
+      RedisConnection.closeAsync(connection);
     }
   }
 
   private CompletionStage<List<String>> master(
-      StatefulRedisConnection<String, String> asking, String name) {
-    return asking
+      StatefulRedisConnection<String, String> connection, String name) {
+    return connection
         .async()
         .dispatch(
             CommandType.SENTINEL,
@@ -97,17 +97,17 @@ final class RedisConnector {
   }
 
   private RedisConnection open(HostAndPort host) throws IOException {
-    RedisReplies answers = new RedisReplies("the Redis at " + host);
+    RedisReplies replies = new RedisReplies("Redis at " + host);
     StatefulRedisConnection<String, byte[]> publishing =
-        made(client.lettuce().connectAsync(RedisConnection.CODEC, client.uri(host)), answers);
+        made(client.lettuce().connectAsync(RedisConnection.CODEC, client.uri(host)), replies);
     StatefulRedisPubSubConnection<String, byte[]> receiving;
     try {
       receiving =
           made(
               client.lettuce().connectPubSubAsync(RedisConnection.CODEC, client.uri(host)),
-              answers);
+              replies);
     } catch (IOException e) {
-      RedisConnection.closeSoon(publishing);
+      RedisConnection.closeAsync(publishing);
       throw e;
     }
     RedisConnection link =
@@ -115,7 +115,7 @@ final class RedisConnector {
             publishing,
             receiving,
             !(address.place() instanceof RedisTopology.Cluster),
-            answers,
+            replies,
             timing);
     try {
       link.check();
@@ -128,11 +128,11 @@ final class RedisConnector {
 
   /** Waits for a connection; one that comes too late is closed. */
   private <C extends StatefulConnection<?, ?>> C made(
-      CompletionStage<C> coming, RedisReplies answers) throws IOException {
+      CompletionStage<C> pending, RedisReplies replies) throws IOException {
     try {
-      return answers.await(coming, timing.connecting());
+      return replies.await(pending, timing.connecting());
     } catch (IOException e) {
-      var unused = coming.thenAccept(RedisConnection::closeSoon);
+      var unused = pending.thenAccept(RedisConnection::closeAsync);
       throw e;
     }
   }

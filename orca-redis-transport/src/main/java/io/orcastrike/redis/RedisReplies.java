@@ -46,14 +46,14 @@ final class RedisReplies {
       Thread.currentThread().interrupt();
       throw interrupted(e);
     } catch (ExecutionException e) {
-      throw explained(e.getCause() == null ? e : e.getCause());
+      throw explain(e.getCause() == null ? e : e.getCause());
     } catch (TimeoutException e) {
-      throw explained(e);
+      throw explain(e);
     }
   }
 
   InterruptedIOException interrupted(InterruptedException cause) {
-    InterruptedIOException e = new InterruptedIOException("interrupted, waiting for " + place);
+    InterruptedIOException e = new InterruptedIOException("interrupted while waiting for " + place);
     e.initCause(cause);
     return e;
   }
@@ -61,12 +61,12 @@ final class RedisReplies {
   IOException replica() {
     return new IOException(
         place
-            + " is a replica, and what is published there does not reach the others;"
-            + " give the address of the master, or of its sentinels");
+            + " is a replica, so messages published there do not reach other servers; use the"
+            + " address of the master or its sentinels");
   }
 
   /** Returns an exception with a readable message. */
-  IOException explained(Throwable cause) {
+  IOException explain(Throwable cause) {
     if (cause instanceof IOException e && e.getCause() instanceof RedisException) {
       return e;
     }
@@ -88,28 +88,28 @@ final class RedisReplies {
     for (Throwable c : causes.reversed()) {
       String text = String.valueOf(c.getMessage());
       if (text.startsWith("WRONGPASS") || text.startsWith("ERR invalid password")) {
-        return place + " does not accept this user and password";
+        return place + " rejected the user name or password";
       } else if (text.startsWith("NOAUTH")) {
-        return place + " asks for a password, and none was given";
+        return place + " requires a password, but none was given";
       } else if (text.startsWith("ERR AUTH")) {
-        return place + " has no password, and one was given";
+        return place + " has no password configured, but one was given";
       } else if (text.startsWith("NOPERM")) {
-        return "%s does not allow this user what Orca needs (%s); 'orca acl' prints the rules"
+        return "%s denied this user a permission that Orca needs (%s); 'orca acl' prints the rules"
             .formatted(place, text);
       } else if (text.startsWith("NOPROTO") || text.startsWith("ERR unknown command")) {
-        return place + " is too old: Redis 6 or newer is needed (" + text + ")";
-      } else if (isEnded(text)) {
-        return place + " ended the connection; does it want TLS (rediss://)?";
+        return place + " is too old: Redis 6 or newer is required (" + text + ")";
+      } else if (isConnectionClosed(text)) {
+        return place + " closed the connection; does it require TLS (rediss://)?";
       } else if (c instanceof SSLException) {
-        return "no TLS with %s (%s); does it speak TLS, and is its certificate trusted?"
+        return "TLS handshake with %s failed (%s); check that it uses TLS and that its certificate is trusted"
             .formatted(place, text);
       } else if (c instanceof UnknownHostException) {
-        return place + " cannot be reached: there is no such host";
+        return place + " cannot be reached: unknown host";
       } else if (c instanceof ConnectException) {
         return "%s cannot be reached (%s); is it running? Omit --on to run in one process"
             .formatted(place, text);
-      } else if (isLate(c)) {
-        return "%s did not answer in time; is it a Redis, and is TLS (rediss://) right?"
+      } else if (isTimeout(c)) {
+        return "%s timed out; check the address and whether it uses TLS (rediss://)"
             .formatted(place);
       }
     }
@@ -120,13 +120,13 @@ final class RedisReplies {
    * Detects a closed connection. Lettuce reports a missing handshake handler if it closed very
    * early.
    */
-  private static boolean isEnded(String text) {
+  private static boolean isConnectionClosed(String text) {
     return text.contains("closed prematurely")
         || text.contains("Connection reset")
         || text.contains("RedisHandshakeHandler not registered");
   }
 
-  private static boolean isLate(Throwable cause) {
+  private static boolean isTimeout(Throwable cause) {
     return cause instanceof TimeoutException || cause instanceof RedisCommandTimeoutException;
   }
 }

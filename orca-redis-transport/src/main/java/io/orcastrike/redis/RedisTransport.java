@@ -41,7 +41,7 @@ public final class RedisTransport implements Transport {
   static RedisTransport connect(RedisAddress address, RedisTimeouts timing) throws IOException {
     Path trusted = address.trusted();
     if (trusted != null && !Files.isReadable(trusted)) {
-      throw new IOException("the certificates to trust cannot be read: " + trusted);
+      throw new IOException("cannot read trusted certificates: " + trusted);
     }
     RedisTransport transport = new RedisTransport(address, timing);
     try {

@@ -80,8 +80,7 @@ final class SrvLookup {
   private static List<HostAndPort> hosts(ServiceName name, @Nullable Attribute found, String asked)
       throws IOException, NamingException {
     if (found == null) {
-      throw new IOException(
-          "the DNS server %s knows %s, but no SRV record of it".formatted(asked, name));
+      throw new IOException("the DNS server %s has no SRV record for %s".formatted(asked, name));
     }
     List<SrvRecord> records =
         Collections.list(found.getAll()).stream()
@@ -90,7 +89,7 @@ final class SrvLookup {
             .toList();
     if (records.isEmpty()) {
       throw new IOException(
-          "there is no server for %s: the DNS server %s says so".formatted(name, asked));
+          "service %s is not available, according to the DNS server %s".formatted(name, asked));
     }
     return SrvRecord.inOrder(records, ThreadLocalRandom.current()).stream()
         .limit(MAX_HOSTS)
@@ -100,16 +99,15 @@ final class SrvLookup {
   private static String reason(ServiceName name, String asked, Exception e) {
     return switch (e) {
       case NameNotFoundException none ->
-          "there is no name %s, says the DNS server %s; 'dig SRV %1$s' must find it"
-              .formatted(name, asked);
+          "%s was not found by the DNS server %s; check with 'dig SRV %1$s'".formatted(name, asked);
       case CommunicationException silence ->
-          "the DNS server %s does not answer, asked for %s; is it the right one (?dns=host:port)?"
+          "the DNS server %s did not respond to the query for %s; select another with ?dns=host:port"
               .formatted(asked, name);
       case OperationNotSupportedException refusal ->
-          "the DNS server %s refuses to tell about %s; is it the right one (?dns=host:port)?"
+          "the DNS server %s refused the query for %s; select another with ?dns=host:port"
               .formatted(asked, name);
       default ->
-          "the DNS server %s, asked for %s, failed: %s".formatted(asked, name, e.getMessage());
+          "the DNS server %s failed to resolve %s: %s".formatted(asked, name, e.getMessage());
     };
   }
 }

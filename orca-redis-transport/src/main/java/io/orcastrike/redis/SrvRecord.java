@@ -26,7 +26,7 @@ record SrvRecord(int priority, int weight, HostAndPort host) {
     String[] parts = text.split(" ", -1);
     if (parts.length != 4) {
       throw new IllegalArgumentException(
-          "an SRV record must have four parts, was \"%s\"".formatted(text));
+          "SRV record must have four fields, was \"%s\"".formatted(text));
     }
     HostAndPort host =
         new HostAndPort(parts[3].replaceFirst("\\.$", ""), Integer.parseInt(parts[2]));

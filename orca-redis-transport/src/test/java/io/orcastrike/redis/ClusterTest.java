@@ -64,7 +64,7 @@ class ClusterTest {
   }
 
   @Test
-  void carriesMessagesFromEachServerToEach() throws Exception {
+  void deliversMessagesBetweenAllNodes() throws Exception {
     for (RedisServer from : servers) {
       for (RedisServer to : servers) {
         try (RedisTransport one = RedisTransport.connect(address(List.of(from)));
@@ -77,7 +77,7 @@ class ClusterTest {
   }
 
   @Test
-  void goesToAnotherServerWhenItsOwnDies() throws Exception {
+  void failsOverWhenNodeDies() throws Exception {
     try (RedisTransport one = RedisTransport.connect(address(servers), Messages.QUICK);
         RedisTransport two = RedisTransport.connect(address(servers), Messages.QUICK);
         Transport.Subscription inbox = two.subscribe(CHANNEL)) {

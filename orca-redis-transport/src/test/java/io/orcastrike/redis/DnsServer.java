@@ -66,7 +66,7 @@ final class DnsServer implements AutoCloseable {
     long by = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
     while (!answers()) {
       if (System.nanoTime() > by || !started.isAlive()) {
-        throw new IOException("dnsmasq does not answer: " + Files.readString(log));
+        throw new IOException("dnsmasq did not start: " + Files.readString(log));
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
     }
@@ -79,7 +79,7 @@ final class DnsServer implements AutoCloseable {
           .hosts(new ServiceName("_redis._tcp.nobody.orca"));
       return true;
     } catch (IOException e) {
-      return !String.valueOf(e.getMessage()).contains("does not answer");
+      return !String.valueOf(e.getMessage()).contains("did not respond");
     }
   }
 

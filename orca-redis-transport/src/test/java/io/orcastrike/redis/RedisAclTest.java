@@ -68,7 +68,7 @@ class RedisAclTest {
   }
 
   @Test
-  void aRunsMessagesPass() throws Exception {
+  void allowsRunMessages() throws Exception {
     try (RedisTransport leader = connect("leader");
         RedisTransport drone = connect("drone");
         Transport.Subscription toLeader =
@@ -88,7 +88,7 @@ class RedisAclTest {
   }
 
   @Test
-  void aLeaderSendsTheTestItself() throws Exception {
+  void allowsLeaderToSendTest() throws Exception {
     try (RedisTransport leader = connect("leader");
         RedisTransport drone = connect("drone");
         Transport.Subscription bundle = drone.subscribe(OURS.bundle("r1"))) {
@@ -98,7 +98,7 @@ class RedisAclTest {
   }
 
   @Test
-  void otherNamespacesAreOutOfReach() throws Exception {
+  void deniesOtherNamespaces() throws Exception {
     for (String user : List.of("leader", "drone")) {
       try (RedisTransport transport = connect(user)) {
         for (String channel :
@@ -111,14 +111,14 @@ class RedisAclTest {
                 "orca:*")) {
           assertNotAllowed(() -> transport.subscribe(channel));
           assertThat(Messages.failure(transport, channel))
-              .hasMessageContaining("does not allow this user what Orca needs");
+              .hasMessageContaining("denied this user a permission that Orca needs");
         }
       }
     }
   }
 
   @Test
-  void rolesAreApartFromRedis7On() throws Exception {
+  void separatesRolesSinceRedis7() throws Exception {
     try (RedisTransport leader = connect("leader");
         RedisTransport drone = connect("drone")) {
       if (!tellsRolesApart) {
@@ -132,10 +132,10 @@ class RedisAclTest {
               OURS.drone("r1", "p1"),
               OURS.bundle("r1"),
               "orca:{shop}:run:r1:other")) {
-        assertThat(Messages.failure(drone, channel)).hasMessageContaining("does not allow");
+        assertThat(Messages.failure(drone, channel)).hasMessageContaining("denied this user");
       }
       for (String channel : List.of(OURS.leader("r1"), "orca:{shop}:run:r1:other")) {
-        assertThat(Messages.failure(leader, channel)).hasMessageContaining("not allow");
+        assertThat(Messages.failure(leader, channel)).hasMessageContaining("denied this user");
       }
       assertNotAllowed(() -> drone.subscribe(OURS.leader("r1")));
       assertNotAllowed(() -> leader.subscribe(OURS.announce()));
@@ -154,12 +154,12 @@ class RedisAclTest {
   private static void assertNotAllowed(ThrowingCallable call) {
     assertThatThrownBy(call)
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("does not allow this user what Orca needs")
+        .hasMessageContaining("denied this user a permission that Orca needs")
         .hasMessageContaining("NOPERM");
   }
 
   @Test
-  void nothingElseOfRedisIsAllowed() throws Exception {
+  void deniesAllOtherCommands() throws Exception {
     List<String> commands =
         new ArrayList<>(
             List.of(
@@ -213,7 +213,7 @@ class RedisAclTest {
   }
 
   @Test
-  void theRuleIsALineOfAnAclFile() throws Exception {
+  void ruleIsValidInAclFile() throws Exception {
     Path file = server.folder().resolve("users.acl");
     String rule =
         tellsRolesApart
@@ -231,7 +231,7 @@ class RedisAclTest {
   }
 
   @Test
-  void namesThatWouldChangeARuleAreRefused() {
+  void rejectsNamesThatWouldAlterRule() {
     for (String name : List.of("", "a b", "a*", "a\n", "a}:*", "ä", ">x", "a".repeat(65))) {
       assertThatThrownBy(() -> RedisAcl.rule(Role.DRONE, name, "me", PASSWORD))
           .isInstanceOf(IllegalArgumentException.class)

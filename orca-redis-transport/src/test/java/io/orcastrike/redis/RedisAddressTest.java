@@ -32,12 +32,12 @@ class RedisAddressTest {
     "'redis-sentinel://a?dns=b#main', 'redis-sentinel://a:26379?dns=b:53#main'",
     "'rediss-cluster://me:secret@a:1', 'rediss-cluster://a:1'",
   })
-  void readsAndPrintsItWithoutThePassword(String uri, String printed) {
+  void parsesAndPrintsWithoutPassword(String uri, String printed) {
     assertThat(RedisAddress.of(uri)).hasToString(printed);
   }
 
   @Test
-  void knowsWhatAnswers() {
+  void parsesTopology() {
     assertThat(RedisAddress.of("redis://a").place())
         .isEqualTo(new RedisTopology.Standalone(new HostAndPort("a", 6379)));
     assertThat(RedisAddress.of("redis-cluster://a").place())
@@ -51,7 +51,7 @@ class RedisAddressTest {
   }
 
   @Test
-  void knowsWhomToAskForNames() {
+  void parsesDnsServer() {
     assertThat(RedisAddress.of("redis://a").dns()).isNull();
     assertThat(RedisAddress.of("redis://a?dns=b:1").as("me", () -> "secret").dns())
         .isEqualTo(new HostAndPort("b", 1));
@@ -65,7 +65,7 @@ class RedisAddressTest {
   }
 
   @Test
-  void knowsNobodyWhenNobodyIsNamed() {
+  void hasNoCredentialsByDefault() {
     assertThat(RedisAddress.of("redis://host").user()).isEmpty();
     assertThat(RedisAddress.of("redis://host").password()).isNull();
     assertThat(RedisAddress.of("redis://:secret@host").user()).isEmpty();
@@ -73,7 +73,7 @@ class RedisAddressTest {
   }
 
   @Test
-  void asksForThePasswordEachTime() {
+  void callsPasswordSupplierEachTime() {
     String[] password = {"old"};
     RedisAddress address =
         RedisAddress.of("redis://ignored:secret@host")
@@ -119,7 +119,7 @@ class RedisAddressTest {
         "redis-cluster://a,",
         "redis-cluster://a#main",
       })
-  void refusesWhatIsNone(String uri) {
+  void rejectsInvalidAddress(String uri) {
     assertThatThrownBy(() -> RedisAddress.of(uri))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("was " + uri)
@@ -136,7 +136,7 @@ class RedisAddressTest {
         "redis:me:s3cret@host",
         "redis://s3cret@",
       })
-  void neverTellsThePassword(String uri) {
+  void neverRevealsPassword(String uri) {
     assertThatThrownBy(() -> RedisAddress.of(uri))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("***@")

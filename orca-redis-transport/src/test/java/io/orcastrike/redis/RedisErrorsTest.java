@@ -30,34 +30,34 @@ class RedisErrorsTest {
   }
 
   @Test
-  void notThere() throws Exception {
+  void reportsConnectionRefused() throws Exception {
     int port = FreePort.find();
     assertThat(failure(RedisAddress.of("redis://127.0.0.1:" + port)))
-        .hasMessageContaining("the Redis at 127.0.0.1:" + port + " cannot be reached")
+        .hasMessageContaining("Redis at 127.0.0.1:" + port + " cannot be reached")
         .hasMessageContaining("is it running?")
         .hasMessageContaining("Omit --on to run in one process");
   }
 
   @Test
-  void noSuchHost() {
+  void reportsUnknownHost() {
     assertThat(failure(RedisAddress.of("redis://nowhere.invalid")))
-        .hasMessageContaining("the Redis at nowhere.invalid:6379 cannot be reached")
-        .hasMessageContaining("no such host");
+        .hasMessageContaining("Redis at nowhere.invalid:6379 cannot be reached")
+        .hasMessageContaining("unknown host");
   }
 
   @Test
-  void wrongPassword() {
+  void reportsWrongPassword() {
     try (RedisServer server = RedisServer.start("--requirepass", "right")) {
       RedisAddress wrong = RedisAddress.of("redis://:s3cret@" + server.hostAndPort());
       assertThat(failure(wrong))
-          .hasMessageContaining(server.hostAndPort() + " does not accept this user and password");
+          .hasMessageContaining(server.hostAndPort() + " rejected the user name or password");
       assertThat(failure(server.address()))
-          .hasMessageContaining(server.hostAndPort() + " asks for a password");
+          .hasMessageContaining(server.hostAndPort() + " requires a password");
     }
   }
 
   @Test
-  void thePasswordIsAskedForEachTime() throws Exception {
+  void callsPasswordSupplierOnEachConnect() throws Exception {
     try (RedisServer server = RedisServer.start("--requirepass", "s3cret")) {
       String[] password = {"s3cret-old"};
       RedisAddress address = server.address().as("", () -> password[0]);
@@ -68,41 +68,41 @@ class RedisErrorsTest {
   }
 
   @Test
-  void aPasswordWhereNoneIsNeededLetsIn() throws Exception {
+  void acceptsUnneededPassword() throws Exception {
     try (RedisServer server = RedisServer.start()) {
       RedisTransport.connect(RedisAddress.of("redis://:s3cret@" + server.hostAndPort())).close();
     }
   }
 
   @Test
-  void silence() throws Exception {
+  void reportsTimeout() throws Exception {
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       assertThat(failure(RedisAddress.of("redis://127.0.0.1:" + silent.getLocalPort())))
-          .hasMessageContaining("did not answer in time");
+          .hasMessageContaining("timed out");
     }
   }
 
   @Test
-  void endedBeforeTheHandshake() {
-    RedisReplies answers = new RedisReplies("the Redis at there");
+  void reportsCloseBeforeHandshake() {
+    RedisReplies answers = new RedisReplies("Redis at there");
     for (String text :
         new String[] {
           "Connection closed prematurely",
           "Connection reset by peer",
           "RedisHandshakeHandler not registered"
         }) {
-      assertThat(answers.explained(new IllegalStateException(text)))
-          .hasMessage("the Redis at there ended the connection; does it want TLS (rediss://)?");
+      assertThat(answers.explain(new IllegalStateException(text)))
+          .hasMessage("Redis at there closed the connection; does it require TLS (rediss://)?");
     }
   }
 
   @Test
-  void endedAtOnce() throws Exception {
+  void reportsImmediateClose() throws Exception {
     try (ServerSocket rude = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       Thread ends = Thread.startVirtualThread(() -> endAll(rude));
       for (int i = 0; i < 20; i++) {
         assertThat(failure(RedisAddress.of("redis://127.0.0.1:" + rude.getLocalPort())))
-            .hasMessageContaining("ended the connection; does it want TLS (rediss://)?");
+            .hasMessageContaining("closed the connection; does it require TLS (rediss://)?");
       }
       rude.close();
       ends.join();
@@ -121,7 +121,7 @@ class RedisErrorsTest {
   }
 
   @Test
-  void tlsToOneThatSpeaksNone() {
+  void reportsTlsToPlainServer() {
     try (RedisServer server = RedisServer.start()) {
       assertThat(failure(RedisAddress.of("rediss://" + server.hostAndPort())))
           .hasMessageContaining("TLS");
@@ -129,13 +129,13 @@ class RedisErrorsTest {
   }
 
   @Test
-  void noFileOfCertificates() {
+  void reportsMissingCertificateFile() {
     assertThat(failure(RedisAddress.of("rediss://127.0.0.1").trusting(Path.of("no-such-file.pem"))))
         .hasMessageContaining("no-such-file.pem");
   }
 
   @Test
-  void aReplica() {
+  void rejectsReplica() {
     try (RedisServer master = RedisServer.start();
         RedisServer replica = RedisServer.start("--replicaof", "127.0.0.1", "" + master.port())) {
       assertThat(failure(replica.address()))
@@ -144,7 +144,7 @@ class RedisErrorsTest {
   }
 
   @Test
-  void sentinelsThatAreNotThere() throws Exception {
+  void reportsUnreachableSentinels() throws Exception {
     int port = FreePort.find();
     assertThat(failure(RedisAddress.of("redis-sentinel://127.0.0.1:" + port + "#main")))
         .hasMessageContaining("the sentinel at 127.0.0.1:" + port);

@@ -53,7 +53,7 @@ class RedisFaultsTest {
   }
 
   @Test
-  void goesOnAfterRedisWasRestartedEmpty() throws Exception {
+  void recoversAfterRedisRestart() throws Exception {
     server.kill();
     assertThat(Messages.failure(straight, CHANNEL)).isInstanceOf(IOException.class);
     server.restart();
@@ -62,7 +62,7 @@ class RedisFaultsTest {
   }
 
   @Test
-  void refusesToPublishAndToAddAtOnceWhileRedisIsAway() throws Exception {
+  void failsFastWhileRedisIsDown() throws Exception {
     server.kill();
     Messages.await(() -> !isConnected(straight));
 
@@ -84,7 +84,7 @@ class RedisFaultsTest {
   }
 
   @Test
-  void receivesAChannelAddedBeforeAndNotOneRemovedBeforeTheRestart() throws Exception {
+  void restoresCurrentSubscriptionsAfterRestart() throws Exception {
     String added = CHANNEL + ":added";
     atStraight.add(added);
     atStraight.remove(CHANNEL);
@@ -98,14 +98,14 @@ class RedisFaultsTest {
   }
 
   @Test
-  void goesOnAfterItsConnectionsWereReset() throws Exception {
+  void recoversAfterConnectionReset() throws Exception {
     proxy.reset();
 
     assertFlowsBothWays();
   }
 
   @Test
-  void noticesThatBothWaysAreSilentlyCut() throws Exception {
+  void detectsSilentLossInBothDirections() throws Exception {
     int before = proxy.accepted();
     proxy.blackHole(Way.values());
 
@@ -115,7 +115,7 @@ class RedisFaultsTest {
 
   @ParameterizedTest
   @EnumSource
-  void noticesThatOneWayIsSilentlyCut(Way way) throws Exception {
+  void detectsSilentLossInOneDirection(Way way) throws Exception {
     int before = proxy.accepted();
     proxy.blackHole(way);
 
@@ -125,7 +125,7 @@ class RedisFaultsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void noticesThatOneConnectionIsSilentlyCut(int connection) throws Exception {
+  void detectsSilentLossOfOneConnection(int connection) throws Exception {
     int before = proxy.accepted();
     proxy.blackHole(connection, Way.values());
 
@@ -134,7 +134,7 @@ class RedisFaultsTest {
   }
 
   @Test
-  void triesAgainWhenThePasswordCannotBeHadForATime() throws Exception {
+  void retriesWhilePasswordIsUnavailable() throws Exception {
     int[] asked = new int[1];
     RedisAddress address =
         RedisAddress.of("redis://127.0.0.1:" + proxy.port())
@@ -156,7 +156,7 @@ class RedisFaultsTest {
   }
 
   @Test
-  void triesUntilConnectionsAreTakenAgain() throws Exception {
+  void retriesUntilConnectionsAreAccepted() throws Exception {
     int before = proxy.accepted();
     proxy.refuse(true);
     proxy.reset();
@@ -167,7 +167,7 @@ class RedisFaultsTest {
   }
 
   @Test
-  void goesOnAfterRedisStoodStill() throws Exception {
+  void recoversAfterRedisFreeze() throws Exception {
     server.pause();
     assertThat(Messages.failure(disturbed, CHANNEL)).isNotNull();
     server.resume();
@@ -176,7 +176,7 @@ class RedisFaultsTest {
   }
 
   @Test
-  void publishingIntoSilenceIsBoundedInTimeAndSpace() throws Exception {
+  void boundsTimeAndMemoryWhenPublishIsUnacknowledged() throws Exception {
     server.pause();
     byte[] large = new byte[Transport.MAX_BYTES];
     assertThatThrownBy(
@@ -192,7 +192,7 @@ class RedisFaultsTest {
   }
 
   @Test
-  void aSlowNetworkIsNoReasonToConnectAgain() throws Exception {
+  void doesNotReconnectOnSlowNetwork() throws Exception {
     proxy.latency(Duration.ofMillis(60));
     int before = proxy.accepted();
     for (int i = 0; i < 5; i++) {
@@ -203,7 +203,7 @@ class RedisFaultsTest {
   }
 
   @Test
-  void aLargeMessageOnASlowLineIsNoReasonToConnectAgain() throws Exception {
+  void doesNotReconnectDuringLargeSlowMessage() throws Exception {
     proxy.latency(Duration.ofMillis(40)); // for each 64 KB, so longer than an answer may take
     int before = proxy.accepted();
     byte[] large = new byte[2_000_000];
@@ -214,7 +214,7 @@ class RedisFaultsTest {
   }
 
   @Test
-  void closesInBoundedTimeWhileRedisStandsStill() {
+  void closesInBoundedTimeWhileRedisIsFrozen() {
     server.pause();
     straight.close();
 

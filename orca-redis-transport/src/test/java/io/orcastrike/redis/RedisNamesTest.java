@@ -42,7 +42,7 @@ class RedisNamesTest {
   }
 
   @Test
-  void comesBackWhereTheRecordSaysThen() throws Exception {
+  void reconnectsToUpdatedSrvTarget() throws Exception {
     try (DnsServer dns = new DnsServer(HOST, srv(first, 0));
         RedisTransport transport =
             RedisTransport.connect(dns.address("redis+srv://02.orca"), Messages.QUICK);
@@ -59,7 +59,7 @@ class RedisNamesTest {
   }
 
   @Test
-  void triesTheNextServerWhenOneIsNotThere() throws Exception {
+  void triesNextServerWhenOneIsDown() throws Exception {
     try (DnsServer dns = new DnsServer(HOST, srv(first, 0), srv(second, 10))) {
       RedisAddress address = dns.address("redis+srv://_redis._tcp.02.orca");
       first.kill();
@@ -74,7 +74,7 @@ class RedisNamesTest {
   }
 
   @Test
-  void passesOverAReplica() throws Exception {
+  void skipsReplica() throws Exception {
     try (RedisServer replica = RedisServer.start("--replicaof", "127.0.0.1", "" + first.port());
         DnsServer dns = new DnsServer(HOST, srv(replica, 0), srv(first, 10));
         RedisTransport transport =
@@ -84,7 +84,7 @@ class RedisNamesTest {
   }
 
   @Test
-  void looksUpAPlainNameAnewAsWell() throws Exception {
+  void resolvesHostNameAgainOnReconnect() throws Exception {
     RedisProgram program = RedisBinary.installed().or(RedisBinary::carried).orElseThrow();
     try (RedisServer both = RedisServer.start(program, "--bind", "127.0.0.1", "127.0.0.2");
         DnsServer dns = new DnsServer("host-record=redis.02.orca,127.0.0.2");
@@ -106,14 +106,14 @@ class RedisNamesTest {
   }
 
   @Test
-  void saysWhatTheServerDoesNotKnow() throws Exception {
+  void reportsDnsLookupFailures() throws Exception {
     try (DnsServer dns =
         new DnsServer("txt-record=_redis._tcp.text.orca,none", "srv-host=_redis._tcp.off.orca")) {
-      assertThat(failure(dns, "none.orca")).contains("there is no name _redis._tcp.none.orca");
-      assertThat(failure(dns, "text.orca"))
-          .contains("knows _redis._tcp.text.orca, but no SRV record of it");
-      assertThat(failure(dns, "off.orca")).contains("there is no server for _redis._tcp.off.orca");
-      assertThat(failure(dns, "example.com")).contains("refuses to tell about");
+      assertThat(failure(dns, "none.orca")).contains("_redis._tcp.none.orca was not found");
+      assertThat(failure(dns, "text.orca")).contains("has no SRV record for _redis._tcp.text.orca");
+      assertThat(failure(dns, "off.orca"))
+          .contains("service _redis._tcp.off.orca is not available");
+      assertThat(failure(dns, "example.com")).contains("refused the query for");
     }
   }
 

@@ -28,7 +28,7 @@ class RedisProbeTest {
   }
 
   @Test
-  void whoMayAskIsTold() throws Exception {
+  void returnsServerInfoToPrivilegedUser() throws Exception {
     try (RedisProbe probe = RedisProbe.connect(server.address())) {
       assertThat(probe.version()).matches("\\d+\\.\\d+\\.\\d+");
       assertThat(probe.roundTrips(5)).hasSize(5).allMatch(Duration::isPositive);
@@ -44,7 +44,7 @@ class RedisProbeTest {
   }
 
   @Test
-  void anOrcaUserMayDoWhatItsRoleNeedsAndAskNothingMore() throws Exception {
+  void restrictsOrcaUserToItsRole() throws Exception {
     try (Console console = new Console(server)) {
       boolean isOld = console.say("INFO server").contains("redis_version:6.");
       for (Role role : Role.values()) {
@@ -77,12 +77,12 @@ class RedisProbeTest {
   }
 
   @Test
-  void oneThatIsNotThereOrSaysNothingIsNamedSoon() throws Exception {
+  void reportsUnreachableOrSilentServerQuickly() throws Exception {
     try (ServerSocket mute = new ServerSocket(0)) {
       RedisAddress address = RedisAddress.of("redis://127.0.0.1:" + mute.getLocalPort());
       assertThatThrownBy(() -> RedisProbe.connect(address))
           .isInstanceOf(IOException.class)
-          .hasMessageContaining("did not answer in time");
+          .hasMessageContaining("timed out");
     }
   }
 }

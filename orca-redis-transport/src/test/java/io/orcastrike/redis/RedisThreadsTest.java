@@ -15,7 +15,7 @@ class RedisThreadsTest {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   @Test
-  void keepNoJvmAliveAndAreGoneWhenItIsClosed() throws Exception {
+  void usesDaemonThreadsAndStopsThemOnClose() throws Exception {
     try (RedisServer server = RedisServer.start()) {
       Set<Thread> before = Thread.getAllStackTraces().keySet();
       Set<Thread> ours;

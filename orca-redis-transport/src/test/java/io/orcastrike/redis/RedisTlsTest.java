@@ -80,7 +80,7 @@ class RedisTlsTest {
   }
 
   @Test
-  void carriesMessagesUnderATrustedCertificate() throws Exception {
+  void deliversMessagesWithTrustedCertificate() throws Exception {
     try (RedisServer server = startAs("server")) {
       RedisAddress address =
           RedisAddress.of("rediss://" + server.hostAndPort())
@@ -93,7 +93,7 @@ class RedisTlsTest {
   }
 
   @Test
-  void saysThatTlsIsWanted() {
+  void reportsThatTlsIsRequired() {
     try (RedisServer server = startAs("server")) {
       assertThatThrownBy(() -> RedisTransport.connect(server.address(), Messages.QUICK))
           .isInstanceOf(IOException.class)
@@ -102,14 +102,14 @@ class RedisTlsTest {
   }
 
   @Test
-  void refusesACertificateThatIsNotTrusted() {
+  void rejectsUntrustedCertificate() {
     try (RedisServer server = startAs("server")) {
       assertRefused(RedisAddress.of("rediss://" + server.hostAndPort()));
     }
   }
 
   @Test
-  void refusesTheCertificateOfAnotherHost() {
+  void rejectsHostnameMismatch() {
     try (RedisServer server = startAs("elsewhere")) {
       assertRefused(
           RedisAddress.of("rediss://" + server.hostAndPort())
@@ -120,7 +120,7 @@ class RedisTlsTest {
   private static void assertRefused(RedisAddress address) {
     assertThatThrownBy(() -> RedisTransport.connect(address, Messages.QUICK))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("no TLS with")
-        .hasMessageContaining("is its certificate trusted?");
+        .hasMessageContaining("TLS handshake with")
+        .hasMessageContaining("its certificate is trusted");
   }
 }

@@ -42,7 +42,7 @@ class RedisTransportTest {
   }
 
   @Test
-  void namespacesAreApart() throws Exception {
+  void isolatesNamespaces() throws Exception {
     Channels ours = new Channels("a");
     Channels theirs = new Channels("b");
     try (RedisTransport transport = RedisTransport.connect(server.address());
@@ -59,7 +59,7 @@ class RedisTransportTest {
   }
 
   @Test
-  void tenThousandMessagesOfSeveralTransportsArrive() throws Exception {
+  void deliversTenThousandMessagesFromSeveralTransports() throws Exception {
     int publishers = 5;
     int each = 2_000;
     assertThat(publishers * each).isLessThan(Mailbox.MAX_WAITING);
@@ -93,7 +93,7 @@ class RedisTransportTest {
   }
 
   @Test
-  void holdsTwoConnectionsHoweverMuchItDoes() throws Exception {
+  void usesOnlyTwoConnections() throws Exception {
     try (FaultProxy proxy = new FaultProxy(server.port());
         RedisTransport transport =
             RedisTransport.connect(RedisAddress.of("redis://127.0.0.1:" + proxy.port()))) {
@@ -108,7 +108,7 @@ class RedisTransportTest {
   }
 
   @Test
-  void tellsRedisWhenNobodyReadsAChannelAnyMore() throws Exception {
+  void unsubscribesWhenLastReaderLeaves() throws Exception {
     try (RedisTransport transport = RedisTransport.connect(server.address());
         Console console = new Console(server)) {
       Transport.Subscription one = transport.subscribe(Messages.CHANNEL, Messages.CHANNEL + "2");
@@ -131,7 +131,7 @@ class RedisTransportTest {
   }
 
   @Test
-  void itsThreadsAreDaemonsNamedAfterItAndLeaveWithIt() throws Exception {
+  void usesNamedDaemonThreadsThatStopOnClose() throws Exception {
     Set<Thread> before = ours();
     RedisTransport transport = RedisTransport.connect(server.address());
     try (Transport.Subscription inbox = transport.subscribe(Messages.CHANNEL)) {
@@ -167,7 +167,7 @@ class RedisTransportTest {
   }
 
   @Test
-  void aClosedSubscriptionTakesNoMoreChannels() throws Exception {
+  void closedSubscriptionRejectsNewChannels() throws Exception {
     try (RedisTransport transport = RedisTransport.connect(server.address())) {
       Transport.Subscription inbox = transport.subscribe(Messages.CHANNEL);
       inbox.close();
@@ -178,7 +178,7 @@ class RedisTransportTest {
   }
 
   @Test
-  void closingTwiceIsClosingOnce() throws Exception {
+  void closeIsIdempotent() throws Exception {
     RedisTransport transport = RedisTransport.connect(server.address());
     transport.close();
     transport.close();

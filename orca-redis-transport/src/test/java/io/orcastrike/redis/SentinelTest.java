@@ -75,7 +75,7 @@ class SentinelTest {
   }
 
   @Test
-  void goesOnAtTheNewMasterAfterTheOldOneDied() throws Exception {
+  void failsOverToNewMaster() throws Exception {
     try (RedisTransport one = RedisTransport.connect(address("main"), Messages.QUICK);
         RedisTransport two = RedisTransport.connect(address("main"), Messages.QUICK);
         Transport.Subscription inbox = two.subscribe(CHANNEL)) {
@@ -92,7 +92,7 @@ class SentinelTest {
 
   /** Nobody cuts the connections here, as sentinels do: the role alone tells. */
   @Test
-  void noticesByItselfThatItsServerIsAReplicaNow() throws Exception {
+  void detectsDemotionToReplica() throws Exception {
     try (RedisServer alone = RedisServer.start();
         RedisTransport transport = RedisTransport.connect(alone.address(), Messages.QUICK);
         Console console = new Console(alone)) {
@@ -111,9 +111,9 @@ class SentinelTest {
   }
 
   @Test
-  void saysThatTheMasterIsUnknown() {
+  void reportsUnknownMaster() {
     assertThatThrownBy(() -> RedisTransport.connect(address("other"), Messages.QUICK))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("knows no master \"other\"");
+        .hasMessageContaining("has no master named \"other\"");
   }
 }

@@ -31,7 +31,7 @@ class SrvRecordTest {
   }
 
   @Test
-  void readsWhatTheJdkReturns() {
+  void parsesJdkRecordFormat() {
     assertThat(SrvRecord.of("10 5 6379 r1.02.orca."))
         .isEqualTo(new SrvRecord(10, 5, new HostAndPort("r1.02.orca", 6379)));
     assertThat(SrvRecord.of("0 0 0 .").isRefusal()).isTrue();
@@ -55,7 +55,7 @@ class SrvRecordTest {
 
   /** The chance to be drawn from 0 … 100, of which one number is that of the first in the row. */
   @Test
-  void drawsByWeight() {
+  void selectsByWeight() {
     Map<String, Double> firsts =
         firsts(server("a", 0, 10), server("b", 0, 30), server("c", 0, 60), server("z", 1, 99));
     assertThat(firsts).containsOnlyKeys("a", "b", "c");
@@ -65,7 +65,7 @@ class SrvRecordTest {
   }
 
   @Test
-  void drawsTheSecondByWeightToo() {
+  void selectsSecondByWeight() {
     Random random = new Random(2782);
     int second = 0;
     int draws = 0;
@@ -82,13 +82,13 @@ class SrvRecordTest {
   }
 
   @Test
-  void leavesASmallChanceToWeightZero() {
+  void givesZeroWeightSmallChance() {
     Map<String, Double> firsts = firsts(server("heavy", 0, 19), server("none", 0, 0));
     assertThat(firsts.get("none")).isCloseTo(1 / 20.0, within(0.01));
   }
 
   @Test
-  void drawsEvenlyWhereNobodyHasAWeight() {
+  void selectsUniformlyWhenAllWeightsAreZero() {
     Map<String, Double> firsts = firsts(server("a", 0, 0), server("b", 0, 0), server("c", 0, 0));
     assertThat(firsts.values()).allSatisfy(s -> assertThat(s).isCloseTo(1 / 3.0, within(0.015)));
   }

@@ -34,7 +34,7 @@ public abstract class BasicLoaderContract {
   protected abstract String test() throws Exception;
 
   @Test
-  void findsTheSameTestAgainByItsAddress() throws Exception {
+  void findsSameTestByItsAddress() throws Exception {
     TestBundle found = loader().find(test());
     TestBundle again = loader().find(found.address());
     assertThat(again.address()).isEqualTo(found.address());
@@ -46,7 +46,7 @@ public abstract class BasicLoaderContract {
   }
 
   @Test
-  void eachOpeningHasAnObjectOfItsOwn() throws Exception {
+  void createsNewInstanceOnEachOpen() throws Exception {
     TestBundle found = loader().find(test());
     try (LoadedBundle one = found.open();
         LoadedBundle other = found.open()) {
@@ -55,7 +55,7 @@ public abstract class BasicLoaderContract {
   }
 
   @Test
-  void theClassLoaderKnowsTheTest() throws Exception {
+  void classLoaderLoadsTestClass() throws Exception {
     try (LoadedBundle loaded = loader().load(test())) {
       Class<?> type = loaded.test().getClass();
       assertThat(type.getClassLoader()).isSameAs(loaded.classLoader());
@@ -63,7 +63,7 @@ public abstract class BasicLoaderContract {
   }
 
   @Test
-  void manyThreadsFindAndOpenAtOnce() throws Exception {
+  void supportsConcurrentFindAndOpen() throws Exception {
     TestLoader shared = loader();
     String test = test();
     Callable<List<LockedFile>> find =

@@ -73,7 +73,7 @@ public final class FakeDrone implements DroneContext {
   public void requirePermitted(Target target) {
     if (permitted != null && !permitted.contains(target)) {
       throw new NotPermittedException(
-          "load must go to %s, was to go to %s".formatted(permitted, target));
+          "target must be one of %s, was %s".formatted(permitted, target));
     }
   }
 

@@ -38,7 +38,7 @@ public final class FaultyTransport implements Transport {
   }
 
   /** Lets messages through again. Those dropped meanwhile stay lost. */
-  public void letIn() {
+  public void reconnect() {
     cut = false;
   }
 
@@ -49,7 +49,7 @@ public final class FaultyTransport implements Transport {
    */
   public void lose(double share) {
     if (!(share >= 0 && share <= 1)) {
-      throw new IllegalArgumentException("a share of losses must be 0 to 1, was " + share);
+      throw new IllegalArgumentException("loss rate must be 0 to 1, was " + share);
     }
     lost = share;
   }
@@ -57,7 +57,7 @@ public final class FaultyTransport implements Transport {
   /** Delays incoming messages from now on, keeping their order. Zero means no delay. */
   public void delay(Duration by) {
     if (by.isNegative()) {
-      throw new IllegalArgumentException("a delay must be >= 0, was " + by);
+      throw new IllegalArgumentException("delay must be >= 0, was " + by);
     }
     delay = by;
   }

@@ -40,7 +40,7 @@ public final class FreePort {
     throw new IllegalStateException(
         String.format(
             Locale.ROOT,
-            "none of %,d ports from %s to %s is free",
+            "no free port after %,d attempts in the range %s to %s",
             ATTEMPTS,
             FIRST,
             FIRST + COUNT - 1));

@@ -33,17 +33,17 @@ public abstract class IntervalSinkContract extends ResultSinkContract {
       throws Exception;
 
   @Test
-  void saysBeforeTheRunThatResultsWillArrive() throws Exception {
+  void checkPassesForWorkingSink() throws Exception {
     try (IntervalSink sink = sink()) {
       sink.check();
     }
   }
 
   @Test
-  void saysBeforeTheRunWhyResultsCannotArrive() throws Exception {
+  void checkThrowsWithReasonForBrokenSink() throws Exception {
     try (IntervalSink sink = brokenSink()) {
       assertThatThrownBy(sink::check)
-          .as("check() of a sink that can deliver nothing must throw, and say why")
+          .as("check() must throw with a reason if the sink cannot deliver")
           .isInstanceOf(Exception.class)
           .message()
           .isNotBlank();
@@ -60,7 +60,7 @@ public abstract class IntervalSinkContract extends ResultSinkContract {
 
   /** As when a run's folder is delivered again by another program. */
   @Test
-  void deliversOnceWhatComesAgain() throws Exception {
+  void ignoresDuplicateIntervals() throws Exception {
     RunReport report = SampleReports.passed();
     List<RecordedInterval> twice = new ArrayList<>(intervals(report));
     twice.addAll(intervals(report));
@@ -77,29 +77,29 @@ public abstract class IntervalSinkContract extends ResultSinkContract {
       }
       sink.ended(report);
       assertThat(sink.delivery().complete())
-          .as("delivery() is complete once all has arrived: %s", sink.delivery().text())
+          .as("delivery() is complete once everything is delivered: %s", sink.delivery().text())
           .isTrue();
     }
   }
 
   @Test
-  void tellsOtherThreadsAtAnyTimeWhatHasArrived() throws Exception {
+  void reportsDeliveryToOtherThreadsAtAnyTime() throws Exception {
     RunReport report = SampleReports.passed();
     try (IntervalSink sink = sink()) {
-      assertTellsAnother(sink);
+      assertDeliveryReadableFromOtherThread(sink);
       sink.started(report.info());
       sink.recorded(intervals(report).get(0));
-      assertTellsAnother(sink);
+      assertDeliveryReadableFromOtherThread(sink);
       sink.ended(report);
-      assertTellsAnother(sink);
+      assertDeliveryReadableFromOtherThread(sink);
     }
   }
 
-  private static void assertTellsAnother(IntervalSink sink) throws Exception {
+  private static void assertDeliveryReadableFromOtherThread(IntervalSink sink) throws Exception {
     FutureTask<String> asked = new FutureTask<>(() -> sink.delivery().sink());
     Thread.ofVirtual().start(asked);
     assertThat(asked.get(20, TimeUnit.SECONDS))
-        .as("delivery() is that of the sink")
+        .as("delivery() names the sink")
         .isEqualTo(sink.name());
   }
 

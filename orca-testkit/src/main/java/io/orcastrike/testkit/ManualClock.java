@@ -118,7 +118,7 @@ public final class ManualClock implements Clock {
       while (waiting().count() < min) {
         if (left <= 0) {
           throw new AssertionError(
-              "%s threads must sleep by the clock, only %s did after %s s"
+              "expected %s threads to sleep on the clock, but only %s did after %s s"
                   .formatted(min, waiting().count(), MAX_WAITING.toSeconds()));
         }
         left = changed.awaitNanos(left);

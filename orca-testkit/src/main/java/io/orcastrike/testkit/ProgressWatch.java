@@ -37,9 +37,9 @@ public final class ProgressWatch implements ResultSink {
       while (latest == null || !rule.test(latest)) {
         if (ended || nanos <= 0) {
           throw new AssertionError(
-              "a run must come to what is awaited within %s s, %s, its last progress was %s"
+              "condition not met within %s s (%s); last progress: %s"
                   .formatted(
-                      MAX_WAITING_SECONDS, ended ? "it ended before" : "it did not", latest));
+                      MAX_WAITING_SECONDS, ended ? "the run ended first" : "timed out", latest));
         }
         nanos = changed.awaitNanos(nanos);
       }

@@ -34,7 +34,7 @@ final class ReportDescription {
     List<String> times = ReportTimes.of(report);
     times.stream().limit(MAX_TIMES).forEach(t -> line(text, "times", t));
     if (times.size() > MAX_TIMES) {
-      line(text, "times", "and of %s more".formatted(times.size() - MAX_TIMES));
+      line(text, "times", "and %s more".formatted(times.size() - MAX_TIMES));
     }
     report.errors().stream().limit(MAX_ERRORS).forEach(e -> line(text, "error", error(e)));
     if (report.errors().size() > MAX_ERRORS) {

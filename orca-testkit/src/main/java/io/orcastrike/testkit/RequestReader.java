@@ -43,8 +43,7 @@ final class RequestReader {
 
   private void grow() throws IOException {
     if (length >= MAX_BYTES) {
-      throw new IOException(
-          String.format(Locale.ROOT, "a request must have at most %,d bytes", MAX_BYTES));
+      throw new IOException(String.format(Locale.ROOT, "request exceeds %,d bytes", MAX_BYTES));
     }
     bytes = Arrays.copyOf(bytes, 2 * bytes.length);
   }
@@ -75,6 +74,6 @@ final class RequestReader {
         return i;
       }
     }
-    throw new IOException("a request must begin with a method and a path");
+    throw new IOException("invalid request line: expected a method and a path");
   }
 }

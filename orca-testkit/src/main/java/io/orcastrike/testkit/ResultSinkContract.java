@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  *   }
  *
  *   @Override
- *   protected void assertTells(RunReport report) throws IOException {
+ *   protected void assertReported(RunReport report) throws IOException {
  *     assertThat(folder.resolve("run/result.txt")).content().contains(report.info().runId());
  *   }
  * }
@@ -46,7 +46,7 @@ public abstract class ResultSinkContract {
   protected abstract ResultSink brokenSink() throws Exception;
 
   /** Verifies that the sink's output is well-formed and matches this report. */
-  protected abstract void assertTells(RunReport report) throws Exception;
+  protected abstract void assertReported(RunReport report) throws Exception;
 
   @Test
   void hasAName() throws Exception {
@@ -56,53 +56,53 @@ public abstract class ResultSinkContract {
   }
 
   @Test
-  void takesARunThatPassed() throws Exception {
+  void acceptsPassedRun() throws Exception {
     take(SampleReports.passed());
   }
 
   @Test
-  void takesARunThatFailed() throws Exception {
+  void acceptsFailedRun() throws Exception {
     take(SampleReports.failed());
   }
 
   @Test
-  void takesARunWithHostileNames() throws Exception {
+  void acceptsRunWithHostileNames() throws Exception {
     take(SampleReports.hostile());
   }
 
   @Test
-  void takesABigRun() throws Exception {
+  void acceptsLargeRun() throws Exception {
     take(SampleReports.big());
   }
 
   @Test
-  void takesARunTooShortForProgress() throws Exception {
+  void acceptsRunWithoutProgress() throws Exception {
     RunReport report = SampleReports.passed();
     try (ResultSink sink = sink()) {
       sink.started(report.info());
       sink.ended(report);
     }
-    assertTells(report);
+    assertReported(report);
   }
 
   @Test
-  void takesARunThatNeverBegan() throws Exception {
+  void acceptsRunThatNeverStarted() throws Exception {
     RunReport report = SampleReports.neverBegan();
     try (ResultSink sink = sink()) {
       sink.ended(report);
     }
-    assertTells(report);
+    assertReported(report);
   }
 
   @Test
-  void takesProgressBeforeAnythingWasMeasured() throws Exception {
+  void acceptsProgressWithoutMeasurements() throws Exception {
     RunReport report = SampleReports.passed();
     try (ResultSink sink = sink()) {
       sink.started(report.info());
       sink.progressed(SampleReports.progress(SampleReports.neverBegan(), 0));
       sink.ended(report);
     }
-    assertTells(report);
+    assertReported(report);
   }
 
   @Test
@@ -111,7 +111,7 @@ public abstract class ResultSinkContract {
   }
 
   @Test
-  void canBeClosedWithoutAnEnd() throws Exception {
+  void canBeClosedBeforeRunEnds() throws Exception {
     try (ResultSink sink = sink()) {
       sink.started(SampleReports.passed().info());
       sink.progressed(SampleReports.progress(SampleReports.passed(), 1));
@@ -119,7 +119,7 @@ public abstract class ResultSinkContract {
   }
 
   @Test
-  void saysWhyItFailsAndCanStillBeClosed() throws Exception {
+  void reportsFailureAndCanStillBeClosed() throws Exception {
     RunReport report = SampleReports.passed();
     try (ResultSink sink = brokenSink()) {
       assertThatThrownBy(
@@ -134,7 +134,7 @@ public abstract class ResultSinkContract {
   }
 
   @Test
-  void twoAtOnceDoNotMeet() throws Exception {
+  void isolatesConcurrentSinks() throws Exception {
     RunReport report = SampleReports.failed();
     try (ResultSink sink = sink();
         ResultSink other = sink()) {
@@ -143,7 +143,7 @@ public abstract class ResultSinkContract {
       other.ended(SampleReports.passed());
       sink.ended(report);
     }
-    assertTells(report);
+    assertReported(report);
   }
 
   private void take(RunReport report) throws Exception {
@@ -154,6 +154,6 @@ public abstract class ResultSinkContract {
       }
       sink.ended(report);
     }
-    assertTells(report);
+    assertReported(report);
   }
 }

@@ -31,12 +31,12 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
 
   /** Verifies the verdict. */
   public RunReportAssert hasVerdict(Verdict expected) {
-    return rule(there().verdict() == expected, "the verdict to be " + expected);
+    return rule(nonNullReport().verdict() == expected, "the verdict to be " + expected);
   }
 
   /** Verifies that the verdict is not the given one. */
   public RunReportAssert doesNotHaveVerdict(Verdict unexpected) {
-    return rule(there().verdict() != unexpected, "the verdict not to be " + unexpected);
+    return rule(nonNullReport().verdict() != unexpected, "the verdict not to be " + unexpected);
   }
 
   /**
@@ -47,7 +47,7 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
    */
   public RunReportAssert works(double maxFailures) {
     boolean ended =
-        switch (there().verdict()) {
+        switch (nonNullReport().verdict()) {
           case PASSED, FAILED, INVALID, INCONCLUSIVE -> true;
           case INTERNAL_ERROR,
               USAGE,
@@ -58,39 +58,39 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
               TERMINATED ->
               false;
         };
-    rule(ended, "the load to begin and to end by itself").isComplete();
-    rule(there().totals().succeeded() > 0, "an iteration that succeeds");
-    double failures = there().totals().failed();
+    rule(ended, "the run to start and finish normally").isComplete();
+    rule(nonNullReport().totals().succeeded() > 0, "at least one successful iteration");
+    double failures = nonNullReport().totals().failed();
     return rule(
-        failures <= maxFailures * (failures + there().totals().succeeded()),
+        failures <= maxFailures * (failures + nonNullReport().totals().succeeded()),
         "at most %s%% of the iterations to fail".formatted(maxFailures * 100));
   }
 
   /** Verifies that one of the verdict's reasons contains a text. */
   public RunReportAssert hasReason(String text) {
-    return contains(there().reasons(), "reason", text);
+    return contains(nonNullReport().reasons(), "reason", text);
   }
 
   /** Verifies that one of the warnings contains a text. */
   public RunReportAssert hasWarning(String text) {
-    return contains(there().warnings(), "warning", text);
+    return contains(nonNullReport().warnings(), "warning", text);
   }
 
   /** Verifies that there are no warnings. */
   public RunReportAssert hasNoWarnings() {
-    return rule(there().warnings().isEmpty(), "no warnings");
+    return rule(nonNullReport().warnings().isEmpty(), "no warnings");
   }
 
   /** Verifies that no iteration or step failed. */
   public RunReportAssert hasNoErrors() {
-    boolean none = there().errors().isEmpty() && there().totals().failed() == 0;
+    boolean none = nonNullReport().errors().isEmpty() && nonNullReport().totals().failed() == 0;
     return rule(none, "no errors");
   }
 
   /** Verifies that a sampled error message contains the text. */
   public RunReportAssert hasError(String text) {
     boolean found =
-        there().errors().stream()
+        nonNullReport().errors().stream()
             .flatMap(error -> error.samples().stream())
             .anyMatch(message -> message.contains(text));
     return rule(found, "an error that contains \"%s\"".formatted(text));
@@ -99,59 +99,60 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
   /** Verifies that every planned iteration is accounted for, in all and by workload and drone. */
   public RunReportAssert isBalanced() {
     boolean balanced =
-        there().totals().balanced()
-            && there().workloads().values().stream().allMatch(totals -> totals.balanced())
-            && there().drones().stream().allMatch(drone -> drone.totals().balanced());
+        nonNullReport().totals().balanced()
+            && nonNullReport().workloads().values().stream().allMatch(totals -> totals.balanced())
+            && nonNullReport().drones().stream().allMatch(drone -> drone.totals().balanced());
     return rule(balanced, "the counts to balance");
   }
 
   /** Verifies that all data of all drones has arrived and that their totals agree. */
   public RunReportAssert isComplete() {
-    return rule(there().complete(), "the data of all drones");
+    return rule(nonNullReport().complete(), "complete data from all drones");
   }
 
   /** Verifies the state of the threshold with this expression, such as {@code p95 < 5 ms}. */
   public RunReportAssert hasThreshold(String expression, ThresholdResult.State expected) {
     boolean found =
-        there().thresholds().stream()
+        nonNullReport().thresholds().stream()
             .anyMatch(t -> t.expression().equals(expression) && t.state() == expected);
     return rule(found, "the threshold %s to be %s".formatted(expression, expected));
   }
 
   /** Begins assertions on how many iterations were due. */
   public AbstractLongAssert<?> planned() {
-    return number(there().totals().planned(), "planned iterations");
+    return number(nonNullReport().totals().planned(), "planned iterations");
   }
 
   /** Begins assertions on how many iterations began. */
   public AbstractLongAssert<?> started() {
-    return number(there().totals().started(), "started iterations");
+    return number(nonNullReport().totals().started(), "started iterations");
   }
 
   /** Begins assertions on how many iterations succeeded. */
   public AbstractLongAssert<?> succeeded() {
-    return number(there().totals().succeeded(), "succeeded iterations");
+    return number(nonNullReport().totals().succeeded(), "succeeded iterations");
   }
 
   /** Begins assertions on how many iterations failed. */
   public AbstractLongAssert<?> failed() {
-    return number(there().totals().failed(), "failed iterations");
+    return number(nonNullReport().totals().failed(), "failed iterations");
   }
 
   /** Begins assertions on how many iterations were dropped, whatever the cause. */
   public AbstractLongAssert<?> dropped() {
-    return number(there().totals().dropped().total(), "dropped iterations");
+    return number(nonNullReport().totals().dropped().total(), "dropped iterations");
   }
 
   /** Begins assertions on the total of a custom counter; 0 where it never counted. */
   public AbstractLongAssert<?> counter(String name) {
-    return number(there().counters().getOrDefault(name, 0L), "counter \"%s\"".formatted(name));
+    return number(
+        nonNullReport().counters().getOrDefault(name, 0L), "counter \"%s\"".formatted(name));
   }
 
   /** Begins assertions on the named check's pass rate, 0 to 1. */
   public AbstractDoubleAssert<?> checkRate(String name) {
     List<CheckResult> checks =
-        there().checks().stream().filter(check -> check.name().equals(name)).toList();
+        nonNullReport().checks().stream().filter(check -> check.name().equals(name)).toList();
     long passed = checks.stream().mapToLong(CheckResult::passed).sum();
     long all = passed + checks.stream().mapToLong(CheckResult::failed).sum();
     rule(all > 0, "a check \"%s\"".formatted(name));
@@ -161,22 +162,22 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
 
   /** Begins assertions on the iterations of all scenarios together. */
   public SeriesAssert iterations() {
-    return new SeriesAssert(there(), Optional.empty(), Optional.empty());
+    return new SeriesAssert(nonNullReport(), Optional.empty(), Optional.empty());
   }
 
   /** Begins assertions on the iterations of a scenario. */
   public SeriesAssert scenario(String name) {
-    return new SeriesAssert(there(), Optional.of(name), Optional.empty());
+    return new SeriesAssert(nonNullReport(), Optional.of(name), Optional.empty());
   }
 
   /** Begins assertions on a step of that name, in whatever scenario. */
   public SeriesAssert step(String name) {
-    return new SeriesAssert(there(), Optional.empty(), Optional.of(name));
+    return new SeriesAssert(nonNullReport(), Optional.empty(), Optional.of(name));
   }
 
   /** Begins assertions on anything else of the report. */
   public ObjectAssert<RunReport> report() {
-    return Assertions.assertThat(there()).as(() -> ReportDescription.of(actual));
+    return Assertions.assertThat(nonNullReport()).as(() -> ReportDescription.of(actual));
   }
 
   private AbstractLongAssert<?> number(long value, String what) {
@@ -192,12 +193,12 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
   private RunReportAssert rule(boolean kept, String expected) {
     if (!kept) {
       failWithMessage(
-          "%s", "expected %s in%n%s".formatted(expected, ReportDescription.of(there())));
+          "%s", "expected %s in%n%s".formatted(expected, ReportDescription.of(nonNullReport())));
     }
     return this;
   }
 
-  private RunReport there() {
+  private RunReport nonNullReport() {
     isNotNull();
     return actual;
   }

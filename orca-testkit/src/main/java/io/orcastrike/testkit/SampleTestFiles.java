@@ -108,7 +108,7 @@ public record SampleTestFiles(Path source, Path classes, Path library) {
   private static void compile(Path source, Path to, Path library) throws IOException {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     if (compiler == null) {
-      throw new IOException("the contract of loaders must run on a JDK, this has no compiler");
+      throw new IOException("no Java compiler found: loader contract tests require a JDK");
     }
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     String classPath =
@@ -120,7 +120,7 @@ public record SampleTestFiles(Path source, Path classes, Path library) {
         compiler.run(
             null, output, output, "-proc:none", "-d", "" + to, "-cp", classPath, source.toString());
     if (result != 0) {
-      throw new IOException("does not compile: " + output.toString(StandardCharsets.UTF_8));
+      throw new IOException("compilation failed: " + output.toString(StandardCharsets.UTF_8));
     }
   }
 

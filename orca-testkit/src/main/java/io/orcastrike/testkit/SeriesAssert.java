@@ -107,7 +107,7 @@ public final class SeriesAssert {
   private AbstractDurationAssert<?> time(String what, Function<Distribution, Long> micros) {
     Distribution times =
         report.series().stream()
-            .filter(series -> isMeant(series.key(), Outcome.SUCCEEDED))
+            .filter(series -> matches(series.key(), Outcome.SUCCEEDED))
             .map(series -> service ? series.service() : series.judged())
             .reduce(Distribution.EMPTY, Distribution::plus);
     requireData(!times.isEmpty());
@@ -120,14 +120,14 @@ public final class SeriesAssert {
     for (Outcome outcome : outcomes) {
       count +=
           report.series().stream()
-              .filter(series -> isMeant(series.key(), outcome))
+              .filter(series -> matches(series.key(), outcome))
               .mapToLong(SeriesStats::count)
               .sum();
     }
     return count;
   }
 
-  private boolean isMeant(SeriesKey key, Outcome outcome) {
+  private boolean matches(SeriesKey key, Outcome outcome) {
     return !key.warmUp()
         && key.outcome() == outcome
         && key.step().equals(step.orElse(""))
@@ -137,7 +137,7 @@ public final class SeriesAssert {
   private void requireData(boolean there) {
     if (!there) {
       throw new AssertionError(
-          "nothing was measured of %s; measured are: %s%n%s"
+          "no measurements for %s; available: %s%n%s"
               .formatted(name(), ReportDescription.measured(report), ReportDescription.of(report)));
     }
   }

@@ -108,7 +108,7 @@ public final class StubClient implements AutoCloseable {
     do {
       int read = in.read(bytes, length, bytes.length - length);
       if (read < 0) {
-        throw new EOFException("the server hung up without a reply");
+        throw new EOFException("the server closed the connection without a reply");
       }
       length += read;
     } while (!isWhole(bytes, length));

@@ -125,7 +125,7 @@ public final class StubServer implements AutoCloseable {
     CountDownLatch latch = awaited.computeIfAbsent(min, key -> new CountDownLatch(1));
     if (requests.get() < min && !latch.await(MAX_WAITING_SECONDS, TimeUnit.SECONDS)) {
       throw new AssertionError(
-          "%s requests must arrive, only %s did within %s s"
+          "expected %s requests, but only %s arrived within %s s"
               .formatted(min, requests.get(), MAX_WAITING_SECONDS));
     }
   }

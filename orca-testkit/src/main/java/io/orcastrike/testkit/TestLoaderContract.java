@@ -90,7 +90,7 @@ public abstract class TestLoaderContract extends BasicLoaderContract {
   }
 
   @Test
-  void findingRunsNoCodeOfTheTest() throws Exception {
+  void findRunsNoTestCode() throws Exception {
     TestBundle found = loader().find(test);
     assertThat(calls()).isEmpty();
     try (LoadedBundle loaded = found.open()) {
@@ -100,7 +100,7 @@ public abstract class TestLoaderContract extends BasicLoaderContract {
   }
 
   @Test
-  void theContextClassLoaderOfTheConstructorIsTheTests() throws Exception {
+  void constructsTestWithItsContextClassLoader() throws Exception {
     ClassLoader before = Thread.currentThread().getContextClassLoader();
     try (LoadedBundle loaded = loader().load(test)) {
       assertThat(loaded.test()).isNotNull();
@@ -110,7 +110,7 @@ public abstract class TestLoaderContract extends BasicLoaderContract {
   }
 
   @Test
-  void theLockNamesEachFileWithItsDigest() throws Exception {
+  void lockListsEachFileWithDigest() throws Exception {
     List<LockedFile> lock = loader().find(test).lock();
     assertThat(lock).hasSizeGreaterThanOrEqualTo(2);
     assertThat(lock).allSatisfy(file -> assertThat(file.sha256()).matches("[0-9a-f]{64}"));
@@ -118,7 +118,7 @@ public abstract class TestLoaderContract extends BasicLoaderContract {
   }
 
   @Test
-  void theLockFollowsTheContentOfTheTest() throws Exception {
+  void lockChangesWithTestContent() throws Exception {
     List<LockedFile> before = loader().find(test).lock();
     String changed = offer(SampleTestFiles.compile(offers.resolve("two"), "second"));
     assertThat(loader().find(changed).lock()).isNotEqualTo(before);
@@ -128,7 +128,7 @@ public abstract class TestLoaderContract extends BasicLoaderContract {
   }
 
   @Test
-  void eachOpeningHasClassesOfItsOwn() throws Exception {
+  void isolatesClassesOnEachOpen() throws Exception {
     TestBundle found = loader().find(test);
     try (LoadedBundle one = found.open();
         LoadedBundle other = found.open()) {
@@ -140,7 +140,7 @@ public abstract class TestLoaderContract extends BasicLoaderContract {
   }
 
   @Test
-  void theTestSeesItsLibraryAndItsResource() throws Exception {
+  void exposesLibraryAndResourceToTest() throws Exception {
     try (LoadedBundle loaded = loader().load(test)) {
       assertThat(loaded.test().toString()).isEqualTo("first with library of first");
       assertThat(text(loaded, SampleTestFiles.RESOURCE)).isEqualTo("word\nfirst\n");
@@ -158,7 +158,7 @@ public abstract class TestLoaderContract extends BasicLoaderContract {
   }
 
   @Test
-  void theApiAndTheLoggingAreShared() throws Exception {
+  void sharesApiAndLoggingClasses() throws Exception {
     try (LoadedBundle loaded = loader().load(test)) {
       assertThat(loaded.classLoader().loadClass(LoadTest.class.getName())).isSameAs(LoadTest.class);
       assertThat(loaded.classLoader().loadClass("org.slf4j.Logger"))
@@ -167,7 +167,7 @@ public abstract class TestLoaderContract extends BasicLoaderContract {
   }
 
   @Test
-  void nothingElseOfTheHostIsSeen() throws Exception {
+  void hidesOtherHostClasses() throws Exception {
     try (LoadedBundle loaded = loader().load(test)) {
       ClassLoader tests = loaded.classLoader();
       for (Class<?> hidden : List.of(Orca.class, Test.class, TestLoaderContract.class)) {
@@ -179,7 +179,7 @@ public abstract class TestLoaderContract extends BasicLoaderContract {
   }
 
   @Test
-  void closingEndsLoading() throws Exception {
+  void closeStopsClassLoading() throws Exception {
     LoadedBundle loaded = loader().load(test);
     InputStream open = loaded.classLoader().getResourceAsStream(SampleTestFiles.LIBRARY_RESOURCE);
     loaded.close();
@@ -199,7 +199,7 @@ public abstract class TestLoaderContract extends BasicLoaderContract {
   }
 
   @Test
-  void anUnknownTestIsExplained() throws Exception {
+  void explainsUnknownTest() throws Exception {
     String unknown = unknown();
     assertThatThrownBy(() -> loader().load(unknown))
         .isInstanceOf(TestNotFoundException.class)

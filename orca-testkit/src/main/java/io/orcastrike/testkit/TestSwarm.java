@@ -100,7 +100,7 @@ public final class TestSwarm implements AutoCloseable {
   public TestDrone drone(int number) {
     if (number < 1 || number > drones.size()) {
       throw new IllegalArgumentException(
-          "a drone's number must be 1 to %s, was %s".formatted(drones.size(), number));
+          "drone number must be 1 to %s, was %s".formatted(drones.size(), number));
     }
     return drones.get(number - 1);
   }

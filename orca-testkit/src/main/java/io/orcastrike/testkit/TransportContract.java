@@ -83,7 +83,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void carriesMessagesInTheOrderOfTheirPublisher() throws Exception {
+  void deliversMessagesInPublishOrder() throws Exception {
     try (Transport.Subscription inbox = there.subscribe(channel)) {
       for (int i = 0; i < 1_000; i++) {
         here.publish(channel, text("" + i));
@@ -95,7 +95,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void carriesAMessageToAllWhoAreSubscribed() throws Exception {
+  void deliversToAllSubscribers() throws Exception {
     try (Transport.Subscription one = here.subscribe(channel);
         Transport.Subscription two = here.subscribe(channel);
         Transport.Subscription three = there.subscribe(other, channel)) {
@@ -109,7 +109,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void givesEachSubscriberBytesOfItsOwn() throws Exception {
+  void givesEachSubscriberItsOwnCopy() throws Exception {
     byte[] sent = text("as sent");
     try (Transport.Subscription one = there.subscribe(channel);
         Transport.Subscription two = there.subscribe(channel)) {
@@ -123,7 +123,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void carriesNothingToOtherChannels() throws Exception {
+  void doesNotDeliverToOtherChannels() throws Exception {
     String elsewhere = new Channels("contract-2").heartbeat("1");
     try (Transport.Subscription inbox = there.subscribe(channel)) {
       here.publish(other, text("other channel"));
@@ -138,7 +138,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void takesNoPatterns() throws Exception {
+  void doesNotTreatChannelsAsPatterns() throws Exception {
     try (Transport.Subscription inbox = there.subscribe(names.heartbeat("*"), other)) {
       here.publish(channel, text("would match"));
       here.publish(other, text("mine"));
@@ -148,30 +148,30 @@ public abstract class TransportContract {
   }
 
   @Test
-  void carriesEveryByte() throws Exception {
+  void preservesAllByteValues() throws Exception {
     byte[] all = new byte[256];
     for (int i = 0; i < all.length; i++) {
       all[i] = (byte) i;
     }
-    assertCarries(all);
+    assertDelivers(all);
   }
 
   @Test
-  void carriesAnEmptyMessage() throws Exception {
-    assertCarries(new byte[0]);
+  void deliversEmptyMessage() throws Exception {
+    assertDelivers(new byte[0]);
   }
 
   @Test
-  void carriesTheLargestMessage() throws Exception {
+  void deliversMaximumSizeMessage() throws Exception {
     byte[] largest = new byte[Transport.MAX_BYTES];
     for (int i = 0; i < largest.length; i++) {
       largest[i] = (byte) (i * 31 + i / 256);
     }
-    assertCarries(largest);
+    assertDelivers(largest);
   }
 
   @Test
-  void refusesALargerMessageAndSaysWhy() throws Exception {
+  void rejectsOversizedMessageWithReason() throws Exception {
     try (Transport.Subscription inbox = there.subscribe(channel)) {
       assertThatThrownBy(() -> here.publish(channel, new byte[Transport.MAX_BYTES + 1]))
           .isInstanceOf(IOException.class)
@@ -185,7 +185,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void receivesAnAddedChannelFromThenOn() throws Exception {
+  void receivesFromAddedChannel() throws Exception {
     try (Transport.Subscription inbox = there.subscribe(channel)) {
       here.publish(other, text("too early"));
       here.publish(channel, text("before"));
@@ -198,7 +198,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void receivesNoMoreOfARemovedChannel() throws Exception {
+  void stopsReceivingFromRemovedChannel() throws Exception {
     try (Transport.Subscription inbox = there.subscribe(channel, other);
         Transport.Subscription second = there.subscribe(channel)) {
       inbox.remove(channel);
@@ -212,7 +212,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void receivesAChannelAgainAfterItWasRemoved() throws Exception {
+  void receivesFromReaddedChannel() throws Exception {
     try (Transport.Subscription inbox = there.subscribe(channel)) {
       for (int i = 0; i < 50; i++) {
         inbox.remove(channel);
@@ -224,7 +224,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void canBeSubscribedToNothingAtFirst() throws Exception {
+  void allowsInitiallyEmptySubscription() throws Exception {
     try (Transport.Subscription inbox = there.subscribe()) {
       inbox.add(channel);
       here.publish(channel, text("heard"));
@@ -246,7 +246,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void nextReturnsEmptyWhenNothingComes() throws Exception {
+  void nextReturnsEmptyOnTimeout() throws Exception {
     try (Transport.Subscription inbox = there.subscribe(channel)) {
       assertThat(inbox.next(Duration.ofMillis(20))).isEmpty();
       assertThat(inbox.next(Duration.ZERO)).isEmpty();
@@ -277,11 +277,11 @@ public abstract class TransportContract {
   /** Starts a reader thread and returns once it is waiting for a message. */
   private static Future<Optional<byte[]>> readerOf(Transport.Subscription inbox) {
     FutureTask<Optional<byte[]>> task = new FutureTask<>(() -> inbox.next(Duration.ofHours(1)));
-    awaitThatWaits(Thread.ofVirtual().start(task));
+    awaitBlocked(Thread.ofVirtual().start(task));
     return task;
   }
 
-  private static void awaitThatWaits(Thread reader) {
+  private static void awaitBlocked(Thread reader) {
     long end = System.nanoTime() + TIMEOUT.toNanos();
     while (reader.getState() != Thread.State.TIMED_WAITING && System.nanoTime() < end) {
       Thread.onSpinWait();
@@ -290,7 +290,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void aClosedSubscriptionReceivesNothingAndOthersGoOn() throws Exception {
+  void closingSubscriptionDoesNotAffectOthers() throws Exception {
     Transport.Subscription closed = there.subscribe(channel);
     try (Transport.Subscription open = there.subscribe(channel)) {
       closed.close();
@@ -312,7 +312,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void aSlowReaderLosesTheOldestAndHoldsUpNobody() throws Exception {
+  void slowReaderDropsOldestWithoutBlockingOthers() throws Exception {
     try (Transport.Subscription slow = there.subscribe(channel);
         Transport.Subscription quick = there.subscribe(other)) {
       for (int i = 0; i < TOO_MANY; i++) {
@@ -332,7 +332,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void manyThreadsPublish() throws Exception {
+  void supportsConcurrentPublishers() throws Exception {
     int threads = 8;
     int each = 1_250;
     try (Transport.Subscription inbox = there.subscribe(channel)) {
@@ -346,11 +346,11 @@ public abstract class TransportContract {
           one.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         }
       }
-      Set<Integer> heard = new TreeSet<>();
+      Set<Integer> received = new TreeSet<>();
       for (int i = 0; i < threads * each; i++) {
-        heard.add(Integer.parseInt(nextText(inbox)));
+        received.add(Integer.parseInt(nextText(inbox)));
       }
-      assertThat(heard).hasSize(threads * each).contains(0, threads * each - 1);
+      assertThat(received).hasSize(threads * each).contains(0, threads * each - 1);
     }
   }
 
@@ -362,7 +362,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void whatWasPublishedBeforeClosingArrives() throws Exception {
+  void deliversMessagesPublishedBeforeClose() throws Exception {
     try (Transport.Subscription inbox = there.subscribe(channel)) {
       for (int i = 0; i < 100; i++) {
         here.publish(channel, text("" + i));
@@ -377,7 +377,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void refusesAllOnceClosed() {
+  void rejectsAllCallsAfterClose() {
     here.close();
     assertThatThrownBy(() -> here.publish(channel, text("too late")))
         .isInstanceOf(IOException.class)
@@ -388,7 +388,7 @@ public abstract class TransportContract {
   }
 
   /** Retransmits if needed, as real callers do, since a message may be lost. */
-  private void assertCarries(byte[] message) throws Exception {
+  private void assertDelivers(byte[] message) throws Exception {
     try (Transport.Subscription inbox = there.subscribe(channel)) {
       Optional<byte[]> carried = Optional.empty();
       for (int i = 0; i < MAX_REPEATS && carried.isEmpty(); i++) {

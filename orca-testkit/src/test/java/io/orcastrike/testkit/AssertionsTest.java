@@ -16,7 +16,7 @@ class AssertionsTest {
   private final RunReport failed = SampleReports.failed();
 
   @Test
-  void holdForARunThatPassed() {
+  void succeedForPassedRun() {
     assertThat(passed).passed().isComplete().isBalanced().doesNotHaveVerdict(Verdict.INVALID);
     assertThat(passed).hasThreshold("p95(shop) < 5 ms", State.PASSED).hasWarning("shop");
     assertThat(passed).planned().isEqualTo(2_004);
@@ -31,7 +31,7 @@ class AssertionsTest {
   }
 
   @Test
-  void lookAtResponseAndServiceTimes() {
+  void exposeResponseAndServiceTimes() {
     assertThat(passed).scenario("shop-1").p50().isBetween(ofMillis(7), ofMillis(8));
     assertThat(passed).scenario("shop-1").max().isBetween(ofMillis(9), ofMillis(11));
     assertThat(passed).scenario("shop-1").service().p99().isLessThan(ofMillis(9));
@@ -42,7 +42,7 @@ class AssertionsTest {
   }
 
   @Test
-  void aFailureTellsOfTheRun() {
+  void failureDescribesRun() {
     fails(() -> assertThat(failed).passed())
         .hasMessageContaining("expected the verdict to be PASSED")
         .hasMessageContaining("plan \"shop\": FAILED")
@@ -62,10 +62,10 @@ class AssertionsTest {
   }
 
   @Test
-  void whatWasNotMeasuredFailsAndIsToldFromWhatWas() {
+  void failOnMissingSeriesAndListAvailableOnes() {
     fails(() -> assertThat(passed).scenario("shop-0").step("pay").p99().isNotNull())
-        .hasMessageContaining("nothing was measured of step \"pay\" of scenario \"shop-0\"")
-        .hasMessageContaining("measured are: shop-0, shop-0/shop, shop-1, shop-1/shop");
+        .hasMessageContaining("no measurements for step \"pay\" of scenario \"shop-0\"")
+        .hasMessageContaining("available: shop-0, shop-0/shop, shop-1, shop-1/shop");
     fails(() -> assertThat(passed).scenario("none").hasNoErrors());
     fails(() -> assertThat(passed).checkRate("none").isZero());
   }

@@ -18,7 +18,7 @@ class FakesTest {
   private final FakeIteration it = new FakeIteration();
 
   @Test
-  void anIterationRemembersWhatHappened() throws Exception {
+  void iterationRecordsEvents() throws Exception {
     String page = it.step("get", () -> "page");
     it.check("is a page", page.equals("page"));
     it.check("is long", false);
@@ -39,7 +39,7 @@ class FakesTest {
   }
 
   @Test
-  void aUserKeepsItsThingsUntilItEnds() {
+  void keepsUserStateUntilUserEnds() {
     List<String> closed = new ArrayList<>();
     AutoCloseable made = it.ofUser("basket", () -> () -> closed.add("basket"));
     AutoCloseable again = it.ofUser("basket", () -> () -> closed.add("another"));
@@ -53,7 +53,7 @@ class FakesTest {
   }
 
   @Test
-  void aStepThatThrowsFails() {
+  void failsStepThatThrows() {
     assertThatThrownBy(
             () ->
                 it.step(
@@ -66,14 +66,14 @@ class FakesTest {
   }
 
   @Test
-  void aRequirementThatDoesNotHoldEndsTheBody() {
+  void unmetRequirementEndsIteration() {
     assertThatThrownBy(() -> it.require("has a session", false))
         .isInstanceOf(RequirementException.class);
     assertThat(it.failedChecks()).containsExactly("has a session");
   }
 
   @Test
-  void aFeederGivesTheRowAtTheNumberOrTheOneGiven() {
+  void feederReturnsRowByNumberOrOverride() {
     Feeder<String> names = Feeder.of("names", List.of("ada", "eva"));
     Feeder<Row> users = Feeder.csv("io/orcastrike/testkit/header.csv");
     Row row = new Row(Map.of("user", "ada"));
@@ -84,7 +84,7 @@ class FakesTest {
   }
 
   @Test
-  void aDroneHasWhatItWasMadeWithAndRemembersResults() {
+  void droneExposesSettingsAndRecordsResults() {
     Parameters parameters = Parameters.of(Map.of("rate", "5"));
     FakeDrone drone = new FakeDrone(parameters, Map.of("target", "here"));
     drone.result("orders", "1");

@@ -22,14 +22,14 @@ class FaultyTransportTest extends TransportContract {
   }
 
   @Test
-  void letsNothingThroughWhileCutOff() throws Exception {
+  void dropsAllMessagesWhileCutOff() throws Exception {
     try (Transport.Subscription there = bus.subscribe("to bus");
         Transport.Subscription here = link.subscribe("from bus")) {
       link.cutOff();
       link.publish("to bus", bytes("lost"));
       bus.publish("from bus", bytes("lost"));
       assertThat(here.next(Duration.ZERO)).isEmpty();
-      link.letIn();
+      link.reconnect();
       link.publish("to bus", bytes("sent"));
       bus.publish("from bus", bytes("received"));
 
@@ -39,7 +39,7 @@ class FaultyTransportTest extends TransportContract {
   }
 
   @Test
-  void losesAShareOfMessages() throws Exception {
+  void dropsConfiguredShareOfMessages() throws Exception {
     try (Transport.Subscription there = bus.subscribe("channel")) {
       link.lose(0.3);
       for (int i = 0; i < 1_000; i++) {
@@ -54,7 +54,7 @@ class FaultyTransportTest extends TransportContract {
   }
 
   @Test
-  void handsMessagesOverLaterAndInTheirOrder() throws Exception {
+  void delaysMessagesAndPreservesOrder() throws Exception {
     try (Transport.Subscription here = link.subscribe("channel")) {
       link.delay(Duration.ofMillis(50));
       long before = System.nanoTime();
@@ -69,7 +69,7 @@ class FaultyTransportTest extends TransportContract {
   }
 
   @Test
-  void refusesWhatIsNoShareAndNoDelay() {
+  void rejectsInvalidLossRateAndDelay() {
     assertThatThrownBy(() -> link.lose(1.1)).hasMessageEndingWith("must be 0 to 1, was 1.1");
     assertThatThrownBy(() -> link.delay(Duration.ofMillis(-1)))
         .hasMessageEndingWith("was PT-0.001S");

@@ -11,12 +11,12 @@ class FreePortTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
   @Test
-  void isBelowThoseOfOutgoingConnections() {
+  void isBelowEphemeralRange() {
     assertThat(FreePort.find()).isBetween(10_000, 21_999);
   }
 
   @Test
-  void isFreeUntilItIsOpenedByTcpOrByUdp() throws Exception {
+  void isFreeUntilBoundByTcpOrUdp() throws Exception {
     int port = FreePort.find();
     try (ServerSocket tcp = new ServerSocket(port, 1, LOOPBACK)) {
       assertThat(FreePort.isFree(tcp.getLocalPort())).isFalse();

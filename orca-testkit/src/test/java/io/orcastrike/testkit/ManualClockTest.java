@@ -33,13 +33,13 @@ class ManualClockTest {
   }
 
   @Test
-  void doesNotSleepUntilAPastTime() throws Exception {
+  void returnsImmediatelyForPastDeadline() throws Exception {
     clock.sleepUntil(0);
     clock.sleepUntil(-5);
   }
 
   @Test
-  void wakesSleepersInTheirOrder() throws Exception {
+  void wakesSleepersInDeadlineOrder() throws Exception {
     List<Long> woken = new CopyOnWriteArrayList<>();
     List<Thread> threads = List.of(sleeper(30, woken), sleeper(10, woken), sleeper(20, woken));
 

@@ -30,7 +30,7 @@ sealed interface Latency {
       case "spread" -> new Spread(millis(words, 1), Long.parseLong(words.get(2)));
       default ->
           throw new IllegalArgumentException(
-              "a latency is constant, stall or spread, was " + words.getFirst());
+              "latency must be constant, stall or spread, was " + words.getFirst());
     };
   }
 

@@ -29,6 +29,6 @@ final class Machine {
         .filter(line -> line.startsWith("model name"))
         .map(line -> line.substring(line.indexOf(':') + 1).trim())
         .findFirst()
-        .orElse("an unnamed processor");
+        .orElse("unknown processor");
   }
 }

@@ -63,14 +63,14 @@ record Options(OptionalInt rounds, int seconds, int users, List<String> peers, L
             .filter(one -> cases.isEmpty() || cases.stream().anyMatch(one.name()::startsWith))
             .toList();
     if (chosen.isEmpty()) {
-      throw wrong("no case is named " + cases);
+      throw wrong("unknown case: " + cases);
     }
     return chosen;
   }
 
   private static String named(String argument) {
     if (argument.startsWith("-")) {
-      throw wrong("there is no option " + argument);
+      throw wrong("unknown option: " + argument);
     }
     return argument;
   }

@@ -32,7 +32,7 @@ final class Patience {
     long end = System.nanoTime() + START.toNanos();
     while (!condition.holds()) {
       if (!tree.isAlive() || System.nanoTime() > end) {
-        throw new IOException("sent nothing; its last words: " + peer.lastWords());
+        throw new IOException("sent nothing; last output: " + peer.lastOutput());
       }
       Thread.sleep(LOOK);
     }
@@ -41,7 +41,7 @@ final class Patience {
   /** Waits some seconds while the peer goes on. */
   void sleep(double seconds) throws IOException, InterruptedException {
     if (tree.await(Duration.ofNanos(Math.round(seconds * 1e9)))) {
-      throw new IOException("ended early; its last words: " + peer.lastWords());
+      throw new IOException("ended early; last output: " + peer.lastOutput());
     }
   }
 

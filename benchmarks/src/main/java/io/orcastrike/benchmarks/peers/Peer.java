@@ -92,7 +92,7 @@ record Peer(Site site, String name, String title, Map<String, Integer> leads) {
   }
 
   /** Returns the last lines that it printed while it worked, to explain what went wrong. */
-  String lastWords() throws IOException {
+  String lastOutput() throws IOException {
     List<String> lines = Files.readAllLines(log("start"));
     return String.join(" / ", lines.subList(Math.max(0, lines.size() - 3), lines.size()));
   }
@@ -104,7 +104,7 @@ record Peer(Site site, String name, String title, Map<String, Integer> leads) {
       boolean ended = script.await(max);
       List<String> lines = Files.readAllLines(log);
       if (!ended) {
-        throw new IOException("%s took longer than %s s".formatted(what, max.toSeconds()));
+        throw new IOException("%s timed out after %s s".formatted(what, max.toSeconds()));
       }
       if (script.exitValue() != 0) {
         throw new IOException(lines.isEmpty() ? what + " failed" : lines.getLast());

@@ -56,48 +56,48 @@ public final class PeerComparison {
     List<String> names = options.peers().isEmpty() ? Peer.names(site) : options.peers();
     for (String name : names) {
       try {
-        say("installing " + name);
+        log("installing " + name);
         peers.add(Peer.install(site, name));
       } catch (IOException e) {
         missing.add("%s: %s".formatted(name, e.getMessage()));
-        say(missing.getLast());
+        log(missing.getLast());
       }
     }
   }
 
   private void run(List<Case> cases) throws IOException, InterruptedException {
     System.out.println(Machine.text());
-    missing.forEach(peer -> System.out.println("\nNot here, " + peer));
+    missing.forEach(peer -> System.out.println("\nNot available: " + peer));
     try (RawFigures raw = new RawFigures(site.out().resolve("figures.tsv"))) {
       for (Case one : cases) {
         ask(one, raw);
       }
     }
-    say("all figures are in " + site.out());
+    log("results written to " + site.out());
   }
 
   private void ask(Case one, RawFigures raw) throws InterruptedException {
     Figures figures = new Figures();
-    List<String> trouble = new ArrayList<>();
+    List<String> failures = new ArrayList<>();
     int rounds = options.rounds().orElse(one.rounds());
     for (int round = 1; round <= rounds; round++) {
       for (Peer peer : peers) {
         if (peer.can(one.work())) {
-          say("%s, round %s of %s, %s".formatted(one.name(), round, rounds, peer.title()));
+          log("%s, round %s of %s, %s".formatted(one.name(), round, rounds, peer.title()));
           try {
             Site here = site.below(one.name() + "-" + round);
             Map<String, Double> answer = one.ask(peer.at(here), here);
             answer.forEach((figure, value) -> figures.add(peer.name(), figure, value));
             raw.add(one, peer, round, answer);
           } catch (IOException e) {
-            trouble.add("%s, round %s: %s".formatted(peer.title(), round, e.getMessage()));
-            say(trouble.getLast());
+            failures.add("%s, round %s: %s".formatted(peer.title(), round, e.getMessage()));
+            log(failures.getLast());
           }
         }
       }
     }
     System.out.println(Table.text(one, rounds, peers, figures));
-    trouble.forEach(line -> System.out.println("Failed: " + line + "\n"));
+    failures.forEach(line -> System.out.println("Failed: " + line + "\n"));
   }
 
   /** Whatever ends this program ends those that it started. */
@@ -105,7 +105,7 @@ public final class PeerComparison {
     ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
   }
 
-  private static void say(String text) {
+  private static void log(String text) {
     System.err.println("peers: " + text);
   }
 }

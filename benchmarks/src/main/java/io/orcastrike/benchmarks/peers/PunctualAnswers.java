@@ -68,7 +68,7 @@ final class PunctualAnswers implements RequestLoop.Requests {
     try {
       Programs.lowerTimerSlack();
     } catch (IOException e) {
-      throw new UncheckedIOException("the target cannot be on time", e);
+      throw new UncheckedIOException("the target cannot respond on time", e);
     }
     Answers answers = new Answers();
     while (true) {

@@ -20,7 +20,7 @@ record Reported(Map<String, Double> figures) {
     for (String line : lines) {
       Matcher words = LINE.matcher(line);
       if (!words.matches()) {
-        throw new IOException("a result is PART FIGURE VALUE, was \"" + line + "\"");
+        throw new IOException("result must be PART FIGURE VALUE, was \"" + line + "\"");
       }
       figures.put(words.group(1), Double.parseDouble(words.group(2)));
     }
@@ -30,7 +30,7 @@ record Reported(Map<String, Double> figures) {
   double figure(String part, String figure) throws IOException {
     Double value = figures.get(part + " " + figure);
     if (value == null) {
-      throw new IOException("no %s %s is reported".formatted(part, figure));
+      throw new IOException("no %s %s was reported".formatted(part, figure));
     }
     return value;
   }

@@ -37,7 +37,7 @@ final class RequestLog {
   int add(long cameNanos, long dueNanos) {
     int number = count;
     if (number == came.length) {
-      throw new IllegalStateException("a log holds %s requests, has them".formatted(number));
+      throw new IllegalStateException("request log is full (%s requests)".formatted(number));
     }
     came[number] = cameNanos;
     due[number] = dueNanos;

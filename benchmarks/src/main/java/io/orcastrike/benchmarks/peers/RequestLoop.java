@@ -60,7 +60,7 @@ final class RequestLoop implements Runnable {
         selector.select(this::look);
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("a target cannot wait for requests", e);
+      throw new UncheckedIOException("select failed", e);
     }
   }
 
@@ -107,7 +107,7 @@ final class RequestLoop implements Runnable {
       }
     } catch (IOException e) {
       // the client left before accept, or file descriptors ran out: keep serving
-      System.err.println("a connection was not taken: " + e.getMessage());
+      System.err.println("accept failed: " + e.getMessage());
     }
   }
 }

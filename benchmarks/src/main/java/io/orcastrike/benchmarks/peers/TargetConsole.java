@@ -25,21 +25,21 @@ final class TargetConsole {
    */
   static void start(int port, UnaryOperator<String> seen) {
     System.out.println("listening " + port);
-    Thread.ofPlatform().daemon().start(() -> speak(seen));
-    Thread.ofPlatform().daemon().start(TargetConsole::endAfterAll);
+    Thread.ofPlatform().daemon().start(() -> serveCommands(seen));
+    Thread.ofPlatform().daemon().start(TargetConsole::exitAfterDeadline);
   }
 
-  private static void speak(UnaryOperator<String> seen) {
+  private static void serveCommands(UnaryOperator<String> seen) {
     try (var lines = new BufferedReader(new InputStreamReader(System.in, UTF_8))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         System.out.println(seen.apply(line));
       }
     } catch (IOException e) {
-      System.err.println("the target is not spoken to any more: " + e.getMessage());
+      System.err.println("cannot read target commands: " + e.getMessage());
     }
   }
 
-  private static void endAfterAll() {
+  private static void exitAfterDeadline() {
     try {
       Thread.sleep(MAX_TIME);
     } catch (InterruptedException e) {

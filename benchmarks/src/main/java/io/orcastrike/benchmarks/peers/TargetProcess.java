@@ -19,7 +19,7 @@ import java.util.List;
  */
 public final class TargetProcess implements AutoCloseable {
   private final Process process;
-  private final BufferedReader said;
+  private final BufferedReader stdout;
   private final Writer asked;
   private final int port;
 
@@ -28,23 +28,23 @@ public final class TargetProcess implements AutoCloseable {
    * while it answers: requests that come meanwhile would wait unseen by its log.
    *
    * @param main {@link FastTarget} or {@link TruthTarget}
-   * @param complaints where what it complains of goes
+   * @param stderr where what it complains of goes
    * @param arguments what follows the port
    */
   public static TargetProcess start(
-      Class<?> main, ProcessBuilder.Redirect complaints, String... arguments) throws IOException {
+      Class<?> main, ProcessBuilder.Redirect stderr, String... arguments) throws IOException {
     List<String> command = new ArrayList<>(List.of("taskset", "-c", "1"));
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(
         List.of("-XX:+UseSerialGC", "-Xms1g", "-Xmx1g", "-Xmn600m", "-XX:+AlwaysPreTouch"));
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName(), "0"));
     command.addAll(List.of(arguments));
-    return new TargetProcess(new ProcessBuilder(command).redirectError(complaints).start());
+    return new TargetProcess(new ProcessBuilder(command).redirectError(stderr).start());
   }
 
   private TargetProcess(Process process) throws IOException {
     this.process = process;
-    this.said = new BufferedReader(new InputStreamReader(process.getInputStream(), UTF_8));
+    this.stdout = new BufferedReader(new InputStreamReader(process.getInputStream(), UTF_8));
     this.asked = new OutputStreamWriter(process.getOutputStream(), UTF_8);
     this.port = Integer.parseInt(line().replace("listening ", ""));
   }
@@ -76,9 +76,9 @@ public final class TargetProcess implements AutoCloseable {
   }
 
   private String line() throws IOException {
-    String line = said.readLine();
+    String line = stdout.readLine();
     if (line == null) {
-      throw new EOFException("the target has ended; target.log may say why");
+      throw new EOFException("the target exited; see target.log");
     }
     return line;
   }

@@ -44,7 +44,7 @@ final class WarmUp {
         socket.getInputStream().readNBytes(Answers.LENGTH);
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("the target cannot warm up", e);
+      throw new UncheckedIOException("target warm-up failed", e);
     }
   }
 }

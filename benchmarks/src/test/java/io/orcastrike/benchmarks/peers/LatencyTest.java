@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class LatencyTest {
 
   @Test
-  void isReadAsItIsWritten() {
+  void parsesItsOwnText() {
     Stream.of(
             new Latency.Constant(Duration.ofMillis(5)),
             new Latency.Stall(Duration.ofMillis(1), Duration.ofSeconds(9), Duration.ofSeconds(2)),
@@ -23,14 +23,14 @@ class LatencyTest {
   }
 
   @Test
-  void refusesOthers() {
+  void rejectsUnknownLatency() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Latency.of(List.of("random", "5")))
-        .withMessage("a latency is constant, stall or spread, was random");
+        .withMessage("latency must be constant, stall or spread, was random");
   }
 
   @Test
-  void spreadsAsItSaysAndAgainTheSame() {
+  void spreadsReproduciblyAsConfigured() {
     Latency spread = new Latency.Spread(Duration.ofMillis(20), 7);
 
     Percentiles drawn = Percentiles.ofSchedule(spread, 100_000, 1);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class OptionsTest {
 
   @Test
-  void choosesAllWhereNobodyDoes() {
+  void selectsAllByDefault() {
     assertThat(Options.of().chosen())
         .extracting(Case::name)
         .containsExactly(
@@ -17,7 +17,7 @@ class OptionsTest {
   }
 
   @Test
-  void choosesByWhatNamesBeginWith() {
+  void selectsByNamePrefix() {
     Options options = Options.of("--rounds", "2", "constant", "--peers", "wrk,orca", "size");
 
     assertThat(options.chosen())
@@ -28,12 +28,12 @@ class OptionsTest {
   }
 
   @Test
-  void refusesWhatItDoesNotKnow() {
-    refuses("there is no option --fast", "--fast");
+  void rejectsUnknownOptions() {
+    refuses("unknown option: --fast", "--fast");
     refuses("--rounds needs a value", "--rounds");
     refuses("--rounds must be 1 to 20, was 0", "--rounds", "0");
     refuses("--seconds must be 4 to 300, was many", "--seconds", "many");
-    refuses("no case is named [slow]", "slow");
+    refuses("unknown case: [slow]", "slow");
   }
 
   private static void refuses(String why, String... arguments) {

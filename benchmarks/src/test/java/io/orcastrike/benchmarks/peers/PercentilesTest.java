@@ -12,7 +12,7 @@ class PercentilesTest {
   private static final Offset<Double> A_REQUEST = within(1.5);
 
   @Test
-  void knowsWhatAStallOfATenthOfTheTimeComesTo() {
+  void computesPercentilesOfTenPercentStall() {
     Latency stall =
         new Latency.Stall(Duration.ofMillis(1), Duration.ofSeconds(9), Duration.ofSeconds(2));
 
@@ -27,7 +27,7 @@ class PercentilesTest {
   }
 
   @Test
-  void takesTheLeastThatSoManyDoNotExceed() {
+  void usesNearestRank() {
     Percentiles hundred =
         new Percentiles(LongStream.rangeClosed(1, 100).map(n -> (101 - n) * 1_000_000).toArray());
 
@@ -38,7 +38,7 @@ class PercentilesTest {
   }
 
   @Test
-  void hasNoPercentileOfNothing() {
+  void hasNoPercentileWithoutValues() {
     assertThat(new Percentiles().millis(50)).isNaN();
   }
 }

@@ -18,18 +18,19 @@ class ReportedTest {
   }
 
   @Test
-  void saysWhatIsMissing() throws IOException {
+  void reportsMissingFigure() throws IOException {
     Reported reported = Reported.of(List.of("all requests 5"));
 
     assertThatIOException()
         .isThrownBy(() -> reported.figure("all", "p99"))
-        .withMessage("no all p99 is reported");
+        .withMessage("no all p99 was reported");
   }
 
   @Test
-  void refusesOtherLines() {
+  void rejectsMalformedLines() {
     assertThatIOException()
         .isThrownBy(() -> Reported.of(List.of("Traceback (most recent call last):")))
-        .withMessage("a result is PART FIGURE VALUE, was \"Traceback (most recent call last):\"");
+        .withMessage(
+            "result must be PART FIGURE VALUE, was \"Traceback (most recent call last):\"");
   }
 }

@@ -13,7 +13,7 @@ class RequestLogTest {
   private final RequestLog log = new RequestLog(COUNT);
 
   @Test
-  void unevennessIsNoneOfOneLikeTheOther() {
+  void unevennessIsZeroForEqualGaps() {
     for (int n = 0; n < COUNT; n++) {
       log.add(n * APART, 0);
     }
@@ -22,7 +22,7 @@ class RequestLogTest {
   }
 
   @Test
-  void unevennessIsOneOfAPoissonProcess() {
+  void unevennessIsOneForPoissonArrivals() {
     Random random = new Random(1);
     double at = 0;
     for (int n = 0; n < COUNT; n++) {
@@ -34,7 +34,7 @@ class RequestLogTest {
 
   /** Of gaps 0, 0, 0, 0, 5: the mean is 1 and the variance 4. */
   @Test
-  void unevennessIsTwoOfFiveAtOnce() {
+  void unevennessIsTwoForBurstsOfFive() {
     for (int n = 0; n < COUNT; n++) {
       log.add(n / 5 * 5 * APART, 0);
     }
@@ -42,7 +42,7 @@ class RequestLogTest {
   }
 
   @Test
-  void unevennessIsOfTheTimeAskedFor() {
+  void unevennessCoversOnlyRequestedWindow() {
     for (int n = 0; n < 10; n++) {
       log.add(n * APART, 0);
     }

@@ -20,7 +20,7 @@ class RequestLoopTest {
   private final Answers answers = new Answers();
 
   @Test
-  void answersWithAHundredBytes() throws IOException {
+  void respondsWithHundredBytes() throws IOException {
     try (Socket socket = connect(fast())) {
       socket.getOutputStream().write(REQUEST);
 
@@ -32,7 +32,7 @@ class RequestLoopTest {
   }
 
   @Test
-  void countsRequestsThatComeInPieces() throws IOException {
+  void countsFragmentedRequests() throws IOException {
     try (Socket socket = connect(fast())) {
       OutputStream out = socket.getOutputStream();
       out.write(REQUEST);
@@ -48,7 +48,7 @@ class RequestLoopTest {
   }
 
   @Test
-  void owesNothingToAClientThatReadsLate() throws Exception {
+  void sendsAllResponsesToSlowReader() throws Exception {
     int many = 50_000; // more than the buffers of a socket hold
     try (Socket socket = connect(fast())) {
       Thread writer =
@@ -75,7 +75,7 @@ class RequestLoopTest {
   }
 
   @Test
-  void answersWhenItsLatencySaysAndLogsIt() throws Exception {
+  void respondsAfterLatencyAndLogsRequest() throws Exception {
     RequestLog log = new RequestLog(10);
     Duration time = Duration.ofMillis(30);
     PunctualAnswers punctual = new PunctualAnswers(new Latency.Constant(time), log);
@@ -100,7 +100,7 @@ class RequestLoopTest {
   }
 
   @Test
-  void goesOnWhenAClientLeavesBeforeItsAnswer() throws Exception {
+  void survivesClientDisconnectBeforeResponse() throws Exception {
     PunctualAnswers punctual =
         new PunctualAnswers(new Latency.Constant(Duration.ofMillis(20)), new RequestLog(100));
     RequestLoop loop = start(new RequestLoop(0, punctual));

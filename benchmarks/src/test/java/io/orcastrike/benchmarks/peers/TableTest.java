@@ -35,7 +35,7 @@ class TableTest {
   }
 
   @Test
-  void knowsWhatAPeerDoesNotReport() {
+  void handlesFiguresMissingFromPeer() {
     Peer peer = new Peer(SITE, "wrk2", "wrk2", Peer.leads("stall+10 start"));
 
     assertThat(peer.can("highest")).isFalse();
@@ -45,7 +45,7 @@ class TableTest {
   }
 
   @Test
-  void comparesWithTheTruth() {
+  void comparesWithTargetMeasurements() {
     figures.add("orca", "p99", 7.5);
     figures.add("orca", "true p99", 5);
 

@@ -136,7 +136,7 @@ final class SwarmConnector {
             String.valueOf(thrown.getMessage()),
             "--on " + address,
             "no server there, or other credentials than it knows",
-            address.howToAsk() + "; orca run TEST needs no server"),
+            address.diagnosticCommand() + "; orca run TEST needs no server"),
         thrown);
   }
 

@@ -92,7 +92,7 @@ class HeartbeatFileTest {
       await(file, time -> time.isAfter(first));
 
       redis.kill();
-      drone.awaitText("connecting again");
+      drone.awaitText("reconnecting");
       await(file, time -> time.isBefore(Instant.now().minusSeconds(3)));
 
       Instant back = Instant.now();

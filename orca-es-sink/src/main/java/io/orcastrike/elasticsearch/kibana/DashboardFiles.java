@@ -31,7 +31,7 @@ public final class DashboardFiles {
   private static String read(String name) {
     try (InputStream file = DashboardFiles.class.getResourceAsStream(name)) {
       if (file == null) {
-        throw new IllegalStateException("the jar must hold " + name);
+        throw new IllegalStateException("missing resource: " + name);
       }
       return new String(file.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

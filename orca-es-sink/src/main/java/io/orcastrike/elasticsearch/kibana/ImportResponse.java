@@ -42,7 +42,7 @@ record ImportResponse(URI where, int status, String location, String body) {
     boolean older = false;
     for (JsonNode error : json.path("errors")) {
       ImportError detail = ImportError.of(error);
-      older |= detail.isOfOlderKibana();
+      older |= detail.indicatesOldKibana();
       if (lines.size() < SHOWN) {
         lines.add("%n    %s".formatted(detail.text()));
       }
@@ -55,7 +55,7 @@ record ImportResponse(URI where, int status, String location, String body) {
         where,
         older
             ? "this Kibana is older than 8.8"
-            : "the space has objects of the same ids, or the credentials may not write all types",
+            : "the space has objects with the same IDs, or the user cannot write all object types",
         older ? "a newer Kibana" : "another space, or a role with all privileges on Dashboard");
   }
 
@@ -64,12 +64,12 @@ record ImportResponse(URI where, int status, String location, String body) {
     String detail = message.isEmpty() ? "" : ": " + message;
     if (json.path("status").isNumber()) {
       return error(
-          "Elasticsearch answered, not Kibana (%s)".formatted(status),
+          "the server is Elasticsearch, not Kibana (%s)".formatted(status),
           where,
-          "the address is that of Elasticsearch, mostly port 9200",
-          "the address of Kibana, mostly port 5601");
+          "the address points to Elasticsearch (usually port 9200)",
+          "the Kibana address (usually port 5601)");
     }
-    if (ImportError.isOfOlderKibana(message)) {
+    if (ImportError.indicatesOldKibana(message)) {
       return error(
           "Kibana is too old for these dashboards (%s%s)".formatted(status, detail),
           where,
@@ -79,34 +79,34 @@ record ImportResponse(URI where, int status, String location, String body) {
     return switch (status) {
       case 401 ->
           error(
-              "Kibana knows no such user or key (401%s)".formatted(detail),
+              "Kibana rejected the credentials (401%s)".formatted(detail),
               where,
-              "no credentials, a wrong password, or an API key that is expired",
+              "no credentials, a wrong password, or an expired API key",
               "curl with the same credentials at /api/status");
       case 403 ->
           error(
-              "the credentials may not import (403%s)".formatted(detail),
+              "not authorized to import dashboards (403%s)".formatted(detail),
               where,
               "a role without Saved Objects Management, Dashboard or Data View Management",
-              "a role with all privileges on these in the space");
+              "a role with all privileges on these features in the space");
       case 404 ->
           error(
-              "there is no import at this address (404%s)".formatted(detail),
+              "import API not found (404%s)".formatted(detail),
               where,
-              "no such space, a base path that is missing, or no Kibana",
-              "the address as a browser has it, up to /app or /s/");
+              "an unknown space, a missing base path, or a server other than Kibana",
+              "the address shown in your browser, up to /app or /s/");
       case 413 ->
           error(
-              "the file is too large for something before Kibana (413)",
+              "request too large for a proxy in front of Kibana (413)",
               where,
               "a proxy with a small limit, such as client_max_body_size",
-              "the address of Kibana itself");
+              "connecting to Kibana directly");
       case 502, 503, 504 ->
           error(
               "Kibana is not ready (%s%s)".formatted(status, detail),
               where,
-              "it starts, or cannot reach its Elasticsearch",
-              "it again in a minute");
+              "Kibana is starting, or cannot reach Elasticsearch",
+              "again in a minute");
       default -> unknown(detail);
     };
   }
@@ -114,24 +114,24 @@ record ImportResponse(URI where, int status, String location, String body) {
   private IOException unknown(String detail) {
     if (status >= 300 && status < 400) {
       return error(
-          "the address leads elsewhere (%s)".formatted(status),
+          "the request was redirected (%s)".formatted(status),
           where,
-          "a login page before Kibana, http where it should be https, or a missing base path; it "
-              + "leads to "
+          "a login page in front of Kibana, http instead of https, or a missing base path;"
+              + " redirected to "
               + quoted(location.replaceFirst("\\?.*", "")),
           "that address");
     }
     return detail.isEmpty()
         ? error(
-            "the answer is not Kibana's (%s): %s".formatted(status, quoted(body)),
+            "the response is not from Kibana (%s): %s".formatted(status, quoted(body)),
             where,
-            "another web server, or a page before Kibana",
-            "to open the address in a browser on this machine")
+            "another web server, or a login page in front of Kibana",
+            "opening the address in a browser on this machine")
         : error(
-            "Kibana refused the import (%s%s)".formatted(status, detail),
+            "Kibana rejected the import (%s%s)".formatted(status, detail),
             where,
-            "a version of Kibana that these dashboards were not made for",
-            "to import by hand what orca kibana export prints");
+            "an unsupported Kibana version",
+            "importing the output of orca kibana export manually");
   }
 
   private JsonNode json() {
@@ -166,12 +166,12 @@ record ImportResponse(URI where, int status, String location, String body) {
     private static String reason(JsonNode error) {
       String type = error.path("type").asText();
       return switch (type) {
-        case "conflict" -> "conflict: it is there already and was not replaced";
+        case "conflict" -> "conflict: already exists and was not replaced";
         case "ambiguous_conflict" ->
-            "ambiguous_conflict: it could be any of " + named(error.path("destinations"));
+            "ambiguous_conflict: matches " + named(error.path("destinations"));
         case "missing_references" ->
-            "missing_references: it needs " + named(error.path("references"));
-        case "unsupported_type" -> "unsupported_type: this Kibana does not import this type";
+            "missing_references: requires " + named(error.path("references"));
+        case "unsupported_type" -> "unsupported_type: not supported by this Kibana version";
         default -> type + ": " + error.path("message").asText("no reason was given");
       };
     }
@@ -189,11 +189,11 @@ record ImportResponse(URI where, int status, String location, String body) {
     }
 
     /** Returns whether the object needs a newer Kibana. */
-    boolean isOfOlderKibana() {
-      return isOfOlderKibana(reason);
+    boolean indicatesOldKibana() {
+      return indicatesOldKibana(reason);
     }
 
-    static boolean isOfOlderKibana(String message) {
+    static boolean indicatesOldKibana(String message) {
       return message.contains(NEWER);
     }
   }

@@ -17,7 +17,7 @@ record KibanaAddress(URI kibana, String space) {
     String scheme = String.valueOf(kibana.getScheme());
     if (kibana.getRawUserInfo() != null) {
       throw new IllegalArgumentException(
-          "user and password must not be in the address of Kibana, as it is shown and logged; was "
+          "Kibana address must not contain credentials, because it is displayed and logged; was "
               + scheme
               + "://***@"
               + kibana.getHost());
@@ -27,11 +27,11 @@ record KibanaAddress(URI kibana, String space) {
         || kibana.getRawQuery() != null
         || kibana.getRawFragment() != null) {
       throw new IllegalArgumentException(
-          "the address of Kibana must be http[s]://host[:port][/path], was " + kibana);
+          "Kibana address must be http[s]://host[:port][/path], was " + kibana);
     }
     if (!SPACE.matcher(space).matches()) {
       throw new IllegalArgumentException(
-          "a space is named by its id, of a-z, 0-9, _ and -, as in /s/{space}; was " + space);
+          "space must be a space ID (a-z, 0-9, _ and -) as in /s/{space}, was " + space);
     }
   }
 

@@ -143,7 +143,7 @@ public final class KibanaInstaller {
     } catch (IllegalArgumentException e) {
       // Its message would show the key.
       throw new IllegalArgumentException(
-          "an API key is one line of base64, as Kibana shows it; this one has other characters");
+          "invalid API key: expected one line of Base64, as shown by Kibana");
     }
   }
 

@@ -70,36 +70,36 @@ final class KibanaRequest implements AutoCloseable {
   }
 
   private static IOException unreachable(IOException e, URI where) {
-    String remedy = "to open " + where + " in a browser on this machine";
+    String remedy = "opening " + where + " in a browser on this machine";
     String detail = ImportResponse.quoted(String.valueOf(e.getMessage()));
     String text =
         switch (e) {
           case HttpConnectTimeoutException late ->
               ErrorMessage.of(
-                  "Kibana did not take a connection in time",
+                  "timed out connecting to Kibana",
                   where,
                   "a firewall, or a wrong address",
                   remedy);
           case ConnectException unknown when isUnresolved(unknown) ->
-              ErrorMessage.of("the host of Kibana is not known", where, "a misspelt name", remedy);
+              ErrorMessage.of("unknown Kibana host", where, "a typo in the host name", remedy);
           case ConnectException refused ->
               ErrorMessage.of(
                   "Kibana refused the connection",
                   where,
-                  "it does not run, or on another port (its own is 5601)",
+                  "Kibana is not running, or uses another port (the default is 5601)",
                   remedy);
           case SSLException untrusted ->
               ErrorMessage.of(
-                  "no secure connection to Kibana: " + detail,
+                  "TLS connection to Kibana failed: " + detail,
                   where,
-                  "its certificate is not one that is trusted here, or it speaks plain http",
-                  "the certificate of its authority as the one to trust");
+                  "the certificate is not trusted, or Kibana uses plain HTTP",
+                  "trusting its CA certificate");
           default ->
               ErrorMessage.of(
-                  "the import was broken off: " + detail,
+                  "the import was aborted: " + detail,
                   where,
-                  "Kibana or something before it is slow, restarting, or no web server",
-                  "it again; what was imported is replaced");
+                  "Kibana or its proxy is slow or restarting, or the server does not use HTTP",
+                  "again; objects already imported will be replaced");
         };
     return new IOException(text, e);
   }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DashboardLintTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource({"lines", "placing", "references", "columns", "requests", "vega"})
-  void finds(String finding, Consumer<BrokenFile> mistake) {
+  void detectsDefect(String finding, Consumer<BrokenFile> mistake) {
     BrokenFile file = new BrokenFile();
     mistake.accept(file);
 
@@ -25,12 +25,12 @@ class DashboardLintTest {
   }
 
   @Test
-  void findsNothingInAFileThatWasOnlyTakenApart() {
+  void acceptsReserializedFile() {
     assertThat(DashboardLint.findings(new BrokenFile().text())).isEmpty();
   }
 
   @Test
-  void findsALineThatIsCutShort() {
+  void detectsTruncatedLine() {
     String text = DashboardFiles.kibana();
 
     assertThat(DashboardLint.findings(text.substring(0, text.length() - 9)))

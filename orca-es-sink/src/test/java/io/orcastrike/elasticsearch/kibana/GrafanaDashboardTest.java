@@ -15,12 +15,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class GrafanaDashboardTest {
   @Test
-  void hasNothingThatGrafanaWouldNotTake() {
+  void passesLint() {
     assertThat(GrafanaLint.findings(DashboardFiles.grafana())).isEmpty();
   }
 
   @Test
-  void isTheSameTextEachTime() {
+  void isDeterministic() {
     assertThat(DashboardFiles.grafana()).isEqualTo(DashboardFiles.grafana()).endsWith("}\n");
   }
 
@@ -32,7 +32,7 @@ class GrafanaDashboardTest {
   }
 
   @Test
-  void aLineIsAnAggregationOfTheChosenRun() {
+  void seriesAggregatesSelectedRun() {
     assertThat(
             PanelQuery.all().stream()
                 .filter(each -> each.panel().equals("CPU by drone A"))
@@ -51,7 +51,7 @@ class GrafanaDashboardTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("mistakes")
-  void theLintFinds(String finding, Consumer<ObjectNode> mistake) {
+  void lintDetectsDefect(String finding, Consumer<ObjectNode> mistake) {
     ObjectNode dashboard = (ObjectNode) ImportFile.read(DashboardFiles.grafana());
     mistake.accept(dashboard);
 

@@ -24,7 +24,7 @@ class KibanaAwayTest {
   private static final Duration SOON = Duration.ofMillis(300);
 
   @Test
-  void aPortOnWhichNobodyListensIsTold() throws Exception {
+  void reportsConnectionRefused() throws Exception {
     URI address;
     try (FakeKibana kibana = FakeKibana.importing()) {
       address = kibana.address();
@@ -37,25 +37,25 @@ class KibanaAwayTest {
   }
 
   @Test
-  void aHostThatIsNotKnownIsTold() {
+  void reportsUnknownHost() {
     assertThatIOException()
         .isThrownBy(() -> KibanaInstaller.at(URI.create("http://kibana.invalid:5601")).install())
-        .withMessageContaining("the host of Kibana is not known");
+        .withMessageContaining("unknown Kibana host");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "{\"success\":true,"})
-  void anAnswerThatDoesNotEndIsGivenUp(String begin) throws Exception {
+  void timesOutOnStalledResponse(String begin) throws Exception {
     try (FakeKibana kibana = FakeKibana.stalling(begin)) {
       assertThatIOException()
           .isThrownBy(() -> KibanaInstaller.at(kibana.address()).within(SOON).install())
-          .withMessageContaining("broken off: no response within PT0.3S")
+          .withMessageContaining("aborted: no response within PT0.3S")
           .withCauseInstanceOf(HttpTimeoutException.class);
     }
   }
 
   @Test
-  void anAnswerWithoutEndIsNotKept() throws Exception {
+  void limitsSizeOfEndlessResponse() throws Exception {
     byte[] much = new byte[1 << 16];
     try (FakeKibana kibana =
         FakeKibana.answering(
@@ -67,12 +67,12 @@ class KibanaAwayTest {
             })) {
       assertThatIOException()
           .isThrownBy(() -> KibanaInstaller.at(kibana.address()).install())
-          .withMessageContaining("the answer is not Kibana's (200)");
+          .withMessageContaining("the response is not from Kibana (200)");
     }
   }
 
   @Test
-  void anInterruptedImportIsGivenUp() throws Exception {
+  void abortsImportOnInterrupt() throws Exception {
     try (FakeKibana kibana = FakeKibana.stalling("")) {
       Thread.currentThread().interrupt();
 
@@ -84,13 +84,13 @@ class KibanaAwayTest {
   }
 
   @Test
-  void aCertificateIsTrustedOnlyWhenItWasGiven(@TempDir Path folder) throws Exception {
+  void trustsCertificateOnlyWhenConfigured(@TempDir Path folder) throws Exception {
     KeyStore keys = selfSigned(folder.resolve("kibana.p12"));
     try (FakeKibana kibana = FakeKibana.importing(serving(keys))) {
       assertThatIOException()
           .isThrownBy(() -> KibanaInstaller.at(kibana.address()).install())
-          .withMessageContaining("no secure connection to Kibana")
-          .withMessageContaining("not one that is trusted here");
+          .withMessageContaining("TLS connection to Kibana failed")
+          .withMessageContaining("certificate is not trusted");
       assertThat(kibana.requests()).isEmpty();
 
       assertThat(KibanaInstaller.at(kibana.address()).trusting(trusting(keys)).install().objects())

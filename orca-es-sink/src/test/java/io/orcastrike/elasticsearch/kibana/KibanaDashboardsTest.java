@@ -10,13 +10,13 @@ class KibanaDashboardsTest {
   private static final ImportFile FILE = ImportFile.of(DashboardFiles.kibana());
 
   @Test
-  void hasNothingThatKibanaWouldRefuseOrDrop() {
+  void passesLint() {
     assertThat(DashboardLint.findings(DashboardFiles.kibana())).isEmpty();
   }
 
   /** An import replaces what was imported before, and links to dashboards stay. */
   @Test
-  void keepsItsIdsFromVersionToVersion() {
+  void keepsIdsStableAcrossVersions() {
     assertThat(FILE.ofType("dashboard"))
         .extracting(each -> each.path("id").asText())
         .containsExactly(
@@ -28,7 +28,7 @@ class KibanaDashboardsTest {
   }
 
   @Test
-  void hasADashboardForEachQuestion() {
+  void containsExpectedDashboards() {
     assertThat(FILE.ofType("dashboard"))
         .extracting(ImportFile::title)
         .containsExactly(
@@ -40,14 +40,14 @@ class KibanaDashboardsTest {
   }
 
   @Test
-  void dataViewsComeBeforeWhatNeedsThem() {
+  void listsDataViewsBeforeTheirDependents() {
     assertThat(FILE.objects().subList(0, 2))
         .extracting(ImportFile::title)
         .containsExactly("metrics-orca.*-*", "logs-orca.event-*");
   }
 
   @Test
-  void eachDashboardIsAboutOneTestAndRun() {
+  void eachDashboardFiltersByTestAndRun() {
     for (JsonNode dashboard : FILE.ofType("dashboard")) {
       String controls =
           dashboard.path("attributes").path("controlGroupInput").path("panelsJSON").asText();
@@ -57,7 +57,7 @@ class KibanaDashboardsTest {
   }
 
   @Test
-  void eachDashboardLeadsToAllOthers() {
+  void eachDashboardLinksToAllOthers() {
     List<String> ids =
         FILE.ofType("dashboard").stream().map(each -> each.path("id").asText()).toList();
     for (JsonNode dashboard : FILE.ofType("dashboard")) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class KibanaInstallerTest {
   @Test
-  void sendsTheWholeFileAsAForm() throws Exception {
+  void uploadsFileAsMultipartForm() throws Exception {
     try (FakeKibana kibana = FakeKibana.importing()) {
       KibanaInstaller.at(kibana.address()).install();
 
@@ -38,7 +38,7 @@ class KibanaInstallerTest {
   }
 
   @Test
-  void saysHowManyObjectsThereAreAndWhereToLook() throws Exception {
+  void returnsObjectCountAndDashboardUrl() throws Exception {
     try (FakeKibana kibana = FakeKibana.importing()) {
       KibanaInstaller.Installed installed = KibanaInstaller.at(kibana.address()).install();
 
@@ -50,7 +50,7 @@ class KibanaInstallerTest {
   }
 
   @Test
-  void goesIntoASpaceBelowABasePath() throws Exception {
+  void importsIntoSpaceUnderBasePath() throws Exception {
     try (FakeKibana kibana = FakeKibana.importing()) {
       URI address = URI.create(kibana.address() + "/kibana/");
       KibanaInstaller.Installed installed =
@@ -63,7 +63,7 @@ class KibanaInstallerTest {
   }
 
   @Test
-  void namesItselfByAKey() throws Exception {
+  void authenticatesWithApiKey() throws Exception {
     try (FakeKibana kibana = FakeKibana.importing()) {
       KibanaInstaller.at(kibana.address()).withApiKey(() -> "aWQ6a2V5\n").install();
 
@@ -73,7 +73,7 @@ class KibanaInstallerTest {
   }
 
   @Test
-  void namesItselfAsAUser() throws Exception {
+  void authenticatesWithBasicAuth() throws Exception {
     try (FakeKibana kibana = FakeKibana.importing()) {
       KibanaInstaller.at(kibana.address()).as("orca", () -> "ä:b").install();
 
@@ -85,19 +85,19 @@ class KibanaInstallerTest {
   }
 
   @Test
-  void doesNotShowAKeyThatCannotBeOne() {
+  void omitsInvalidApiKeyFromError() {
     KibanaInstaller install =
         KibanaInstaller.at(URI.create("http://127.0.0.1:1")).withApiKey(() -> "secret\nline");
 
     assertThatIllegalArgumentException()
         .isThrownBy(install::install)
-        .withMessageContaining("one line of base64")
+        .withMessageContaining("one line of Base64")
         .withMessageNotContaining("secret")
         .withNoCause();
   }
 
   @Test
-  void doesNotShowAPasswordThatStandsInTheAddress() {
+  void omitsPasswordInAddressFromError() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> KibanaInstaller.at(URI.create("https://me:secret@kibana:5601")))
         .withMessageContaining("https://***@kibana")
@@ -106,7 +106,7 @@ class KibanaInstallerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"kibana:5601", "ftp://kibana", "http:///x", "http://k?a=b", "http://k#a"})
-  void takesOnlyTheAddressOfAServer(String address) {
+  void rejectsInvalidAddress(String address) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> KibanaInstaller.at(URI.create(address)))
         .withMessageContaining("http[s]://host[:port][/path], was " + address);
@@ -114,9 +114,9 @@ class KibanaInstallerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "a/b", "A", "a b", ".."})
-  void takesOnlyTheIdOfASpace(String space) {
+  void rejectsInvalidSpaceId(String space) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> KibanaInstaller.at(URI.create("http://kibana")).inSpace(space))
-        .withMessageContaining("as in /s/{space}; was " + space);
+        .withMessageContaining("as in /s/{space}, was " + space);
   }
 }

@@ -21,7 +21,7 @@ class KibanaRefusalTest {
   }
 
   @Test
-  void everyObjectThatWasNotImportedIsNamed() throws Exception {
+  void listsObjectsThatFailedToImport() throws Exception {
     String answer =
         """
         {"success":false,"successCount":2,"errors":[
@@ -38,16 +38,16 @@ class KibanaRefusalTest {
     assertThat(refusal(FakeKibana.answering(200, answer)).lines())
         .contains(
             "Kibana imported 2 of 8 objects",
-            "    dashboard \"Orca: trend\": conflict: it is there already and was not replaced",
-            "    dashboard \"2\": ambiguous_conflict: it could be any of 7, 8",
-            "    dashboard \"3\": missing_references: it needs index-pattern 9",
-            "    search \"4\": unsupported_type: this Kibana does not import this type",
+            "    dashboard \"Orca: trend\": conflict: already exists and was not replaced",
+            "    dashboard \"2\": ambiguous_conflict: matches 7, 8",
+            "    dashboard \"3\": missing_references: requires index-pattern 9",
+            "    search \"4\": unsupported_type: not supported by this Kibana version",
             "    search \"5\": unknown: disk full")
         .anyMatch(line -> line.startsWith("  try: "));
   }
 
   @Test
-  void ofVeryManyErrorsOnlySomeAreShown() throws Exception {
+  void truncatesLongErrorList() throws Exception {
     String error = "{\"type\":\"a\",\"id\":\"b\",\"error\":{\"type\":\"conflict\"}}";
     String answer =
         "{\"success\":false,\"successCount\":0,\"errors\":[%s%s]}"
@@ -59,14 +59,14 @@ class KibanaRefusalTest {
   }
 
   @Test
-  void fewerObjectsThanWereSentAreNoSuccess() throws Exception {
+  void failsOnPartialImport() throws Exception {
     String answer = "{\"success\":true,\"successCount\":7}";
 
     assertThat(refusal(FakeKibana.answering(200, answer))).contains("imported 7 of 8 objects");
   }
 
   @Test
-  void anOlderKibanaIsNamedAsTheCause() throws Exception {
+  void reportsOutdatedKibana() throws Exception {
     String newer = "Document \\\"1\\\" belongs to a more recent version of Kibana [8.8.0]";
     String inBody =
         """
@@ -85,41 +85,41 @@ class KibanaRefusalTest {
       delimiter = '|',
       textBlock =
           """
-          401 | unable to authenticate | knows no such user or key (401: unable to authenticate)
-          403 | Unable to bulk_create  | may not import (403: Unable to bulk_create)
-          404 | Not Found              | no import at this address (404: Not Found)
-          413 | Payload too large      | too large for something before Kibana
+          401 | unable to authenticate | rejected the credentials (401: unable to authenticate)
+          403 | Unable to bulk_create  | not authorized to import dashboards (403: Unable to bulk_create)
+          404 | Not Found              | import API not found (404: Not Found)
+          413 | Payload too large      | too large for a proxy in front of Kibana
           503 | not available yet      | not ready (503: not available yet)
-          400 | Non-unique objects     | refused the import (400: Non-unique objects)
+          400 | Non-unique objects     | rejected the import (400: Non-unique objects)
           """)
-  void aStatusIsToldInWords(int status, String message, String told) throws Exception {
+  void explainsErrorStatus(int status, String message, String told) throws Exception {
     assertThat(refusal(FakeKibana.answering(status, JSON.formatted(status, message))))
         .contains(told, "  where: http://127.0.0.1:", "/api/saved_objects/_import", "  try: ");
   }
 
   @Test
-  void aServerThatIsStartingIsTold() throws Exception {
+  void reportsServerNotReady() throws Exception {
     assertThat(refusal(FakeKibana.answering(503, "Kibana server is not ready yet")))
         .contains("Kibana is not ready (503)", "again in a minute");
   }
 
   @ParameterizedTest
   @CsvSource({"200, <html>log in</html>", "200, '{\"ok\":true}'", "418, teapot", "200, ''"})
-  void anotherServerIsNotTakenForKibana(int status, String body) throws Exception {
+  void detectsNonKibanaServer(int status, String body) throws Exception {
     assertThat(refusal(FakeKibana.answering(status, body)))
-        .contains("the answer is not Kibana's (%s): %s".formatted(status, body));
+        .contains("the response is not from Kibana (%s): %s".formatted(status, body));
   }
 
   @Test
-  void elasticsearchIsNotTakenForKibana() throws Exception {
+  void detectsElasticsearchAddress() throws Exception {
     String answer = "{\"error\":\"Incorrect HTTP method for uri\",\"status\":405}";
 
     assertThat(refusal(FakeKibana.answering(405, answer)))
-        .contains("Elasticsearch answered, not Kibana (405)", "port 5601");
+        .contains("the server is Elasticsearch, not Kibana (405)", "port 5601");
   }
 
   @Test
-  void credentialsDoNotFollowToAnotherAddress() throws Exception {
+  void doesNotSendCredentialsToRedirectTarget() throws Exception {
     try (FakeKibana other = FakeKibana.importing();
         FakeKibana kibana =
             FakeKibana.answering(
@@ -131,7 +131,7 @@ class KibanaRefusalTest {
 
       assertThatIOException()
           .isThrownBy(install::install)
-          .withMessageContaining("leads elsewhere (302)")
+          .withMessageContaining("was redirected (302)")
           .withMessageContaining(other.address() + "/login\n");
       assertThat(other.requests()).isEmpty();
     }

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class PanelQueryTest {
   @Test
-  void everyPanelButTextsHasAQuery() {
+  void everyNonTextPanelHasQuery() {
     long panels =
         ImportFile.of(DashboardFiles.kibana()).ofType("dashboard").stream()
             .flatMap(dashboard -> ImportFile.panels(dashboard).stream())
@@ -18,7 +18,7 @@ class PanelQueryTest {
   }
 
   @Test
-  void aChartIsAnAggregation() {
+  void translatesChartToAggregation() {
     assertThat(body("Orca: run overview", "Outcomes"))
         .isEqualTo(
             """
@@ -33,7 +33,7 @@ class PanelQueryTest {
   }
 
   @Test
-  void aColumnWithAConditionIsAFilter() {
+  void translatesConditionalColumnToFilter() {
     assertThat(body("Orca: run overview", "Steps"))
         .contains(
             """
@@ -43,7 +43,7 @@ class PanelQueryTest {
   }
 
   @Test
-  void histogramsAreNeededOnlyWherePercentilesAreComputed() {
+  void requiresHistogramsOnlyForPercentiles() {
     assertThat(PanelQuery.all())
         .allSatisfy(
             query ->

@@ -41,13 +41,13 @@ class PanelValuesTest {
 
   /** What did not happen in this run. */
   private static final List<String> MAY_BE_EMPTY =
-      List.of("Drones lost: runs", "Thresholds crossed: runs");
+      List.of("Runs with lost drones", "Runs with failed thresholds");
 
   private final RealRun run = RealRun.shared();
   private final RunReport report = run.report();
 
   @Test
-  void everyPanelIsAnsweredAndNoneIsEmpty() {
+  void everyPanelReturnsData() {
     assertThat(PanelQuery.all())
         .hasSizeGreaterThan(60)
         .allSatisfy(
@@ -61,7 +61,7 @@ class PanelValuesTest {
   }
 
   @Test
-  void iterationsAreCounted() {
+  void countsIterations() {
     Predicate<SeriesStats> judged = one -> one.key().isIteration() && !one.key().warmUp();
     assertThat(PanelAnswer.of(OVERVIEW, "Iterations").number("m0")).isEqualTo(count(judged));
     assertThat(PanelAnswer.of(OVERVIEW, "Failed").number("m0"))
@@ -76,7 +76,7 @@ class PanelValuesTest {
   }
 
   @Test
-  void ratesUsersAndPercentilesOfTheSwarmAreThoseOfItsWorstInterval() {
+  void showsWorstIntervalForRatesUsersAndPercentiles() {
     PanelAnswer rate = PanelAnswer.of(OVERVIEW, "Rate");
     assertThat(rate.greatest("m0"))
         .isCloseTo(worst(interval -> interval.target() / (double) interval.seconds()), NEAR);
@@ -93,7 +93,7 @@ class PanelValuesTest {
   }
 
   @Test
-  void runsHaveTheirVerdictAndNumbers() {
+  void showsRunVerdictsAndTotals() {
     PanelAnswer runs = PanelAnswer.of(COMPARE, "Runs");
     String id = report.info().runId();
     assertThat(runs.sums("b0", "m0")).isEqualTo(Map.of(id, (double) report.totals().started()));
@@ -104,7 +104,7 @@ class PanelValuesTest {
   }
 
   @Test
-  void thresholdsHaveTheirStateAndWhatWasObserved() {
+  void showsThresholdStateAndObservedValue() {
     PanelAnswer thresholds = PanelAnswer.of(COMPARE, "Thresholds");
     assertThat(thresholds.sums("b0", "m0"))
         .isEqualTo(
@@ -115,7 +115,7 @@ class PanelValuesTest {
   }
 
   @Test
-  void percentilesOfScenariosAndStepsAreTheReports() {
+  void scenarioAndStepPercentilesMatchReport() {
     assertThat(PanelAnswer.of(TREND, "Response p95 by scenario").sums("b1", "m0"))
         .isEqualTo(p95s(one -> one.key().isIteration(), one -> one.key().scenario()));
     assertThat(PanelAnswer.of(TREND, "Service p95 by step").sums("b1", "m0"))
@@ -130,7 +130,7 @@ class PanelValuesTest {
   }
 
   @Test
-  void dronesHaveTheirShare() {
+  void showsShareOfEachDrone() {
     assertThat(PanelAnswer.of(HEALTH, "Drone by drone").sums("b0", "m0"))
         .hasSize(3)
         .isEqualTo(
@@ -140,7 +140,7 @@ class PanelValuesTest {
   }
 
   @Test
-  void errorsAreCountedOnceAndListedOnce() {
+  void countsAndListsErrorsOnce() {
     Map<String, Double> errors =
         report.errors().stream()
             .collect(toMap(ErrorGroup::message, group -> (double) group.count()));
@@ -160,7 +160,7 @@ class PanelValuesTest {
   }
 
   @Test
-  void grafanaShowsTheSame() {
+  void grafanaShowsSameValues() {
     assertThat(total("Iterations started A")).isEqualTo(report.totals().started());
     assertThat(total("Iterations failed A"))
         .isEqualTo(report.totals().failed() + report.totals().interrupted());
@@ -178,7 +178,7 @@ class PanelValuesTest {
 
   /** Of a server that has the type; the one that this build brings takes the request only. */
   @Test
-  void theCurveIsExact() {
+  void percentileCurveIsExact() {
     assumeTrue(run.histograms(), "the server has no histogram type: see ORCA_ES_URL");
     JsonNode curves =
         PanelAnswer.of(OVERVIEW, "Response, all percentiles by scenario (exact)")

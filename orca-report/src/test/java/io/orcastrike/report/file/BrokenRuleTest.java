@@ -13,13 +13,13 @@ class BrokenRuleTest {
   @Test
   void whatComesAgainArrivesOnce() {
     assertThat(failed(FolderRecordContractTest.Doubling.class))
-        .contains("deliversOnceWhatComesAgain()");
+        .contains("ignoresDuplicateIntervals()");
   }
 
   @Test
   void whatCannotArriveIsSaidBefore() {
     assertThat(failed(FolderRecordContractTest.Promising.class))
-        .containsExactly("saysBeforeTheRunWhyResultsCannotArrive()");
+        .containsExactly("checkThrowsWithReasonForBrokenSink()");
   }
 
   private static List<String> failed(Class<?> contract) {

@@ -28,7 +28,7 @@ class FolderRecordContractTest extends IntervalSinkContract {
   }
 
   @Override
-  protected void assertTells(RunReport report) throws IOException {
+  protected void assertReported(RunReport report) throws IOException {
     assertThat(Files.readString(folder.resolve("record/result.json")))
         .contains(report.info().runId());
   }

@@ -27,7 +27,7 @@ class JUnitXmlContractTest extends ResultSinkContract {
   }
 
   @Override
-  protected void assertTells(RunReport report) throws Exception {
+  protected void assertReported(RunReport report) throws Exception {
     Element suite =
         DocumentBuilderFactory.newInstance()
             .newDocumentBuilder()

@@ -26,7 +26,7 @@ class ResultJsonContractTest extends ResultSinkContract {
   }
 
   @Override
-  protected void assertTells(RunReport report) throws IOException {
+  protected void assertReported(RunReport report) throws IOException {
     JsonNode json = new ObjectMapper().readTree(folder.resolve("results/result.json").toFile());
     assertThat(json.get("verdict").asText()).isEqualTo(report.verdict().name());
     assertThat(json.at("/info/runId").asText()).isEqualTo(report.info().runId());

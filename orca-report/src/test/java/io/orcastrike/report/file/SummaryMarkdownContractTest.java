@@ -24,7 +24,7 @@ class SummaryMarkdownContractTest extends ResultSinkContract {
   }
 
   @Override
-  protected void assertTells(RunReport report) throws IOException {
+  protected void assertReported(RunReport report) throws IOException {
     String text = Files.readString(folder.resolve("results/summary.md"));
     assertThat(text)
         .startsWith("## ")

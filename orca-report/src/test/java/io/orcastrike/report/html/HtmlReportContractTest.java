@@ -26,7 +26,7 @@ class HtmlReportContractTest extends ResultSinkContract {
   }
 
   @Override
-  protected void assertTells(RunReport report) throws Exception {
+  protected void assertReported(RunReport report) throws Exception {
     assertThat(folder.resolve("run")).isDirectoryContaining("glob:**report.html");
     assertThat(Files.readString(folder.resolve("run/report.html")))
         .isEqualTo(ReportPage.of(report).html());

@@ -32,7 +32,7 @@ final class Works {
       case "stall" -> arrivalRate(perSecond(rate)).hold(length);
       case "users" -> users(0).rampTo(connections, cold).hold(length.minus(cold));
       case "start" -> iterations(1).users(1);
-      default -> throw new IllegalArgumentException("no work is named " + work);
+      default -> throw new IllegalArgumentException("unknown workload: " + work);
     };
   }
 }

@@ -12,10 +12,10 @@ public final class BoundedCache<K, V> {
   public static final int MAX_ENTRIES = 1_000;
 
   private final ConcurrentHashMap<K, V> values = new ConcurrentHashMap<>();
-  private final Function<K, V> maker;
+  private final Function<K, V> factory;
 
-  public BoundedCache(Function<K, V> maker) {
-    this.maker = maker;
+  public BoundedCache(Function<K, V> factory) {
+    this.factory = factory;
   }
 
   public V of(K key) {
@@ -23,10 +23,10 @@ public final class BoundedCache<K, V> {
     if (known != null) {
       return known;
     }
-    V made = maker.apply(key);
+    V created = factory.apply(key);
     if (values.size() < MAX_ENTRIES) {
-      values.put(key, made);
+      values.put(key, created);
     }
-    return made;
+    return created;
   }
 }

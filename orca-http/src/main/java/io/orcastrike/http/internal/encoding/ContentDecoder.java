@@ -55,7 +55,7 @@ public final class ContentDecoder {
           peeked,
           encoding);
     } catch (ZipException | EOFException e) {
-      throw broken(encoding, e);
+      throw corrupt(encoding, e);
     }
   }
 
@@ -71,10 +71,9 @@ public final class ContentDecoder {
     };
   }
 
-  private static IOException broken(String encoding, IOException cause) {
+  private static IOException corrupt(String encoding, IOException cause) {
     return new IOException(
-        "a body must be %s where its head says so: %s".formatted(encoding, cause.getMessage()),
-        cause);
+        "cannot decode %s body: %s".formatted(encoding, cause.getMessage()), cause);
   }
 
   /** A stream that gives decoding errors a clear message. */
@@ -103,7 +102,7 @@ public final class ContentDecoder {
         }
         return count;
       } catch (ZipException | EOFException e) {
-        throw broken(encoding, e);
+        throw corrupt(encoding, e);
       }
     }
   }

@@ -16,7 +16,7 @@ public final class FormEncoding {
   public static byte[] of(Object... namesAndValues) {
     if (namesAndValues.length % 2 != 0) {
       throw new IllegalArgumentException(
-          "a form must get a value for each name, got %s names and values"
+          "form fields must be name-value pairs, got %s arguments"
               .formatted(namesAndValues.length));
     }
     StringBuilder form = new StringBuilder();

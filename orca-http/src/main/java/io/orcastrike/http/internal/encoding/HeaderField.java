@@ -24,7 +24,7 @@ public record HeaderField(String name, String value) {
         throw new IllegalArgumentException(
             String.format(
                 Locale.ROOT,
-                "value of a header must have no line breaks, no controls and ISO-8859-1 only, had"
+                "header value must be ISO-8859-1 without line breaks or control characters, found"
                     + " \\u%04x at index %s (header \"%s\")",
                 (int) c,
                 i,
@@ -39,12 +39,12 @@ public record HeaderField(String name, String value) {
   }
 
   /** Tells whether any origin may see this header. Other headers may hold secrets. */
-  public boolean isHarmless() {
+  public boolean isSafeForAnyOrigin() {
     return HARMLESS.stream().anyMatch(this::is);
   }
 
   /** Tells whether it belongs to a body. */
-  public boolean isOfBody() {
+  public boolean describesBody() {
     return name.regionMatches(true, 0, "Content-", 0, "Content-".length());
   }
 

@@ -50,7 +50,7 @@ public final class Json {
                   .formatted(e.getLocation().getLineNr(), e.getLocation().getColumnNr());
       throw new InvalidJsonException(e.getOriginalMessage() + where);
     } catch (IOException e) {
-      throw new UncheckedIOException("reading from memory", e);
+      throw new UncheckedIOException("cannot read JSON", e);
     }
   }
 
@@ -59,7 +59,7 @@ public final class Json {
       return JsonPointer.compile(text);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "a JSON pointer must be empty or begin with /, was " + HeaderField.quoted(text), e);
+          "JSON pointer must be empty or start with /, was " + HeaderField.quoted(text), e);
     }
   }
 
@@ -97,7 +97,7 @@ public final class Json {
     try (JsonGenerator to = FACTORY.createGenerator(bytes)) {
       write(to, value, "");
     } catch (IOException e) {
-      throw new UncheckedIOException("writing to memory", e);
+      throw new UncheckedIOException("cannot write JSON", e);
     }
     return bytes.toByteArray();
   }
@@ -147,7 +147,7 @@ public final class Json {
 
   private static IllegalArgumentException notJson(Object value, String place) {
     return new IllegalArgumentException(
-        "JSON must be made of maps, lists, texts, finite numbers, booleans and null, had %s (at %s)"
+        "JSON values must be maps, lists, strings, finite numbers, booleans or null, found %s (at %s)"
             .formatted(
                 value instanceof Number ? value : value.getClass().getName(),
                 HeaderField.quoted(place)));

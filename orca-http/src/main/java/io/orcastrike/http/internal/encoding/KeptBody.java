@@ -59,8 +59,8 @@ public final class KeptBody {
     return new IOException(
         String.format(
             Locale.ROOT,
-            "a body must be at most %,d bytes to be kept, was longer: streaming(...), discardBody()"
-                + " or maxBody(...) (%s)",
+            "response body exceeds %,d bytes: use streaming(...), discardBody() or maxBody(...)"
+                + " (%s)",
             maxBytes,
             call));
   }

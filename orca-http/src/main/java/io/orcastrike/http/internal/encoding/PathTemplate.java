@@ -29,14 +29,14 @@ public final class PathTemplate {
    */
   public static PathTemplate of(String text) {
     if (!text.startsWith("/")) {
-      throw wrong("must begin with / or be a whole http(s) URL", text);
+      throw invalid("must start with / or be an absolute http(s) URL", text);
     }
     List<String> literals = new ArrayList<>();
     int from = 0;
     for (int open = text.indexOf('{'); open >= 0; open = text.indexOf('{', from)) {
       int close = text.indexOf('}', open);
       if (close < 0) {
-        throw wrong("must close each {", text);
+        throw invalid("has an unclosed {", text);
       }
       literals.add(literal(text, from, open));
       from = close + 1;
@@ -49,19 +49,20 @@ public final class PathTemplate {
     for (int i = from; i < to; i++) {
       char c = text.charAt(i);
       if (c <= ' ' || c == 0x7f || c == '#' || c == '}') {
-        throw wrong(
+        throw invalid(
             String.format(
                 Locale.ROOT,
-                "must have no blanks, controls, # or single }, had \\u%04x at index %s",
+                "must not contain spaces, control characters, # or an unmatched }, found \\u%04x at"
+                    + " index %s",
                 (int) c,
                 i),
             text);
       }
     }
-    return PercentEncoding.mend(text.substring(from, to), UTF_8);
+    return PercentEncoding.encodeIllegal(text.substring(from, to), UTF_8);
   }
 
-  public boolean hasPlaces() {
+  public boolean hasPlaceholders() {
     return literals.size() > 1;
   }
 
@@ -72,8 +73,8 @@ public final class PathTemplate {
    */
   public String with(Object... values) {
     if (values.length != literals.size() - 1) {
-      throw wrong(
-          "must get a value for each of its %s places, got %s"
+      throw invalid(
+          "needs a value for each of its %s placeholders, got %s"
               .formatted(literals.size() - 1, values.length),
           text);
     }
@@ -88,8 +89,7 @@ public final class PathTemplate {
     return path.toString();
   }
 
-  private static IllegalArgumentException wrong(String rule, String text) {
-    return new IllegalArgumentException(
-        "a path %s (path %s)".formatted(rule, RequestAddress.shown(text)));
+  private static IllegalArgumentException invalid(String rule, String text) {
+    return new IllegalArgumentException("path %s (%s)".formatted(rule, RequestAddress.shown(text)));
   }
 }

@@ -37,19 +37,19 @@ public final class PercentEncoding {
    *
    * @param charset the charset to encode them in
    */
-  public static String mend(String url, Charset charset) {
+  public static String encodeIllegal(String url, Charset charset) {
     if (url.chars().allMatch(PercentEncoding::isAllowed)) {
       return url;
     }
-    StringBuilder mended = new StringBuilder(url.length() + 16);
+    StringBuilder encoded = new StringBuilder(url.length() + 16);
     for (byte b : url.getBytes(charset)) {
       if (isAllowed(b & 0xff)) {
-        mended.append((char) b);
+        encoded.append((char) b);
       } else {
-        appendByte(mended, b);
+        appendByte(encoded, b);
       }
     }
-    return mended.toString();
+    return encoded.toString();
   }
 
   private static void appendByte(StringBuilder to, byte b) {

@@ -48,7 +48,7 @@ public record RequestAddress(Origin origin, String target) {
       return of(scheme, parts, ISO_8859_1);
     }
     String path = path(parts, ISO_8859_1);
-    String query = PercentEncoding.mend(parts.group(4), ISO_8859_1);
+    String query = PercentEncoding.encodeIllegal(parts.group(4), ISO_8859_1);
     String own = withoutQuery(target);
     if (path.isEmpty()) {
       return new RequestAddress(origin, query.isEmpty() ? target : own + query);
@@ -60,7 +60,7 @@ public record RequestAddress(Origin origin, String target) {
   private static Matcher parts(String text) {
     Matcher parts = PARTS.matcher(text.strip());
     if (!parts.matches()) {
-      throw new IllegalStateException("every text has these parts, each may be empty");
+      throw new IllegalStateException("the URL pattern should match any string");
     }
     return parts;
   }
@@ -69,15 +69,15 @@ public record RequestAddress(Origin origin, String target) {
     String authority = parts.group(2) == null ? "" : parts.group(2);
     if (authority.contains("@")) {
       throw new IllegalArgumentException(
-          "a URL must have no name and password, which belong in header(\"Authorization\", ...)");
+          "URL must not contain credentials; use header(\"Authorization\", ...)");
     }
     Origin origin = Origin.of(scheme, new String(authority.getBytes(charset), UTF_8));
-    String query = PercentEncoding.mend(parts.group(4), charset);
+    String query = PercentEncoding.encodeIllegal(parts.group(4), charset);
     return new RequestAddress(origin, withoutDots(path(parts, charset)) + query);
   }
 
   private static String path(Matcher parts, Charset charset) {
-    return PercentEncoding.mend(parts.group(3).replace('\\', '/'), charset);
+    return PercentEncoding.encodeIllegal(parts.group(3).replace('\\', '/'), charset);
   }
 
   /** Resolves {@code .} and {@code ..} in a path, never going above the root. */

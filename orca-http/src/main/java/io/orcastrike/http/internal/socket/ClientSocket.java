@@ -24,7 +24,7 @@ public interface ClientSocket {
   void close() throws IOException;
 
   /** Closes the socket at once, from any thread. Pending reads and writes throw. */
-  default void breakOff() throws IOException {
+  default void abort() throws IOException {
     close();
   }
 }

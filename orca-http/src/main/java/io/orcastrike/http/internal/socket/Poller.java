@@ -34,7 +34,7 @@ public final class Poller implements AutoCloseable {
       selector.wakeup();
       return key;
     } catch (ClosedSelectorException e) {
-      throw new IOException("nobody polls any more", e);
+      throw new IOException("poller is closed", e);
     }
   }
 
@@ -54,7 +54,7 @@ public final class Poller implements AutoCloseable {
     } catch (ClosedSelectorException e) {
       // normal shutdown
     } catch (IOException e) {
-      throw new UncheckedIOException("the system does not say what has come", e);
+      throw new UncheckedIOException("select failed", e);
     }
   }
 

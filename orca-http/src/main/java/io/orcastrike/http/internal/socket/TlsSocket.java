@@ -77,7 +77,7 @@ public final class TlsSocket implements ClientSocket {
 
   /** Closes without a TLS close_notify, which could block on the target. */
   @Override
-  public void breakOff() throws IOException {
+  public void abort() throws IOException {
     channel.close();
   }
 
@@ -86,7 +86,7 @@ public final class TlsSocket implements ClientSocket {
     try {
       return (context == null ? SSLContext.getDefault() : context).getSocketFactory();
     } catch (NoSuchAlgorithmException e) {
-      throw new IOException("the JDK's own TLS is not set up", e);
+      throw new IOException("cannot initialize the default SSLContext", e);
     }
   }
 }

@@ -18,7 +18,7 @@ public final class TrustAllCertificates extends X509ExtendedTrustManager {
       context.init(null, new TrustManager[] {new TrustAllCertificates()}, null);
       return context;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JDK has TLS", e);
+      throw new IllegalStateException("TLS is not available", e);
     }
   }
 

@@ -15,7 +15,7 @@ final class Ascii {
   }
 
   /** Tells whether the bytes equal the text, ignoring case. */
-  static boolean equalsInAnyCase(byte[] bytes, int from, int to, String text) {
+  static boolean equalsIgnoreCase(byte[] bytes, int from, int to, String text) {
     if (text.length() != to - from) {
       return false;
     }

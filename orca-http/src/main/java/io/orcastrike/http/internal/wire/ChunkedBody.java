@@ -29,13 +29,14 @@ final class ChunkedBody extends ResponseBody {
       first = false;
       left = size(input);
       if (left == 0) {
-        passTrailers(input);
+        skipTrailers(input);
         return -1;
       }
     }
     int count = input.read(into, at, (int) Math.min(length, left));
     if (count < 0) {
-      throw new EOFException("it ended with %s bytes of a chunk to come".formatted(left));
+      throw new EOFException(
+          "connection closed with %s bytes of a chunk remaining".formatted(left));
     }
     left -= count;
     return count;
@@ -52,27 +53,25 @@ final class ChunkedBody extends ResponseBody {
     int next = next(input);
     for (int digit = Character.digit(next, 16); digit >= 0; digit = Character.digit(next, 16)) {
       if (++digits > MAX_DIGITS) {
-        throw new MalformedResponseException(
-            "a chunk's size must have at most %s digits, had more".formatted(MAX_DIGITS));
+        throw new MalformedResponseException("chunk size exceeds %s digits".formatted(MAX_DIGITS));
       }
       size = 16 * size + digit;
       next = next(input);
     }
     if (digits == 0) {
-      throw new MalformedResponseException(
-          "a chunk must begin with its size, began with " + shown(next));
+      throw new MalformedResponseException("expected a chunk size, found " + shown(next));
     }
     while (Ascii.isBlank(next)) {
       next = next(input);
     }
     if (next == ';') {
-      next = passExtensions(input);
+      next = skipExtensions(input);
     }
     expectLineEnd(input, next);
     return size;
   }
 
-  private static int passExtensions(ReceiveBuffer input) throws IOException {
+  private static int skipExtensions(ReceiveBuffer input) throws IOException {
     for (int passed = 0; passed < MAX_EXTENSION_BYTES; passed++) {
       int next = next(input);
       if (next == '\r' || next == '\n') {
@@ -80,10 +79,10 @@ final class ChunkedBody extends ResponseBody {
       }
     }
     throw new MalformedResponseException(
-        "a chunk's extensions must have at most %s bytes, had more".formatted(MAX_EXTENSION_BYTES));
+        "chunk extensions exceed %s bytes".formatted(MAX_EXTENSION_BYTES));
   }
 
-  private void passTrailers(ReceiveBuffer input) throws IOException {
+  private void skipTrailers(ReceiveBuffer input) throws IOException {
     boolean emptyLine = true;
     for (int passed = 0; passed < maxTrailerBytes; passed++) {
       int next = input.read();
@@ -99,22 +98,21 @@ final class ChunkedBody extends ResponseBody {
         emptyLine = false;
       }
     }
-    throw new MalformedResponseException(
-        "trailers must have at most %s bytes, had more".formatted(maxTrailerBytes));
+    throw new MalformedResponseException("trailers exceed %s bytes".formatted(maxTrailerBytes));
   }
 
   private static void expectLineEnd(ReceiveBuffer input, int next) throws IOException {
     int last = next == '\r' ? next(input) : next;
     if (last != '\n') {
       throw new MalformedResponseException(
-          "a chunk's size and its bytes must end with a line's end, ended with " + shown(last));
+          "expected a line break after chunk size or data, found " + shown(last));
     }
   }
 
   private static int next(ReceiveBuffer input) throws IOException {
     int next = input.read();
     if (next < 0) {
-      throw new EOFException("it ended before its last chunk");
+      throw new EOFException("connection closed before the last chunk");
     }
     return next;
   }

@@ -31,7 +31,7 @@ final class ConnectionOpener {
         return connection;
       } catch (IOException e) {
         boolean mayTryNext =
-            part == ExchangePhase.CONNECT && i + 1 < addresses.length && !connection.isBrokenOff();
+            part == ExchangePhase.CONNECT && i + 1 < addresses.length && !connection.isAborted();
         if (!mayTryNext) {
           throw connection.failed(part, e);
         }
@@ -52,8 +52,7 @@ final class ConnectionOpener {
     try {
       return InetAddress.getAllByName(host);
     } catch (UnknownHostException e) {
-      UnknownHostException failure =
-          new UnknownHostException("a host must have an address, \"%s\" has none".formatted(host));
+      UnknownHostException failure = new UnknownHostException("unknown host: %s".formatted(host));
       failure.initCause(e);
       throw failure;
     }
@@ -70,12 +69,12 @@ final class ConnectionOpener {
     if (pool.origin().secure()) {
       part = ExchangePhase.TLS;
       connection.dueIn(part, connected);
-      connection.shakeHands();
+      connection.handshake();
       timings.tls(System.nanoTime() - connected);
     }
     connection.notDue();
     if (connection.isOverdue()) {
-      throw new IOException("done too late");
+      throw new IOException("timed out");
     }
   }
 }

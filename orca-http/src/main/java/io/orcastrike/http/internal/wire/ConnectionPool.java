@@ -24,7 +24,7 @@ final class ConnectionPool {
   private final TimeoutWatcher watcher;
   private final PollerPool pollers;
   private final ReentrantLock lock = new ReentrantLock();
-  private final ArrayDeque<HttpConnection> resting;
+  private final ArrayDeque<HttpConnection> idleConnections;
   private final ArrayDeque<Waiter> waiting = new ArrayDeque<>();
   private final Set<HttpConnection> open = new HashSet<>();
 
@@ -40,7 +40,7 @@ final class ConnectionPool {
     this.settings = settings;
     this.watcher = watcher;
     this.pollers = pollers;
-    this.resting = new ArrayDeque<>(Math.min(limit, ROOM));
+    this.idleConnections = new ArrayDeque<>(Math.min(limit, ROOM));
   }
 
   Origin origin() {
@@ -71,7 +71,7 @@ final class ConnectionPool {
     lock.lock();
     try {
       checkOpen();
-      taken = resting.pollFirst();
+      taken = idleConnections.pollFirst();
       if (taken == null && used < limit) {
         used++;
       } else if (taken == null) {
@@ -97,16 +97,16 @@ final class ConnectionPool {
   }
 
   /** Takes back a connection that can be used again. */
-  void give(HttpConnection connection) {
+  void release(HttpConnection connection) {
     lock.lock();
     try {
       Waiter next = waiting.pollFirst();
       if (next != null) {
-        next.give(connection);
+        next.release(connection);
         return;
       }
       if (!closed) {
-        resting.addFirst(connection);
+        idleConnections.addFirst(connection);
         return;
       }
     } finally {
@@ -116,9 +116,9 @@ final class ConnectionPool {
   }
 
   /** Closes a connection and frees its slot. */
-  void lose(HttpConnection connection) {
+  void discard(HttpConnection connection) {
     forget(connection);
-    makeRoom();
+    freeSlot();
   }
 
   /** Removes a waiter. Returns false if it has been served or is about to be. */
@@ -139,11 +139,11 @@ final class ConnectionPool {
     lock.lock();
     try {
       closed = true;
-      idle = List.copyOf(resting);
+      idle = List.copyOf(idleConnections);
       open.removeAll(idle);
       busy = List.copyOf(open);
       refused = List.copyOf(waiting);
-      resting.clear();
+      idleConnections.clear();
       open.clear();
       waiting.clear();
     } finally {
@@ -181,7 +181,7 @@ final class ConnectionPool {
       return connection;
     } finally {
       if (!opened) {
-        makeRoom();
+        freeSlot();
       }
     }
   }
@@ -211,14 +211,14 @@ final class ConnectionPool {
   }
 
   /** Frees a slot, passing it to the first waiter if there is one. */
-  void makeRoom() {
+  void freeSlot() {
     lock.lock();
     try {
       Waiter next = waiting.pollFirst();
       if (next == null) {
         used--;
       } else {
-        next.giveRoom();
+        next.grantSlot();
       }
     } finally {
       lock.unlock();
@@ -227,7 +227,7 @@ final class ConnectionPool {
 
   private void checkOpen() throws IOException {
     if (closed) {
-      throw new IOException("the connections to %s were closed".formatted(origin));
+      throw new IOException("connection pool for %s is closed".formatted(origin));
     }
   }
 }

@@ -5,10 +5,10 @@ import java.time.Duration;
 /** A phase of an HTTP exchange, with its name for error messages. */
 enum ExchangePhase {
   CONNECT("connecting to %s"),
-  TLS("the TLS handshake with %s"),
+  TLS("TLS handshake with %s"),
   SENDING("sending to %s"),
-  FIRST_BYTE("the first byte from %s"),
-  BODY("the body from %s");
+  FIRST_BYTE("waiting for the first byte from %s"),
+  BODY("reading the body from %s");
 
   private final String text;
 
@@ -30,11 +30,11 @@ enum ExchangePhase {
   }
 
   /** Returns the timeout exception for this phase. */
-  HttpTimeoutException tookTooLong(Origin origin, Timeouts timeouts) {
+  HttpTimeoutException timeoutException(Origin origin, Timeouts timeouts) {
     String how =
         switch (this) {
-          case CONNECT, TLS, FIRST_BYTE -> "took longer than";
-          case SENDING, BODY -> "stood still for longer than";
+          case CONNECT, TLS, FIRST_BYTE -> "timed out after";
+          case SENDING, BODY -> "stalled for more than";
         };
     return new HttpTimeoutException("%s %s %s".formatted(at(origin), how, text(limit(timeouts))));
   }

@@ -21,7 +21,8 @@ final class FixedLengthBody extends ResponseBody {
   int readSome(ReceiveBuffer input, byte[] into, int at, int max) throws IOException {
     int count = input.read(into, at, (int) Math.min(max, left));
     if (count < 0) {
-      throw new EOFException("it ended after %s of %s bytes".formatted(length - left, length));
+      throw new EOFException(
+          "connection closed after %s of %s bytes".formatted(length - left, length));
     }
     left -= count;
     if (left == 0) {

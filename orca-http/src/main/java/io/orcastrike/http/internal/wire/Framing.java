@@ -46,7 +46,7 @@ record Framing(long length, boolean isChunked, boolean isPersistent) {
     }
     if (!codings.stream().allMatch("chunked"::equalsIgnoreCase)) {
       throw new MalformedResponseException(
-          "Transfer-Encoding must be chunked, was \"%s\"".formatted(String.join(", ", codings)));
+          "unsupported Transfer-Encoding: \"%s\"".formatted(String.join(", ", codings)));
     }
     // With Content-Length too, or on HTTP/1.0, a proxy may frame it differently: do not reuse.
     return new Framing(-1, true, persistent && length < 0 && minor > 0);
@@ -84,7 +84,7 @@ record Framing(long length, boolean isChunked, boolean isPersistent) {
         long declared = number(value.substring(from, to).strip(), value);
         if (length >= 0 && length != declared) {
           throw new MalformedResponseException(
-              "Content-Length must be one number, was %s and %s".formatted(length, declared));
+              "conflicting Content-Length values: %s and %s".formatted(length, declared));
         }
         length = declared;
         from = to + 1;
@@ -101,7 +101,7 @@ record Framing(long length, boolean isChunked, boolean isPersistent) {
       }
       if (!isNumber) {
         throw new MalformedResponseException(
-            "Content-Length must be a number of at most %s digits, was \"%s\""
+            "invalid Content-Length (expected up to %s digits): \"%s\""
                 .formatted(MAX_DIGITS, value.substring(0, Math.min(SHOWN, value.length()))));
       }
       return number;

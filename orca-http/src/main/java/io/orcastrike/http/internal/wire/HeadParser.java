@@ -55,14 +55,13 @@ final class HeadParser {
         } else if (status > 0) {
           return true;
         } else if (++emptyLines > MAX_EMPTY_LINES) {
-          throw new MalformedResponseException(
-              "a response must begin with a status, was empty lines");
+          throw new MalformedResponseException("too many empty lines before the status line");
         }
       } else if (next == '\r' && at + 1 == to) {
         scanned = at - from; // the next byte decides
         return false;
       } else if (next == 0 || (next == '\r' && bytes[at + 1] != '\n')) {
-        throw malformed("a line must not hold a bare CR or NUL", bytes, from + line, at);
+        throw malformed("bare CR or NUL in header line", bytes, from + line, at);
       }
     }
     scanned = to - from;
@@ -115,7 +114,7 @@ final class HeadParser {
         || !Ascii.isDigit(bytes[code + 1])
         || !Ascii.isDigit(bytes[code + 2])
         || (lineEnd > after && bytes[after] != ' ')) {
-      throw malformed("a response must begin like \"HTTP/1.1 200 OK\"", bytes, begin, lineEnd);
+      throw malformed("invalid status line", bytes, begin, lineEnd);
     }
     minor = bytes[begin + VERSION_LENGTH - 1] - '0';
     status = (bytes[code] - '0') * 100 + (bytes[code + 1] - '0') * 10 + bytes[code + 2] - '0';
@@ -142,7 +141,7 @@ final class HeadParser {
     if (end == bounds.length) {
       if (end == MAX_FIELDS * ResponseHead.BOUNDS) {
         throw new MalformedResponseException(
-            "a head must have at most %s fields, had more".formatted(MAX_FIELDS));
+            "response has more than %s headers".formatted(MAX_FIELDS));
       }
       bounds = Arrays.copyOf(bounds, Math.min(2 * end, MAX_FIELDS * ResponseHead.BOUNDS));
     }
@@ -182,6 +181,6 @@ final class HeadParser {
     int shown = Math.min(lineEnd, begin + SHOWN);
     String text = new String(bytes, begin, shown - begin, ISO_8859_1).replaceAll("[^ -~]", ".");
     return new MalformedResponseException(
-        "%s, was \"%s%s\"".formatted(rule, text, shown < lineEnd ? "…" : ""));
+        "%s: \"%s%s\"".formatted(rule, text, shown < lineEnd ? "…" : ""));
   }
 }

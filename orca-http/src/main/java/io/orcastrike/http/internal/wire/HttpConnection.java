@@ -68,20 +68,20 @@ final class HttpConnection extends Expirable {
     HeadParser answer = new HeadParser();
     while (!answer.take(input.bytes(), input.from(), input.to())) {
       if (input.buffered() > settings().maxHeadBytes() || !input.fill()) {
-        throw new EOFException("the proxy %s gave no answer".formatted(proxy));
+        throw new EOFException("no response from proxy %s".formatted(proxy));
       }
     }
     if (answer.status() / 100 != 2) {
       throw new IOException(
-          "the proxy %s answered with status %s%s"
+          "proxy %s returned status %s%s"
               .formatted(
                   proxy,
                   answer.status(),
-                  answer.status() == 407 ? ", so it wants a user and a password" : ""));
+                  answer.status() == 407 ? ": proxy authentication required" : ""));
     }
   }
 
-  void shakeHands() throws IOException {
+  void handshake() throws IOException {
     pipe = TlsSocket.over(channel, origin(), settings());
     input = input(pipe);
   }
@@ -92,18 +92,18 @@ final class HttpConnection extends Expirable {
   }
 
   /** Tells whether the client aborted the connection. */
-  boolean isBrokenOff() {
+  boolean isAborted() {
     return isOverdue() || Thread.currentThread().isInterrupted() || pool.isClosed();
   }
 
   /**
    * Tells whether the connection still appears usable.
    *
-   * @param surely whether to check even if it was just used
+   * @param forceProbe whether to check even if it was just used
    */
-  boolean isAlive(boolean surely) {
+  boolean isAlive(boolean forceProbe) {
     try {
-      return pipe.isQuiet(surely || System.nanoTime() - input.filledAt() >= REST);
+      return pipe.isQuiet(forceProbe || System.nanoTime() - input.filledAt() >= REST);
     } catch (IOException e) {
       return false;
     }
@@ -116,26 +116,26 @@ final class HttpConnection extends Expirable {
     if (reusable && isUsable && settings().keepAlive()) {
       try {
         keep();
-        pool.give(this);
+        pool.release(this);
         return;
       } catch (IOException e) {
         // its poller has stopped, so close it
       }
     }
-    pool.lose(this);
+    pool.discard(this);
   }
 
   /** Returns an exception that names the phase, the origin and the cause. */
   IOException failed(ExchangePhase part, IOException cause) {
     String what = part.at(origin());
     if (isOverdue()) {
-      return part.tookTooLong(origin(), settings().timeouts());
+      return part.timeoutException(origin(), settings().timeouts());
     }
     if (Thread.currentThread().isInterrupted()) {
       return new InterruptedIOException(what + " was interrupted");
     }
     if (pool.isClosed()) {
-      return new IOException(what + " was broken off, since the connections were closed");
+      return new IOException(what + " was aborted: connection pool closed");
     }
     String message = "%s failed: %s".formatted(what, cause.getMessage());
     IOException failure =
@@ -164,7 +164,7 @@ final class HttpConnection extends Expirable {
   @Override
   protected void end() {
     try {
-      pipe.breakOff();
+      pipe.abort();
     } catch (IOException e) {
       // it is of no use either way
     }

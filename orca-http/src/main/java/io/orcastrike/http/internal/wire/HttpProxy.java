@@ -26,7 +26,8 @@ public record HttpProxy(Origin address, String login) {
    * @throws IllegalArgumentException if it is invalid; the message has no password in it
    */
   public static HttpProxy of(String url) {
-    String rule = "a proxy must be like http://proxy:3128 or http://user:password@proxy:3128";
+    String rule =
+        "proxy must be a URL such as http://proxy:3128 or http://user:password@proxy:3128";
     try {
       URI parts = new URI(url);
       String authority = parts.getRawAuthority();
@@ -43,7 +44,8 @@ public record HttpProxy(Origin address, String login) {
           Origin.of("http", authority.substring(authority.lastIndexOf('@') + 1)), login);
     } catch (URISyntaxException e) {
       throw new IllegalArgumentException(
-          rule + "; other characters as %40"); // e may quote a password
+          rule
+              + "; percent-encode special characters, such as %40 for @"); // e may quote a password
     }
   }
 

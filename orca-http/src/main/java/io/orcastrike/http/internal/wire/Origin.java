@@ -44,13 +44,13 @@ public record Origin(boolean secure, String host, int port) {
   public static Origin of(@Nullable String scheme, String authority) {
     boolean secure = "https".equalsIgnoreCase(scheme);
     if (!secure && !"http".equalsIgnoreCase(scheme)) {
-      throw new IllegalArgumentException("a URL must begin with http:// or https://");
+      throw new IllegalArgumentException("URL must start with http:// or https://");
     }
     Matcher parts = AUTHORITY.matcher(authority);
     String host =
         parts.matches() ? parts.group(1) == null ? name(parts.group(2)) : parts.group(1) : "";
     if (host.isEmpty()) {
-      throw new IllegalArgumentException("a URL must name a host, and perhaps a port");
+      throw new IllegalArgumentException("URL must have a host and an optional port");
     }
     String port = parts.group(3);
     return new Origin(

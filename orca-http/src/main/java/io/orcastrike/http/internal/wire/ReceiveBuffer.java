@@ -65,15 +65,15 @@ final class ReceiveBuffer {
   /** Waits for more; false at the end. */
   boolean fill() throws IOException {
     if (!mayFill) {
-      throw new EOFException("no more is wanted");
+      throw new EOFException("no more buffered data");
     }
-    makeRoom();
+    freeSlot();
     return filled(pipe.read(bytes, to, bytes.length - to));
   }
 
   /** Reads without blocking. Returns true if data or the end of the stream arrived. */
   boolean fillNow() throws IOException {
-    makeRoom();
+    freeSlot();
     int count = pipe.readNow(bytes, to, bytes.length - to);
     filled(count);
     return count != 0;
@@ -137,7 +137,7 @@ final class ReceiveBuffer {
     return !atEnd;
   }
 
-  private void makeRoom() {
+  private void freeSlot() {
     if (from == to) {
       from = 0;
       to = 0;

@@ -58,7 +58,7 @@ final class RequestOutputStream extends OutputStream {
     taken += count;
     if (!isChunked() && taken > length) {
       throw new IOException(
-          "a body must have the %s bytes that it said, had more".formatted(length));
+          "request body exceeds its declared length of %s bytes".formatted(length));
     }
     int end = from + count;
     for (int at = from; at < end; ) {
@@ -85,8 +85,7 @@ final class RequestOutputStream extends OutputStream {
       endPiece();
       append(LAST_CHUNK);
     } else if (taken < length) {
-      throw new IOException(
-          "a body must have the %s bytes that it said, had %s".formatted(length, taken));
+      throw new IOException("request body declared %s bytes but had %s".formatted(length, taken));
     }
     send();
   }
@@ -129,7 +128,7 @@ final class RequestOutputStream extends OutputStream {
       throw stopped;
     }
     if (begun && exchange.isRefused()) {
-      stopped = new IOException("the target refused the request before it had all of it");
+      stopped = new IOException("the target rejected the request before it was fully sent");
       throw stopped;
     }
     try {

@@ -71,7 +71,7 @@ public final class ResponseHead {
   }
 
   boolean isNamed(String name, int field) {
-    return Ascii.equalsInAnyCase(bytes, bounds[field * BOUNDS], bounds[field * BOUNDS + 1], name);
+    return Ascii.equalsIgnoreCase(bytes, bounds[field * BOUNDS], bounds[field * BOUNDS + 1], name);
   }
 
   /** Tells whether the field's comma-separated list contains the option, ignoring case. */
@@ -89,7 +89,7 @@ public final class ResponseHead {
       while (from < to && Ascii.isBlank(bytes[to - 1])) {
         to--;
       }
-      if (Ascii.equalsInAnyCase(bytes, from, to, option)) {
+      if (Ascii.equalsIgnoreCase(bytes, from, to, option)) {
         return true;
       }
       from = next;

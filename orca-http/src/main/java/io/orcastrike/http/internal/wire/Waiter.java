@@ -24,25 +24,25 @@ final class Waiter extends Expirable {
   }
 
   /** Hands over a connection that was used before. Called while the pool is locked. */
-  void give(HttpConnection connection) {
+  void release(HttpConnection connection) {
     given = connection;
-    become(State.SERVED);
+    transitionTo(State.SERVED);
   }
 
   /** Lets it open a connection. Called while the pool is locked. */
-  void giveRoom() {
-    become(State.SERVED);
+  void grantSlot() {
+    transitionTo(State.SERVED);
   }
 
   /** Tells the waiter that it will get no connection. */
   void refuse() {
-    become(State.REFUSED);
+    transitionTo(State.REFUSED);
   }
 
   @Override
   protected void end() {
     if (pool.withdraw(this)) {
-      become(State.LATE);
+      transitionTo(State.LATE);
     }
   }
 
@@ -60,13 +60,13 @@ final class Waiter extends Expirable {
       case WAITING, SERVED -> given;
       case LATE ->
           throw new HttpTimeoutException(
-              "waiting for one of %s connections to %s took longer than %s"
+              "waiting for one of %s connections to %s timed out after %s"
                   .formatted(
                       pool.limit(),
                       pool.origin(),
                       ExchangePhase.text(pool.settings().timeouts().waiting())));
       case REFUSED ->
-          throw new IOException("the connections to %s were closed".formatted(pool.origin()));
+          throw new IOException("connection pool for %s is closed".formatted(pool.origin()));
     };
   }
 
@@ -76,13 +76,13 @@ final class Waiter extends Expirable {
       return;
     }
     if (state == State.SERVED && given != null) {
-      pool.give(given);
+      pool.release(given);
     } else if (state == State.SERVED) {
-      pool.makeRoom();
+      pool.freeSlot();
     }
   }
 
-  private void become(State next) {
+  private void transitionTo(State next) {
     state = next;
     LockSupport.unpark(thread);
   }

@@ -43,7 +43,7 @@ public final class WireClient implements AutoCloseable {
    */
   public Connections connections(int limit) {
     if (limit < 1) {
-      throw new IllegalArgumentException("limit of connections must be >= 1, was " + limit);
+      throw new IllegalArgumentException("connection limit must be >= 1, was " + limit);
     }
     Connections connections = new ConnectionPools(this, limit);
     owners.add(connections);

@@ -33,7 +33,7 @@ final class WireExchange {
       kept = true;
       return reply;
     } catch (IOException e) {
-      if (shouldBeSentAgain()) {
+      if (shouldRetry()) {
         kept = true;
         throw new UnansweredException(e);
       }
@@ -82,7 +82,7 @@ final class WireExchange {
       body.writeTo(output);
       output.finish();
     } catch (IOException e) {
-      if (!output.isStopped() || connection.isBrokenOff()) {
+      if (!output.isStopped() || connection.isAborted()) {
         throw e;
       }
       stopped = e;
@@ -109,7 +109,9 @@ final class WireExchange {
       checkLength(input.buffered());
       if (input.isAtEnd() || !input.fill()) {
         throw new EOFException(
-            input.buffered() == 0 ? "the connection ended" : "it ended within its head");
+            input.buffered() == 0
+                ? "connection closed"
+                : "connection closed while reading headers");
       }
     }
     connection.notDue();
@@ -134,8 +136,8 @@ final class WireExchange {
       if (parser.status() == 101 || ++interims > MAX_INTERIMS) {
         throw new MalformedResponseException(
             parser.status() == 101
-                ? "a status must not be 101, since no other protocol was asked for"
-                : "there must be at most %s interim responses, were more".formatted(MAX_INTERIMS));
+                ? "unexpected status 101: no upgrade was requested"
+                : "more than %s interim responses".formatted(MAX_INTERIMS));
       }
       input.skip(parser.length());
       parser = new HeadParser();
@@ -146,8 +148,7 @@ final class WireExchange {
   private void checkLength(int length) throws MalformedResponseException {
     int max = connection.settings().maxHeadBytes();
     if (length > max) {
-      throw new MalformedResponseException(
-          "a head must have at most %s bytes, had more".formatted(max));
+      throw new MalformedResponseException("response headers exceed %s bytes".formatted(max));
     }
   }
 
@@ -155,12 +156,12 @@ final class WireExchange {
    * Tells whether to retry. The target may have closed a reused connection while the request was in
    * transit.
    */
-  private boolean shouldBeSentAgain() {
+  private boolean shouldRetry() {
     return !connection.isFresh()
         && connection.input().buffered() == 0
         && interims == 0
         && request.isRepeatable()
-        && !connection.isBrokenOff();
+        && !connection.isAborted();
   }
 
   /** Thrown when a reused connection ends before the first byte of a response. */

@@ -98,11 +98,11 @@ public final class WireResponse implements AutoCloseable {
       return;
     }
     closed = true;
-    connection.done(persistent && isReadToItsEnd());
+    connection.done(persistent && isFullyRead());
   }
 
   /** Drains the buffered bytes without blocking, and tells whether the body ended. */
-  private boolean isReadToItsEnd() {
+  private boolean isFullyRead() {
     if (body.isEnded() || body.isBroken()) {
       return body.isEnded();
     }
@@ -122,7 +122,7 @@ public final class WireResponse implements AutoCloseable {
 
   private ResponseTooLargeException tooLarge(long maxBytes, String was) {
     return new ResponseTooLargeException(
-        "a body from %s must be at most %s bytes to be kept, was %s"
+        "response body from %s exceeds %s bytes (was %s)"
             .formatted(connection.origin(), maxBytes, was));
   }
 }

@@ -28,7 +28,7 @@ public record WireSettings(
   public WireSettings {
     if (maxHeadBytes < 1_024 || maxHeadBytes > 1 << 24) {
       throw new IllegalArgumentException(
-          "maxHeadBytes must be 1024 to 16777216, was " + maxHeadBytes);
+          "maxHeadBytes must be 1,024 to 16,777,216, was " + maxHeadBytes);
     }
   }
 

@@ -17,7 +17,7 @@ class CookieDateTest {
         "2037 october 21, 07:28:00+00:00",
         "07:28:00 21 OCT 37"
       })
-  void inAnyOrder(String text) {
+  void parsesFieldsInAnyOrder(String text) {
     assertThat(CookieDate.of(text)).isEqualTo(Instant.parse("2037-10-21T07:28:00Z"));
   }
 
@@ -32,7 +32,7 @@ class CookieDateTest {
         "Wed, 21 Oct 2037 24:00:00 GMT",
         "Wed, 21 Oct 2037"
       })
-  void whatIsNone(String text) {
+  void rejectsInvalidDates(String text) {
     assertThat(CookieDate.of(text)).isNull();
   }
 }

@@ -16,7 +16,7 @@ class CookieJarTest {
   private final CookieJar jar = new CookieJar(() -> now);
 
   @Test
-  void sendsBackWhatWasSetAsItWasWritten() {
+  void returnsCookiesUnchanged() {
     set("sid=abc; Max-Age=3600; Path=/; HttpOnly; SameSite=Lax", "q=\"1 2\"; Path=/", "e=; Path=/");
 
     assertThat(header("/")).isEqualTo("sid=abc; q=\"1 2\"; e=");
@@ -31,7 +31,7 @@ class CookieJarTest {
   }
 
   @Test
-  void aPathCoversWholeSegments() {
+  void matchesWholePathSegments() {
     set("a=1; Path=/shop");
 
     assertThat(header("/shop")).isEqualTo("a=1");
@@ -41,7 +41,7 @@ class CookieJarTest {
   }
 
   @Test
-  void aPathIsTheFolderOfTheRequestWhereNoneIsGiven() {
+  void defaultsPathToRequestDirectory() {
     jar.store(
         RequestAddress.of(SHOP + "/account/login?next=/a/b/c"),
         List.of("a=1", "b=2; Path=relative"));
@@ -51,7 +51,7 @@ class CookieJarTest {
   }
 
   @Test
-  void staysWithItsHostUnlessItNamesADomain() {
+  void isHostOnlyWithoutDomainAttribute() {
     set(
         "own=1; Path=/",
         "all=2; Path=/; Domain=shop.example",
@@ -64,14 +64,14 @@ class CookieJarTest {
   }
 
   @Test
-  void isNotSetForAnotherDomainOrAWholeTopLevel() {
+  void rejectsForeignAndTopLevelDomains() {
     set("a=1; Domain=other.example", "b=2; Domain=example", "c=3; Domain=api.www.shop.example");
 
     assertThat(header("/")).isNull();
   }
 
   @Test
-  void isSentWithTlsOnlyWhereItIsSecure() {
+  void sendsSecureCookieOnlyOverTls() {
     set("a=1; Secure; Path=/");
 
     assertThat(header("/")).isEqualTo("a=1");
@@ -81,7 +81,7 @@ class CookieJarTest {
   }
 
   @Test
-  void isTrustedOnLoopbackWithoutTls() {
+  void treatsLoopbackAsSecure() {
     for (String host : new String[] {"localhost:8080", "127.0.0.1:8080", "[::1]:8080"}) {
       RequestAddress address = RequestAddress.of("http://" + host);
       jar.clear();
@@ -92,7 +92,7 @@ class CookieJarTest {
   }
 
   @Test
-  void endsWhenItExpires() {
+  void dropsExpiredCookie() {
     set("a=1; Max-Age=60", "b=2; Expires=Thu, 26 Nov 2026 12:02:00 GMT", "c=3");
 
     assertThat(header("/")).isEqualTo("a=1; b=2; c=3");
@@ -103,14 +103,14 @@ class CookieJarTest {
   }
 
   @Test
-  void maxAgeCountsBeforeExpires() {
+  void prefersMaxAgeOverExpires() {
     set("a=1; Max-Age=60; Expires=Thu, 01 Jan 1970 00:00:00 GMT");
 
     assertThat(header("/")).isEqualTo("a=1");
   }
 
   @Test
-  void isRemovedByOneThatHasExpired() {
+  void removesCookieWhenReplacedByExpiredOne() {
     set("a=1", "b=2", "c=3");
     set("a=; Max-Age=0", "b=; Expires=Thu, 01-Jan-1970 00:00:00 GMT", "c=; max-age=-1");
 
@@ -118,14 +118,14 @@ class CookieJarTest {
   }
 
   @Test
-  void ignoresWhatIsNoCookie() {
+  void ignoresMalformedCookies() {
     set("", "novalue", "=x", "a\u0007=1", "a=1\u0000", "l=" + "x".repeat(CookieJar.MAX_LENGTH));
 
     assertThat(header("/")).isNull();
   }
 
   @Test
-  void keepsABoundedNumber() {
+  void limitsNumberOfCookies() {
     for (int i = 0; i < 3 * CookieJar.MAX_COOKIES; i++) {
       set("c" + i + "=1");
     }

@@ -19,38 +19,38 @@ class ContentDecoderTest {
   private static final byte[] TEXT = "a catalog of many items, ".repeat(50).getBytes(UTF_8);
 
   @Test
-  void takesOffGzip() throws IOException {
+  void decodesGzip() throws IOException {
     assertThat(decoded(gzip(), "gzip")).isEqualTo(TEXT);
     assertThat(decoded(gzip(), " X-GZip ")).isEqualTo(TEXT);
   }
 
   @Test
-  void takesOffDeflateWithAndWithoutItsFrame() throws IOException {
+  void decodesZlibAndRawDeflate() throws IOException {
     assertThat(decoded(deflate(false), "deflate")).isEqualTo(TEXT);
     assertThat(decoded(deflate(true), "deflate")).isEqualTo(TEXT);
   }
 
   @Test
-  void leavesOthersAsTheyAre() throws IOException {
+  void leavesOtherEncodingsUnchanged() throws IOException {
     assertThat(decoded(TEXT, "br")).isEqualTo(TEXT);
     assertThat(decoded(TEXT, "identity")).isEqualTo(TEXT);
   }
 
   @Test
-  void anEmptyBodyIsEmptyWhateverItsHeadSays() throws IOException {
+  void acceptsEmptyBodyWithAnyEncoding() throws IOException {
     assertThat(decoded(new byte[0], "gzip")).isEmpty();
     assertThat(decoded(new byte[0], "deflate")).isEmpty();
   }
 
   @Test
-  void saysWhatIsBroken() {
+  void reportsCorruptBody() {
     assertThatThrownBy(() -> decoded(TEXT, "gzip"))
         .isInstanceOf(IOException.class)
-        .hasMessage("a body must be gzip where its head says so: Not in GZIP format");
+        .hasMessage("cannot decode gzip body: Not in GZIP format");
     assertThatThrownBy(() -> decoded(Arrays.copyOf(gzip(), 40), "gzip"))
-        .hasMessageStartingWith("a body must be gzip where its head says so: ");
+        .hasMessageStartingWith("cannot decode gzip body: ");
     assertThatThrownBy(() -> decoded("xxxxxxxx".getBytes(UTF_8), "deflate"))
-        .hasMessageStartingWith("a body must be deflate where its head says so: ");
+        .hasMessageStartingWith("cannot decode deflate body: ");
   }
 
   private static byte[] decoded(byte[] body, String encoding) throws IOException {

@@ -9,25 +9,25 @@ import org.junit.jupiter.api.Test;
 
 class HeaderFieldTest {
   @Test
-  void refusesValuesThatWouldBeginAnotherField() {
+  void preventsHeaderInjection() {
     for (char c : new char[] {'\r', '\n', 0, 0x7f, '€'}) {
       assertThatThrownBy(() -> new HeaderField("X-Id", "a" + c + "b"))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining(
-              String.format(Locale.ROOT, "had \\u%04x at index 1 (header \"X-Id\")", (int) c));
+              String.format(Locale.ROOT, "found \\u%04x at index 1 (header \"X-Id\")", (int) c));
     }
     assertThatCode(() -> new HeaderField("X-Id", "grün\t!")).doesNotThrowAnyException();
   }
 
   @Test
-  void doesNotTellAValueWhichMayBeASecret() {
+  void omitsValueFromError() {
     assertThatThrownBy(() -> new HeaderField("Authorization", "Bearer s3cret\n"))
         .message()
         .doesNotContain("s3cret");
   }
 
   @Test
-  void refusesNamesThatAreNoToken() {
+  void rejectsInvalidNames() {
     for (String name : new String[] {"", "a b", "a:", "a\r\n", "ä"}) {
       assertThatThrownBy(() -> new HeaderField(name, "v"))
           .isInstanceOf(IllegalArgumentException.class)
@@ -36,9 +36,9 @@ class HeaderFieldTest {
   }
 
   @Test
-  void knowsWhichFieldsAnyOriginMaySee() {
-    assertThat(new HeaderField("accept", "x").isHarmless()).isTrue();
-    assertThat(new HeaderField("Authorization", "x").isHarmless()).isFalse();
-    assertThat(new HeaderField("X-Api-Key", "x").isHarmless()).isFalse();
+  void identifiesHeadersSafeForAnyOrigin() {
+    assertThat(new HeaderField("accept", "x").isSafeForAnyOrigin()).isTrue();
+    assertThat(new HeaderField("Authorization", "x").isSafeForAnyOrigin()).isFalse();
+    assertThat(new HeaderField("X-Api-Key", "x").isSafeForAnyOrigin()).isFalse();
   }
 }

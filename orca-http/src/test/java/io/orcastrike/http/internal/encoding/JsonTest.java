@@ -20,7 +20,7 @@ class JsonTest {
       """;
 
   @Test
-  void findsWhatAPointerNames() {
+  void findsValueByPointer() {
     assertThat(at("/total")).isEqualTo("42");
     assertThat(at("/open")).isEqualTo("true");
     assertThat(at("/rate")).isEqualTo("1.50");
@@ -35,29 +35,29 @@ class JsonTest {
   }
 
   @Test
-  void findsNothingWhereNothingIs() {
+  void returnsEmptyForMissingValue() {
     for (String pointer : List.of("/missing", "/none", "/items/2", "/total/x", "/items/x")) {
       assertThat(at(pointer)).as(pointer).isNull();
     }
   }
 
   @Test
-  void saysWhereABodyIsNoJson() {
+  void reportsLocationOfSyntaxError() {
     assertThatThrownBy(() -> Json.at("<html>".getBytes(UTF_8), "/a"))
         .isInstanceOf(InvalidJsonException.class)
-        .hasMessageStartingWith("a body must be JSON: Unexpected character ('<'")
+        .hasMessageStartingWith("invalid JSON body: Unexpected character ('<'")
         .hasMessageEndingWith("at line 1, column 1");
     assertThatThrownBy(() -> Json.at("{\"a\": [1".getBytes(UTF_8), "/a"))
         .isInstanceOf(InvalidJsonException.class);
     assertThatThrownBy(() -> Json.at(new byte[0], "/a"))
-        .hasMessage("a body must be JSON: it is empty");
+        .hasMessage("invalid JSON body: it is empty");
   }
 
   @Test
-  void refusesWhatIsNoPointer() {
+  void rejectsInvalidPointer() {
     assertThatThrownBy(() -> at("total"))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("a JSON pointer must be empty or begin with /, was \"total\"");
+        .hasMessage("JSON pointer must be empty or start with /, was \"total\"");
   }
 
   @Test
@@ -75,12 +75,12 @@ class JsonTest {
   }
 
   @Test
-  void saysWhatCannotBeWritten() {
+  void rejectsUnsupportedValues() {
     assertThatThrownBy(() -> Json.of(Map.of("a", List.of(1, Instant.EPOCH))))
         .hasMessage(
-            "JSON must be made of maps, lists, texts, finite numbers, booleans and null, had"
+            "JSON values must be maps, lists, strings, finite numbers, booleans or null, found"
                 + " java.time.Instant (at \"/a/1\")");
-    assertThatThrownBy(() -> Json.of(List.of(Double.NaN))).hasMessageContaining("had NaN");
+    assertThatThrownBy(() -> Json.of(List.of(Double.NaN))).hasMessageContaining("found NaN");
   }
 
   private static String at(String pointer) {

@@ -33,7 +33,7 @@ class RequestAddressTest {
     "/100%, http://shop.example/100%",
     "/100%25, http://shop.example/100%25"
   })
-  void ofALocation(String location, String url) {
+  void resolvesLocation(String location, String url) {
     RequestAddress to = BASE.resolve(location);
 
     assertThat(to.origin().scheme() + "://" + to.origin().authority() + to.target()).isEqualTo(url);
@@ -41,7 +41,7 @@ class RequestAddressTest {
   }
 
   @Test
-  void bytesOfALocationStayAsTheyAre() {
+  void preservesLocationBytes() {
     String utf8 = new String("/caf\u00e9?\u00fc".getBytes(UTF_8), ISO_8859_1);
 
     assertThat(BASE.resolve(utf8).target()).isEqualTo("/caf%C3%A9?%C3%BC");
@@ -50,23 +50,23 @@ class RequestAddressTest {
   }
 
   @Test
-  void ofAnAuthorIsInUtf8() {
+  void encodesUserSuppliedUrlAsUtf8() {
     assertThat(RequestAddress.of("https://caf\u00e9.example/gr\u00fcn"))
         .isEqualTo(RequestAddress.of("https://xn--caf-dma.example/gr%C3%BCn"));
   }
 
   @Test
-  void asAUri() {
+  void convertsToUri() {
     assertThat(BASE.resolve("/items[1]/100%?a[]=1%").uri())
         .hasToString("http://shop.example/items%5B1%5D/100%25?a[]=1%25");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"ftp://x/", "mailto:x", "http://", "http://a b/", "http:///x", "http:x"})
-  void ofNoHttp(String location) {
+  void rejectsNonHttpUrl(String location) {
     assertThatThrownBy(() -> BASE.resolve(location))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("a URL must ");
+        .hasMessageStartingWith("URL must ");
   }
 
   @ParameterizedTest
@@ -76,7 +76,7 @@ class RequestAddressTest {
     "ann:s3cret@h, ***@h",
     "/mail/ann@h#s3cret, /mail/ann@h"
   })
-  void isShownWithoutSecrets(String url, String shown) {
+  void masksSecretsWhenDisplayed(String url, String shown) {
     assertThat(RequestAddress.shown(url)).isEqualTo('"' + shown + '"');
   }
 }

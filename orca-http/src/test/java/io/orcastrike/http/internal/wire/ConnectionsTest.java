@@ -32,7 +32,7 @@ class ConnectionsTest {
   }
 
   @Test
-  void oneIsUsedAgain() throws Exception {
+  void reusesConnection() throws Exception {
     try (wire;
         Connections connections = wire.connections(10);
         ScriptedServer server = new ScriptedServer(ScriptedServer.Line::serve)) {
@@ -54,7 +54,7 @@ class ConnectionsTest {
   }
 
   @Test
-  void oneThatWasNotReadIsClosed() throws Exception {
+  void closesConnectionWithUnreadBody() throws Exception {
     try (wire;
         Connections connections = wire.connections(10);
         ScriptedServer server =
@@ -72,7 +72,7 @@ class ConnectionsTest {
   }
 
   @Test
-  void oneWhoseRestHasComeAlreadyIsKept() throws Exception {
+  void reusesConnectionWhenUnreadBodyIsBuffered() throws Exception {
     try (wire;
         Connections connections = wire.connections(10);
         ScriptedServer server =
@@ -98,7 +98,7 @@ class ConnectionsTest {
   }
 
   @Test
-  void noMoreAreOpenThanAllowedAndWhoWaitsIsServedInTurn() throws Exception {
+  void enforcesLimitAndServesWaitersInOrder() throws Exception {
     List<Integer> served = new CopyOnWriteArrayList<>();
     try (wire;
         Connections connections = wire.connections(2);
@@ -137,7 +137,7 @@ class ConnectionsTest {
   }
 
   @Test
-  void whoWaitsMayOpenAnotherInPlaceOfOneThatIsLost() throws Exception {
+  void waiterReplacesLostConnection() throws Exception {
     try (wire;
         Connections connections = wire.connections(1);
         ScriptedServer server = new ScriptedServer(ScriptedServer.Line::serve);
@@ -159,7 +159,7 @@ class ConnectionsTest {
   }
 
   @Test
-  void theTargetClosedItWhileItRested() throws Exception {
+  void reconnectsWhenTargetClosedIdleConnection() throws Exception {
     try (wire;
         Connections connections = wire.connections(1);
         ScriptedServer server = new ScriptedServer(ScriptedServer.Line::serveOnce)) {
@@ -172,7 +172,7 @@ class ConnectionsTest {
   }
 
   @Test
-  void theTargetClosedItInsteadOfAnAnswer() throws Exception {
+  void retriesWhenTargetClosesWithoutResponse() throws Exception {
     try (wire;
         Connections connections = wire.connections(1);
         ScriptedServer server =
@@ -190,7 +190,7 @@ class ConnectionsTest {
   }
 
   @Test
-  void whatMayNotBeSentTwiceFailsThen() throws Exception {
+  void doesNotRetryNonRepeatableRequest() throws Exception {
     CountDownLatch heard = new CountDownLatch(1);
     try (wire;
         Connections connections = wire.connections(1);
@@ -214,19 +214,20 @@ class ConnectionsTest {
   }
 
   @Test
-  void aNewConnectionIsNotTriedTwice() throws Exception {
+  void doesNotRetryOnNewConnection() throws Exception {
     try (wire;
         Connections connections = wire.connections(1);
         ScriptedServer server = new ScriptedServer(ScriptedServer.Line::head)) {
       assertThatThrownBy(() -> ask(connections, server, new PhaseTimings()))
           .isInstanceOf(EOFException.class)
-          .hasMessage("the first byte from %s failed: the connection ended", server.origin());
+          .hasMessage(
+              "waiting for the first byte from %s failed: connection closed", server.origin());
       assertThat(server.connections()).isEqualTo(1);
     }
   }
 
   @Test
-  void aResetIsAFailureAtEveryStage() throws Exception {
+  void failsOnResetAtEveryStage() throws Exception {
     for (String before : List.of("", "HTTP/1.1 200 OK\r\nConte", "HTTP/1.1 200 OK\r\n\r\nhel")) {
       try (WireClient own = new WireClient(WireSettings.standard());
           Connections connections = own.connections(1);
@@ -248,7 +249,7 @@ class ConnectionsTest {
   }
 
   @Test
-  void nobodyListens() throws Exception {
+  void reportsConnectionRefused() throws Exception {
     int port = FreePort.find();
     try (wire;
         Connections connections = wire.connections(1)) {
@@ -265,7 +266,7 @@ class ConnectionsTest {
   }
 
   @Test
-  void aHostThatIsUnknown() {
+  void reportsUnknownHost() {
     Origin origin = new Origin(false, "nowhere.invalid", 80);
     try (wire;
         Connections connections = wire.connections(1)) {
@@ -276,7 +277,7 @@ class ConnectionsTest {
   }
 
   @Test
-  void closingWakesWhoReadsAndWhoWaits() throws Exception {
+  void closeWakesReadersAndWaiters() throws Exception {
     CountDownLatch asked = new CountDownLatch(1);
     try (ScriptedServer server = new ScriptedServer(line -> line.holdWhenAsked(asked));
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -297,16 +298,16 @@ class ConnectionsTest {
             .isInstanceOf(ExecutionException.class)
             .cause()
             .isInstanceOf(IOException.class)
-            .hasMessageContaining("the connections")
+            .hasMessageContaining("connection pool")
             .hasMessageContaining("closed");
       }
       assertThat(wire.openConnections()).isZero();
       assertThatThrownBy(() -> ask(connections, server, new PhaseTimings()))
           .isInstanceOf(IOException.class)
-          .hasMessageContaining("were closed");
+          .hasMessageContaining("is closed");
       assertThatThrownBy(() -> ask(wire.connections(1), server, new PhaseTimings()))
           .isInstanceOf(IOException.class)
-          .hasMessageContaining("were closed");
+          .hasMessageContaining("is closed");
     }
     assertThat(Thread.getAllStackTraces().keySet())
         .extracting(Thread::getName)
@@ -314,7 +315,7 @@ class ConnectionsTest {
   }
 
   @Test
-  void aUsersOwnAreClosedWithoutTheOthers() throws Exception {
+  void closesOnlyConnectionsOfOneUser() throws Exception {
     try (wire;
         Connections shared = wire.connections(1);
         ScriptedServer server = new ScriptedServer(ScriptedServer.Line::serve)) {
@@ -330,7 +331,7 @@ class ConnectionsTest {
   }
 
   @Test
-  void anInterruptEndsAnExchangeAtOnce() throws Exception {
+  void interruptAbortsExchangeImmediately() throws Exception {
     CountDownLatch asked = new CountDownLatch(1);
     try (wire;
         Connections connections = wire.connections(1);
@@ -350,14 +351,14 @@ class ConnectionsTest {
       thread.interrupt();
       assertThat(failure.get())
           .isInstanceOf(InterruptedException.class)
-          .hasMessage("the first byte from %s was interrupted", server.origin());
+          .hasMessage("waiting for the first byte from %s was interrupted", server.origin());
       thread.join();
       assertThat(wire.openConnections()).isZero();
     }
   }
 
   @Test
-  void anInterruptEndsWaitingAndTakesNothingFromOthers() throws Exception {
+  void interruptCancelsWaitWithoutAffectingOthers() throws Exception {
     try (wire;
         Connections connections = wire.connections(1);
         ScriptedServer server = new ScriptedServer(ScriptedServer.Line::serve)) {

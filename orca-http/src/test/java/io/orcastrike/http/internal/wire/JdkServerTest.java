@@ -67,14 +67,14 @@ class JdkServerTest {
   }
 
   @Test
-  void plainRequests() throws Exception {
+  void sendsPlainRequests() throws Exception {
     try (WireClient wire = new WireClient(WireSettings.standard())) {
       check(wire, new Origin(false, "127.0.0.1", plain.getAddress().getPort()));
     }
   }
 
   @Test
-  void requestsOverTls() throws Exception {
+  void sendsRequestsOverTls() throws Exception {
     try (WireClient wire = wire(tls, true)) {
       check(wire, new Origin(true, "localhost", secure.getAddress().getPort()));
     }
@@ -101,19 +101,19 @@ class JdkServerTest {
   }
 
   @Test
-  void aCertificateThatNobodyTrusts() throws Exception {
+  void rejectsUntrustedCertificate() throws Exception {
     Origin origin = new Origin(true, "localhost", secure.getAddress().getPort());
     try (WireClient wire = wire(null, true);
         Connections connections = wire.connections(1)) {
       assertThatThrownBy(() -> send(connections, origin, Sent.get(), new PhaseTimings()))
           .isInstanceOf(SSLException.class)
-          .hasMessageStartingWith("the TLS handshake with " + origin + " failed: ");
+          .hasMessageStartingWith("TLS handshake with " + origin + " failed: ");
       assertThat(wire.openConnections()).isZero();
     }
   }
 
   @Test
-  void aCertificateOfAnotherHost() throws Exception {
+  void rejectsHostnameMismatch() throws Exception {
     Origin origin = new Origin(true, "127.0.0.1", secure.getAddress().getPort());
     try (WireClient wire = wire(tls, true);
         Connections connections = wire.connections(1)) {
@@ -129,7 +129,7 @@ class JdkServerTest {
   }
 
   @Test
-  void aPlainServerWhereTlsIsSpoken() throws Exception {
+  void failsHandshakeWithPlainServer() throws Exception {
     try (ScriptedServer server =
             new ScriptedServer(
                 line -> {
@@ -141,7 +141,7 @@ class JdkServerTest {
       Origin origin = new Origin(true, "localhost", server.origin().port());
       assertThatThrownBy(() -> send(connections, origin, Sent.get(), new PhaseTimings()))
           .isInstanceOf(SSLException.class)
-          .hasMessageStartingWith("the TLS handshake with " + origin + " failed: ");
+          .hasMessageStartingWith("TLS handshake with " + origin + " failed: ");
     }
   }
 

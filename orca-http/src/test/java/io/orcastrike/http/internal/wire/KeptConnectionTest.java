@@ -30,7 +30,7 @@ class KeptConnectionTest {
   private static final Duration LONG = Duration.ofMinutes(1);
 
   @Test
-  void theFirstByteDoesNotCome() throws Exception {
+  void timesOutWaitingForFirstByte() throws Exception {
     Timeouts timeouts = new Timeouts(LONG, LONG, LONG, SHORT, LONG);
     try (ScriptedServer server = after(ScriptedServer.Line::hold);
         WireClient wire = wire(timeouts);
@@ -39,14 +39,14 @@ class KeptConnectionTest {
       int opened = server.connections();
       assertThatThrownBy(() -> ask(connections, server))
           .isInstanceOf(HttpTimeoutException.class)
-          .hasMessage("the first byte from %s took longer than 60 ms", server.origin());
+          .hasMessage("waiting for the first byte from %s timed out after 60 ms", server.origin());
       assertThat(server.connections()).isEqualTo(opened);
       assertThat(wire.openConnections()).isZero();
     }
   }
 
   @Test
-  void theBodyStandsStill() throws Exception {
+  void timesOutOnStalledBody() throws Exception {
     Timeouts timeouts = new Timeouts(LONG, LONG, LONG, LONG, SHORT);
     try (ScriptedServer server =
             after(
@@ -60,12 +60,12 @@ class KeptConnectionTest {
       ask(connections, server);
       assertThatThrownBy(() -> ask(connections, server))
           .isInstanceOf(HttpTimeoutException.class)
-          .hasMessage("the body from %s stood still for longer than 60 ms", server.origin());
+          .hasMessage("reading the body from %s stalled for more than 60 ms", server.origin());
     }
   }
 
   @Test
-  void nobodyReadsTheRequest() throws Exception {
+  void timesOutWhenRequestIsNotRead() throws Exception {
     Timeouts timeouts = new Timeouts(LONG, LONG, LONG, LONG, SHORT);
     try (ScriptedServer server = after(ScriptedServer.Line::holdWithoutReading);
         WireClient wire = wire(timeouts);
@@ -74,12 +74,12 @@ class KeptConnectionTest {
       assertThatThrownBy(
               () -> connections.exchange(server.origin(), Sent.endless(), new PhaseTimings()))
           .isInstanceOf(HttpTimeoutException.class)
-          .hasMessage("sending to %s stood still for longer than 60 ms", server.origin());
+          .hasMessage("sending to %s stalled for more than 60 ms", server.origin());
     }
   }
 
   @Test
-  void muchIsSentAndReceived() throws Exception {
+  void transfersLargeBodies() throws Exception {
     int length = 30_000_000;
     byte[] piece = new byte[1_000];
     try (ScriptedServer server =
@@ -117,7 +117,7 @@ class KeptConnectionTest {
   }
 
   @Test
-  void anInterruptEndsTheWait() throws Exception {
+  void interruptEndsWait() throws Exception {
     CountDownLatch asked = new CountDownLatch(1);
     try (ScriptedServer server = after(line -> line.holdWhenAsked(asked));
         WireClient wire = wire(Timeouts.standard());
@@ -131,13 +131,13 @@ class KeptConnectionTest {
           .isInstanceOf(ExecutionException.class)
           .cause()
           .isInstanceOf(InterruptedException.class)
-          .hasMessage("the first byte from %s was interrupted", server.origin());
+          .hasMessage("waiting for the first byte from %s was interrupted", server.origin());
       assertThat(wire.openConnections()).isZero();
     }
   }
 
   @Test
-  void closingEndsTheWait() throws Exception {
+  void closeEndsWait() throws Exception {
     CountDownLatch asked = new CountDownLatch(1);
     try (ScriptedServer server = after(line -> line.holdWhenAsked(asked));
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -151,12 +151,12 @@ class KeptConnectionTest {
           .isInstanceOf(ExecutionException.class)
           .cause()
           .isInstanceOf(IOException.class)
-          .hasMessageContaining("since the connections were closed");
+          .hasMessageContaining("connection pool closed");
     }
   }
 
   @Test
-  void aResetIsAFailure() throws Exception {
+  void failsOnReset() throws Exception {
     try (ScriptedServer server =
             after(
                 line -> {
@@ -177,7 +177,7 @@ class KeptConnectionTest {
 
   /** So that the end comes while the connection is handed to the poller, which goes on. */
   @Test
-  void theTargetClosesAsSoonAsItHasAnswered() throws Exception {
+  void handlesCloseRightAfterResponse() throws Exception {
     try (ScriptedServer hasty = new ScriptedServer(ScriptedServer.Line::serveOnce);
         ScriptedServer server = new ScriptedServer(ScriptedServer.Line::serve);
         WireClient wire = wire(Timeouts.standard());
@@ -193,7 +193,7 @@ class KeptConnectionTest {
   }
 
   @Test
-  void manyAskForLong() throws Exception {
+  void handlesSustainedConcurrentRequests() throws Exception {
     int users = 50;
     int requests = 200;
     try (ScriptedServer server = new ScriptedServer(ScriptedServer.Line::serve);
@@ -220,7 +220,7 @@ class KeptConnectionTest {
 
   /** The system frees a socket when its poller looks again, which it is to do at once. */
   @Test
-  void whatIsClosedIsFreed() throws Exception {
+  void releasesClosedConnections() throws Exception {
     assumeThat(OPEN_FILES).exists();
     long before = sockets();
     try (ScriptedServer server = new ScriptedServer(ScriptedServer.Line::serve);

@@ -59,7 +59,7 @@ class LikeABrowserTest {
   }
 
   @Test
-  void looksAtAConnectionBeforeWhatCannotBeSentAgain(@TempDir Path folder) throws Exception {
+  void checksConnectionBeforeNonRepeatableRequest(@TempDir Path folder) throws Exception {
     SSLContext tls = new Certificates(folder, "dns:localhost").context();
     try (ScriptedServer plain = new ScriptedServer(ScriptedServer.Line::serveOnce);
         ScriptedServer secure = ScriptedServer.secure(tls, ScriptedServer.Line::serveOnce);
@@ -76,7 +76,7 @@ class LikeABrowserTest {
   }
 
   @Test
-  void namesAHostWithoutADot(@TempDir Path folder) throws Exception {
+  void sendsServerNameForDotlessHost(@TempDir Path folder) throws Exception {
     SSLContext tls = new Certificates(folder, "dns:localhost").context();
     Queue<String> hosts = new ConcurrentLinkedQueue<>();
     try (ScriptedServer server =

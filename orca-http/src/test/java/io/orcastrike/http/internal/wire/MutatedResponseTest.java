@@ -20,7 +20,7 @@ class MutatedResponseTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void isReadOrRefused(long seed) throws Exception {
+  void parsesOrRejectsMutatedResponse(long seed) throws Exception {
     SplittableRandom random = new SplittableRandom(seed);
     int read = 0;
     int refused = 0;

@@ -59,7 +59,7 @@ class NginxTest {
   }
 
   @Test
-  void filesOverAConnectionThatIsKept() throws Exception {
+  void fetchesFilesOverPersistentConnection() throws Exception {
     for (Origin origin : new Origin[] {plain, secure}) {
       try (Connections connections = wire.connections(1)) {
         for (int i = 0; i < 3; i++) {
@@ -75,7 +75,7 @@ class NginxTest {
   }
 
   @Test
-  void gzipInChunks() throws Exception {
+  void readsChunkedGzip() throws Exception {
     try (Connections connections = wire.connections(1);
         WireResponse reply =
             connections.exchange(
@@ -91,7 +91,7 @@ class NginxTest {
   }
 
   @Test
-  void aConnectionThatItClosesAfterSomeRequests() throws Exception {
+  void reconnectsAfterKeepAliveRequestLimit() throws Exception {
     try (Connections connections = wire.connections(1)) {
       int opened = 0;
       for (int i = 0; i < 25; i++) { // keepalive_requests 10
@@ -104,7 +104,7 @@ class NginxTest {
   }
 
   @Test
-  void oneThatItIsAskedToClose() throws Exception {
+  void honorsConnectionClose() throws Exception {
     try (Connections connections = wire.connections(1)) {
       assertThat(
               body(connections, plain, "/small.txt", "Connection: close\r\n", new PhaseTimings()))
@@ -114,7 +114,7 @@ class NginxTest {
   }
 
   @Test
-  void aBodyThatIsTooLargeForIt() throws Exception {
+  void handlesRejectionOfOversizedBody() throws Exception {
     try (Connections connections = wire.connections(1)) {
       WireRequest tooLarge =
           Sent.chunked(
@@ -131,7 +131,7 @@ class NginxTest {
   }
 
   @Test
-  void goingOnAsItWasAsked() throws Exception {
+  void handlesExpectContinue() throws Exception {
     try (Connections connections = wire.connections(1)) {
       byte[] head =
           "POST /taken HTTP/1.1\r\nHost: test\r\nExpect: 100-continue\r\nContent-Length: 5\r\n\r\n"

@@ -49,32 +49,36 @@ record OddResponse(
           refused(
               "two lengths",
               fields("Content-Length: 5", "Content-Length: 6") + "hello",
-              "must be one number, was 5 and 6"),
+              "conflicting Content-Length values: 5 and 6"),
           refused(
               "two lengths in one field",
               fields("Content-Length: 5, 6") + "hello",
-              "must be one number"),
+              "conflicting Content-Length values"),
           refused(
               "a negative length",
               fields("Content-Length: -5") + "hello",
-              "at most 18 digits, was \"-5\""),
-          refused("a length with a sign", fields("Content-Length: +5") + "hello", "was \"+5\""),
-          refused("a length in hex", fields("Content-Length: 0x5") + "hello", "was \"0x5\""),
-          refused("no length where one is named", fields("Content-Length:") + "hello", "was \"\""),
+              "up to 18 digits): \"-5\""),
           refused(
-              "an empty part of a length", fields("Content-Length: 5,") + "hello", "was \"5,\""),
+              "a length with a sign", fields("Content-Length: +5") + "hello", "digits): \"+5\""),
+          refused("a length in hex", fields("Content-Length: 0x5") + "hello", "digits): \"0x5\""),
+          refused(
+              "no length where one is named", fields("Content-Length:") + "hello", "digits): \"\""),
+          refused(
+              "an empty part of a length",
+              fields("Content-Length: 5,") + "hello",
+              "digits): \"5,\""),
           refused(
               "a length beyond all numbers",
               fields("Content-Length: 99999999999999999999") + "x",
-              "at most 18 digits"),
+              "up to 18 digits"),
           refused(
               "a length in other digits",
               fields("Content-Length: \u00b2") + "hello",
-              "at most 18 digits"),
+              "up to 18 digits"),
           ended(
               "a body shorter than its length",
               fields("Content-Length: 10") + "hello",
-              "ended after 5 of 10 bytes"),
+              "closed after 5 of 10 bytes"),
           surplus(
               "a body longer than its length",
               fields("Content-Length: 5") + "hello world",
@@ -151,49 +155,48 @@ record OddResponse(
           refused(
               "an unknown coding",
               fields("Transfer-Encoding: gzip, chunked") + "x",
-              "must be chunked, was \"gzip, chunked\""),
+              "unsupported Transfer-Encoding: \"gzip, chunked\""),
           refused(
               "a size that is none",
               CHUNKED + "x\r\nhello\r\n0\r\n\r\n",
-              "must begin with its size, began with 'x'"),
+              "expected a chunk size, found 'x'"),
           refused(
               "no size",
               CHUNKED + "\r\nhello\r\n0\r\n\r\n",
-              "must begin with its size, began with byte 13"),
-          refused(
-              "a negative size", CHUNKED + "-5\r\nhello\r\n0\r\n\r\n", "must begin with its size"),
+              "expected a chunk size, found byte 13"),
+          refused("a negative size", CHUNKED + "-5\r\nhello\r\n0\r\n\r\n", "expected a chunk size"),
           refused(
               "a size with 0x",
               CHUNKED + "0x5\r\nhello\r\n0\r\n\r\n",
-              "must end with a line's end, ended with 'x'"),
+              "expected a line break after chunk size or data, found 'x'"),
           refused(
               "a size beyond all numbers",
               CHUNKED + "FFFFFFFFFFFFFFFFF\r\nhello",
-              "at most 15 digits"),
+              "exceeds 15 digits"),
           refused(
               "a chunk longer than its size",
               CHUNKED + "3\r\nhello\r\n0\r\n\r\n",
-              "must end with a line's end, ended with 'l'"),
+              "expected a line break after chunk size or data, found 'l'"),
           refused(
               "a byte too many after a chunk",
               CHUNKED + "5\r\nhellox\r\n0\r\n\r\n",
-              "must end with a line's end, ended with 'x'"),
+              "expected a line break after chunk size or data, found 'x'"),
           refused(
               "endless extensions",
               CHUNKED + "5;" + "x".repeat(5_000) + "\r\nhello",
-              "extensions must have at most 4096 bytes"),
+              "extensions exceed 4096 bytes"),
           refused(
               "endless trailers",
               CHUNKED + "0\r\n" + "A: b\r\n".repeat(20_000),
-              "trailers must have at most 65536 bytes"),
+              "trailers exceed 65536 bytes"),
           ended(
               "an end before the last chunk",
               CHUNKED + "5\r\nhello\r\n",
-              "ended before its last chunk"),
+              "closed before the last chunk"),
           ended(
               "an end within a chunk",
               CHUNKED + "5\r\nhel",
-              "ended with 2 bytes of a chunk to come"),
+              "closed with 2 bytes of a chunk remaining"),
           // heads
           kept("no reason", "HTTP/1.1 200\r\nContent-Length: 2\r\n\r\nok", "ok"),
           kept("an empty reason", "HTTP/1.1 200 \r\nContent-Length: 2\r\n\r\nok", "ok"),
@@ -225,24 +228,29 @@ record OddResponse(
           refused(
               "a head that is too long",
               fields("X: " + "x".repeat(70_000), "Content-Length: 2") + "ok",
-              "at most 65536 bytes"),
-          refused("an endless line", "HTTP/1.1 200 " + "x".repeat(200_000), "at most 65536 bytes"),
-          refused("too many fields", OK + "A: b\r\n".repeat(600) + "\r\n", "at most 512 fields"),
-          refused("empty lines without end", "\r\n".repeat(10), "must begin with a status"),
+              "headers exceed 65536 bytes"),
+          refused(
+              "an endless line",
+              "HTTP/1.1 200 " + "x".repeat(200_000),
+              "headers exceed 65536 bytes"),
+          refused("too many fields", OK + "A: b\r\n".repeat(600) + "\r\n", "more than 512 headers"),
+          refused(
+              "empty lines without end", "\r\n".repeat(10), "empty lines before the status line"),
           refused(
               "another version",
               "HTTP/2.0 200 OK\r\n\r\n",
-              "must begin like \"HTTP/1.1 200 OK\", was \"HTTP/2.0 200 OK\""),
-          refused("another protocol", "SSH-2.0-OpenSSH_9.2\r\n", "was \"SSH-2.0-OpenSSH_9.2\""),
-          refused("only a body, as HTTP/0.9", "<html>\r\nhello</html>\r\n", "must begin like"),
-          refused("a status of two digits", "HTTP/1.1 20 OK\r\n\r\n", "must begin like"),
-          refused("a status of four digits", "HTTP/1.1 2000 OK\r\n\r\n", "must begin like"),
-          refused("a status that is none", "HTTP/1.1 abc OK\r\n\r\n", "must begin like"),
-          refused("a status below 100", "HTTP/1.1 099 OK\r\n\r\n", "must begin like"),
+              "invalid status line: \"HTTP/2.0 200 OK\""),
           refused(
-              "bytes that are not text",
-              "\u0016\u0003\u0001\n",
-              "must begin like \"HTTP/1.1 200 OK\", was \"...\""),
+              "another protocol",
+              "SSH-2.0-OpenSSH_9.2\r\n",
+              "invalid status line: \"SSH-2.0-OpenSSH_9.2\""),
+          refused("only a body, as HTTP/0.9", "<html>\r\nhello</html>\r\n", "invalid status line"),
+          refused("a status of two digits", "HTTP/1.1 20 OK\r\n\r\n", "invalid status line"),
+          refused("a status of four digits", "HTTP/1.1 2000 OK\r\n\r\n", "invalid status line"),
+          refused("a status that is none", "HTTP/1.1 abc OK\r\n\r\n", "invalid status line"),
+          refused("a status below 100", "HTTP/1.1 099 OK\r\n\r\n", "invalid status line"),
+          refused(
+              "bytes that are not text", "\u0016\u0003\u0001\n", "invalid status line: \"...\""),
           refused("a bare CR", fields("X: a\rContent-Length: 2") + "ok", "bare CR or NUL"),
           refused("a NUL", fields("X: a\0b") + "ok", "bare CR or NUL"),
           // keeping connections
@@ -289,20 +297,20 @@ record OddResponse(
           refused(
               "interims without end",
               "HTTP/1.1 100 Continue\r\n\r\n".repeat(100),
-              "at most 16 interim responses"),
+              "more than 16 interim responses"),
           refused(
               "another protocol that nobody asked for",
               "HTTP/1.1 101 Switching\r\nUpgrade: x\r\n\r\n",
-              "must not be 101"),
+              "unexpected status 101"),
           ended("an interim only", "HTTP/1.1 100 Continue\r\n\r\n", "the first byte"),
           // ends
-          ended("nothing", "", "the connection ended"),
-          ended("half a status", "HTTP/1.1 2", "ended within its head"),
-          ended("half a head", OK + "Content-Le", "ended within its head"),
+          ended("nothing", "", "failed: connection closed"),
+          ended("half a status", "HTTP/1.1 2", "closed while reading headers"),
+          ended("half a head", OK + "Content-Le", "closed while reading headers"),
           ended(
               "a head without its empty line",
               OK + "Content-Length: 2\r\n",
-              "ended within its head"));
+              "closed while reading headers"));
 
   private static String fields(String... fields) {
     return OK + String.join("\r\n", fields) + "\r\n\r\n";

@@ -16,13 +16,13 @@ class OddResponseTest {
 
   @ParameterizedTest
   @FieldSource("ALL")
-  void comesAtOnce(OddResponse odd) throws Exception {
+  void handlesResponseSentAtOnce(OddResponse odd) throws Exception {
     check(odd, ScriptedServer.Line::send);
   }
 
   @ParameterizedTest
   @FieldSource("ENDING")
-  void comesByteByByte(OddResponse odd) throws Exception {
+  void handlesResponseSentByteByByte(OddResponse odd) throws Exception {
     check(odd, ScriptedServer.Line::sendSlowly);
   }
 

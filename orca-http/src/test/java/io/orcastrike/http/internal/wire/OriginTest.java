@@ -22,24 +22,24 @@ class OriginTest {
     "http, [::1]:8080, [::1]:8080, [::1]:8080",
     "http, [::1], [::1], [::1]:80"
   })
-  void ofAUrl(String scheme, String authority, String host, String text) {
+  void parsesUrl(String scheme, String authority, String host, String text) {
     Origin origin = Origin.of(scheme, authority);
     assertThat(origin.authority()).isEqualTo(host);
     assertThat(origin).hasToString(text);
   }
 
   @Test
-  void aLabelHasAtMost63Characters() {
+  void limitsLabelTo63Characters() {
     String label = "a".repeat(63);
     assertThat(Origin.of("http", label + "." + label).host()).isEqualTo(label + "." + label);
     assertThatThrownBy(() -> Origin.of("http", label + "a.shop"))
-        .hasMessageContaining("must name a host");
+        .hasMessageContaining("must have a host");
     assertThatThrownBy(() -> Origin.of("http", "shop.a" + label))
-        .hasMessageContaining("must name a host");
+        .hasMessageContaining("must have a host");
   }
 
   @Test
-  void theSameWhereItIsTheSame() {
+  void equalsEquivalentOrigin() {
     assertThat(Origin.of("http", "SHOP"))
         .isEqualTo(Origin.of("http", "shop:80"))
         .isNotEqualTo(Origin.of("https", "shop:80"));
@@ -47,19 +47,19 @@ class OriginTest {
 
   @ParameterizedTest
   @CsvSource({
-    "ftp, shop, must begin with http:// or https://",
-    ", shop, must begin with http:// or https://",
-    "http, '', must name a host",
-    "http, ':80', must name a host",
-    "http, a b, must name a host",
-    "http, a..b, must name a host",
-    "http, a%00, must name a host",
-    "http, [shop], must name a host",
-    "http, shop:x, must name a host",
+    "ftp, shop, must start with http:// or https://",
+    ", shop, must start with http:// or https://",
+    "http, '', must have a host",
+    "http, ':80', must have a host",
+    "http, a b, must have a host",
+    "http, a..b, must have a host",
+    "http, a%00, must have a host",
+    "http, [shop], must have a host",
+    "http, shop:x, must have a host",
     "http, shop:0, port must be 1 to 65535",
     "http, shop:70000, port must be 1 to 65535"
   })
-  void whatLeadsNowhere(String scheme, String authority, String message) {
+  void rejectsInvalidOrigin(String scheme, String authority, String message) {
     assertThatThrownBy(() -> Origin.of(scheme, authority))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(message);

@@ -18,7 +18,7 @@ class RequestBodyTest {
   private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
 
   @Test
-  void withALength() throws Exception {
+  void sendsFixedLengthBody() throws Exception {
     try (ScriptedServer server = new ScriptedServer(line -> receive(line, 5))) {
       PhaseTimings timings = new PhaseTimings();
       assertThat(send(server, Sent.of("POST", "hello"), timings)).isEqualTo("200 ok");
@@ -29,7 +29,7 @@ class RequestBodyTest {
   }
 
   @Test
-  void longerThanAllBuffers() throws Exception {
+  void sendsBodyLargerThanBuffers() throws Exception {
     try (ScriptedServer server = new ScriptedServer(line -> receive(line, LONG.length()))) {
       assertThat(send(server, Sent.of("PUT", LONG), new PhaseTimings())).isEqualTo("200 ok");
       next();
@@ -38,7 +38,7 @@ class RequestBodyTest {
   }
 
   @Test
-  void byteByByte() throws Exception {
+  void sendsBodyWrittenByteByByte() throws Exception {
     try (ScriptedServer server = new ScriptedServer(line -> receive(line, LONG.length()))) {
       WireRequest request =
           Sent.sized(
@@ -56,7 +56,7 @@ class RequestBodyTest {
   }
 
   @Test
-  void inChunks() throws Exception {
+  void sendsChunkedBody() throws Exception {
     try (ScriptedServer server = new ScriptedServer(this::receiveChunks)) {
       WireRequest request =
           Sent.chunked(
@@ -75,7 +75,7 @@ class RequestBodyTest {
   }
 
   @Test
-  void inNoChunkAtAll() throws Exception {
+  void sendsEmptyChunkedBody() throws Exception {
     try (ScriptedServer server = new ScriptedServer(this::receiveChunks)) {
       assertThat(send(server, Sent.chunked("POST", out -> {}), new PhaseTimings()))
           .isEqualTo("200 ok");
@@ -85,7 +85,7 @@ class RequestBodyTest {
   }
 
   @Test
-  void inChunksLongerThanAllBuffers() throws Exception {
+  void sendsChunksLargerThanBuffers() throws Exception {
     try (ScriptedServer server = new ScriptedServer(this::receiveChunks)) {
       WireRequest request = Sent.chunked("POST", out -> out.write(LONG.getBytes(ISO_8859_1)));
       assertThat(send(server, request, new PhaseTimings())).isEqualTo("200 ok");
@@ -96,12 +96,12 @@ class RequestBodyTest {
   }
 
   @Test
-  void oneThatDoesNotKeepItsWord() throws Exception {
+  void rejectsBodyWithWrongDeclaredLength() throws Exception {
     try (ScriptedServer server = new ScriptedServer(ScriptedServer.Line::hold)) {
       assertThatThrownBy(
               () -> send(server, Sent.sized("POST", 5, out -> out.write(1)), new PhaseTimings()))
           .isInstanceOf(IOException.class)
-          .hasMessageContaining("a body must have the 5 bytes that it said, had 1");
+          .hasMessageContaining("request body declared 5 bytes but had 1");
       assertThatThrownBy(
               () ->
                   send(
@@ -109,12 +109,12 @@ class RequestBodyTest {
                       Sent.sized("POST", 5, out -> out.write(new byte[6])),
                       new PhaseTimings()))
           .isInstanceOf(IOException.class)
-          .hasMessageContaining("a body must have the 5 bytes that it said, had more");
+          .hasMessageContaining("request body exceeds its declared length of 5 bytes");
     }
   }
 
   @Test
-  void oneThatFails() throws Exception {
+  void propagatesBodyWriterFailure() throws Exception {
     try (ScriptedServer server = new ScriptedServer(ScriptedServer.Line::hold);
         WireClient wire = new WireClient(WireSettings.standard());
         Connections connections = wire.connections(1)) {
@@ -143,7 +143,7 @@ class RequestBodyTest {
   }
 
   @Test
-  void theTargetBeginsItsAnswerAndReadsOn() throws Exception {
+  void keepsSendingWhenTargetRespondsEarlyAndKeepsReading() throws Exception {
     try (ScriptedServer server =
         new ScriptedServer(
             line -> {
@@ -157,7 +157,7 @@ class RequestBodyTest {
   }
 
   @Test
-  void theTargetAnswersAndReadsNoMore() throws Exception {
+  void readsEarlyResponseWhenTargetStopsReading() throws Exception {
     try (ScriptedServer server =
         new ScriptedServer(
             line -> {
@@ -170,7 +170,7 @@ class RequestBodyTest {
   }
 
   @Test
-  void theTargetAnswersAndCloses() throws Exception {
+  void readsEarlyResponseWhenTargetCloses() throws Exception {
     try (ScriptedServer server =
         new ScriptedServer(
             line -> {
@@ -184,7 +184,7 @@ class RequestBodyTest {
   }
 
   @Test
-  void theTargetClosesWithoutAWord() throws Exception {
+  void failsWhenTargetClosesWithoutResponse() throws Exception {
     for (boolean hard : new boolean[] {false, true}) {
       try (ScriptedServer server =
           new ScriptedServer(
@@ -205,7 +205,7 @@ class RequestBodyTest {
   }
 
   @Test
-  void aTargetThatSaysGoOnIsSentTheRest() throws Exception {
+  void sendsRestOfBodyAfter100Continue() throws Exception {
     try (ScriptedServer server =
         new ScriptedServer(
             line -> {

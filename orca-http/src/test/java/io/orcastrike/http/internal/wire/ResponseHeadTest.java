@@ -13,7 +13,7 @@ class ResponseHeadTest {
               + "Set-Cookie:b=2\r\nEmpty:\r\n\r\n");
 
   @Test
-  void namesAreLookedUpInAnyCase() {
+  void looksUpNamesIgnoringCase() {
     assertThat(head.first("server")).isEqualTo("one");
     assertThat(head.first("SERVER")).isEqualTo("one");
     assertThat(head.first("Serve")).isNull();
@@ -21,20 +21,20 @@ class ResponseHeadTest {
   }
 
   @Test
-  void allValuesOfANameInTheirOrder() {
+  void returnsAllValuesInOrder() {
     assertThat(head.all("Set-Cookie")).containsExactly("a=1", "b=2");
     assertThat(head.first("Set-Cookie")).isEqualTo("a=1");
     assertThat(head.all("none")).isEmpty();
   }
 
   @Test
-  void valuesAreWithoutBlanksAroundThem() {
+  void trimsValues() {
     assertThat(head.first("Empty")).isEmpty();
     assertThat(head.first("X-Folded")).matches("a +b");
   }
 
   @Test
-  void isPartOfWhatHasComeOnly() {
+  void parsesOnlyGivenByteRange() {
     assertThat(head.toString()).startsWith("Server: one\nset-cookie: a=1\n").endsWith("Empty: \n");
   }
 

@@ -19,7 +19,7 @@ class TimeoutsTest {
   private static final Duration LONG = Duration.ofMinutes(1);
 
   @Test
-  void theFirstByte() throws Exception {
+  void timesOutWaitingForFirstByte() throws Exception {
     Timeouts timeouts = new Timeouts(LONG, LONG, LONG, SHORT, LONG);
     try (ScriptedServer server = new ScriptedServer(ScriptedServer.Line::hold);
         WireClient wire = wire(timeouts);
@@ -27,7 +27,7 @@ class TimeoutsTest {
       PhaseTimings timings = new PhaseTimings();
       assertThatThrownBy(() -> connections.exchange(server.origin(), Sent.get(), timings))
           .isInstanceOf(HttpTimeoutException.class)
-          .hasMessage("the first byte from %s took longer than 60 ms", server.origin());
+          .hasMessage("waiting for the first byte from %s timed out after 60 ms", server.origin());
       assertThat(timings.connect()).isPositive();
       assertThat(timings.firstByte()).isEqualTo(-1);
       assertThat(wire.openConnections()).isZero();
@@ -35,7 +35,7 @@ class TimeoutsTest {
   }
 
   @Test
-  void theFirstByteIsTheWholeHead() throws Exception {
+  void firstByteTimeoutCoversAllHeaders() throws Exception {
     Timeouts timeouts = new Timeouts(LONG, LONG, LONG, SHORT, LONG);
     try (ScriptedServer server =
             new ScriptedServer(
@@ -49,12 +49,12 @@ class TimeoutsTest {
       assertThatThrownBy(
               () -> connections.exchange(server.origin(), Sent.get(), new PhaseTimings()))
           .isInstanceOf(HttpTimeoutException.class)
-          .hasMessageStartingWith("the first byte");
+          .hasMessageStartingWith("waiting for the first byte");
     }
   }
 
   @Test
-  void aBodyThatStandsStill() throws Exception {
+  void timesOutOnStalledBody() throws Exception {
     Timeouts timeouts = new Timeouts(LONG, LONG, LONG, LONG, SHORT);
     try (ScriptedServer server =
             new ScriptedServer(
@@ -69,14 +69,14 @@ class TimeoutsTest {
           connections.exchange(server.origin(), Sent.get(), new PhaseTimings())) {
         assertThatThrownBy(() -> reply.readAll(100))
             .isInstanceOf(HttpTimeoutException.class)
-            .hasMessage("the body from %s stood still for longer than 60 ms", server.origin());
+            .hasMessage("reading the body from %s stalled for more than 60 ms", server.origin());
       }
       assertThat(wire.openConnections()).isZero();
     }
   }
 
   @Test
-  void aRequestThatNobodyReads() throws Exception {
+  void timesOutWhenRequestIsNotRead() throws Exception {
     Timeouts timeouts = new Timeouts(LONG, LONG, LONG, LONG, SHORT);
     try (ScriptedServer server = new ScriptedServer(ScriptedServer.Line::holdWithoutReading);
         WireClient wire = wire(timeouts);
@@ -84,12 +84,12 @@ class TimeoutsTest {
       assertThatThrownBy(
               () -> connections.exchange(server.origin(), Sent.endless(), new PhaseTimings()))
           .isInstanceOf(HttpTimeoutException.class)
-          .hasMessage("sending to %s stood still for longer than 60 ms", server.origin());
+          .hasMessage("sending to %s stalled for more than 60 ms", server.origin());
     }
   }
 
   @Test
-  void aConnectionThatNobodyAccepts() throws Exception {
+  void timesOutConnecting() throws Exception {
     Timeouts timeouts = new Timeouts(LONG, SHORT, LONG, LONG, LONG);
     List<SocketChannel> before = new ArrayList<>();
     try (ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
@@ -104,7 +104,7 @@ class TimeoutsTest {
       Origin origin = new Origin(false, "127.0.0.1", full.getLocalPort());
       assertThatThrownBy(() -> connections.exchange(origin, Sent.get(), new PhaseTimings()))
           .isInstanceOf(HttpTimeoutException.class)
-          .hasMessage("connecting to %s took longer than 60 ms", origin);
+          .hasMessage("connecting to %s timed out after 60 ms", origin);
       assertThat(wire.openConnections()).isZero();
     } finally {
       for (SocketChannel channel : before) {
@@ -114,7 +114,7 @@ class TimeoutsTest {
   }
 
   @Test
-  void aHandshakeThatNobodyAnswers() throws Exception {
+  void timesOutOnTlsHandshake() throws Exception {
     Timeouts timeouts = new Timeouts(LONG, LONG, SHORT, LONG, LONG);
     try (ScriptedServer server = new ScriptedServer(ScriptedServer.Line::hold);
         WireClient wire = wire(timeouts);
@@ -123,14 +123,14 @@ class TimeoutsTest {
       PhaseTimings timings = new PhaseTimings();
       assertThatThrownBy(() -> connections.exchange(origin, Sent.get(), timings))
           .isInstanceOf(HttpTimeoutException.class)
-          .hasMessage("the TLS handshake with %s took longer than 60 ms", origin);
+          .hasMessage("TLS handshake with %s timed out after 60 ms", origin);
       assertThat(timings.connect()).isPositive();
       assertThat(timings.tls()).isEqualTo(-1);
     }
   }
 
   @Test
-  void waitingForAConnection() throws Exception {
+  void timesOutWaitingForPooledConnection() throws Exception {
     Timeouts timeouts = new Timeouts(SHORT, LONG, LONG, LONG, LONG);
     try (ScriptedServer server = new ScriptedServer(ScriptedServer.Line::serve);
         WireClient wire = wire(timeouts);
@@ -141,7 +141,7 @@ class TimeoutsTest {
         assertThatThrownBy(() -> connections.exchange(server.origin(), Sent.get(), timings))
             .isInstanceOf(HttpTimeoutException.class)
             .hasMessage(
-                "waiting for one of 1 connections to %s took longer than 60 ms", server.origin());
+                "waiting for one of 1 connections to %s timed out after 60 ms", server.origin());
         assertThat(timings.waited()).isGreaterThanOrEqualTo(SHORT.toNanos());
         assertThat(held.readAll(10)).asString().isEqualTo("ok");
       }
@@ -153,7 +153,7 @@ class TimeoutsTest {
   }
 
   @Test
-  void aReaderThatTakesItsTimeIsNotTheTargetsFault() throws Exception {
+  void doesNotTimeOutOnSlowReader() throws Exception {
     Timeouts timeouts = new Timeouts(LONG, LONG, LONG, LONG, SHORT);
     CountDownLatch headIsRead = new CountDownLatch(1);
     CountDownLatch readerHasRested = new CountDownLatch(1);

@@ -17,7 +17,7 @@ class WireResponseTest {
         OK + "Transfer-Encoding: chunked\r\n\r\n5DC\r\n",
         OK + "Connection: close\r\n\r\n"
       })
-  void isAsLongAsOneMayKeep(String head) throws Exception {
+  void enforcesBodyLimit(String head) throws Exception {
     String body = "x".repeat(1_500);
     try (ScriptedServer server =
             new ScriptedServer(
@@ -33,8 +33,7 @@ class WireResponseTest {
           assertThatThrownBy(() -> reply.readAll(1_500 - less))
               .isInstanceOf(ResponseTooLargeException.class)
               .hasMessageStartingWith(
-                  "a body from %s must be at most %s bytes to be kept, was",
-                  server.origin(), 1_500 - less);
+                  "response body from %s exceeds %s bytes (was", server.origin(), 1_500 - less);
         }
       }
       for (long more : new long[] {0, 1, Long.MAX_VALUE - 1_500}) {

@@ -56,11 +56,11 @@ public final class ChatWebhook implements ResultSink {
       int status = client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
       if (status / 100 != 2) {
         throw new IOException(
-            "the webhook at %s must answer with 2xx, answered with %s: is it still there?"
+            "webhook at %s returned status %s; check that it still exists"
                 .formatted(webhook.getHost(), status));
       }
     } catch (IOException e) {
-      throw new IOException("the chat was not told: " + reason(e), e);
+      throw new IOException("cannot post to the chat: " + reason(e), e);
     }
   }
 

@@ -30,7 +30,7 @@ class ChatRunTest {
   }
 
   @Test
-  void isToldOnce() throws Exception {
+  void postsOneMessage() throws Exception {
     try (Chat chat = new Chat(200)) {
       RunReport report = run(chat);
 
@@ -40,7 +40,7 @@ class ChatRunTest {
   }
 
   @Test
-  void aChatThatRefusesIsAWarningAndNoVerdictAndItsAddressStaysSecret() throws Exception {
+  void webhookFailureOnlyWarnsAndHidesUrl() throws Exception {
     try (Chat chat = new Chat(410)) {
       RunReport report = run(chat);
 

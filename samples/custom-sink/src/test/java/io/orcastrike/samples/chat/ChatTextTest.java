@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ChatTextTest {
 
   @Test
-  void saysWhatPeopleWantToKnow() {
+  void summarizesRun() {
     assertThat(ChatText.of(SampleReports.failed()).lines())
         .first()
         .asString()
@@ -20,14 +20,14 @@ class ChatTextTest {
   }
 
   @Test
-  void callsNobodyAndStaysShortWhateverNamesThereAre() {
+  void escapesMentionsAndLimitsLength() {
     assertThat(ChatText.of(SampleReports.named("<!channel> @here *x*\n".repeat(100))))
         .doesNotContain("<", "@", "*")
         .hasSizeLessThan(3_000);
   }
 
   @Test
-  void cutsNoCharacterInTwo() {
+  void doesNotSplitSurrogatePairs() {
     String whales = "\ud83d\udc33".repeat(500);
     for (String name : List.of(whales, "a" + whales)) {
       assertThat(ChatText.of(SampleReports.named(name)))

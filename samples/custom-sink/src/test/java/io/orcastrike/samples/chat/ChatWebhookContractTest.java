@@ -38,7 +38,7 @@ class ChatWebhookContractTest extends ResultSinkContract {
   }
 
   @Override
-  protected void assertTells(RunReport report) {
+  protected void assertReported(RunReport report) {
     assertThat(chat.texts().getLast())
         .contains(report.verdict().name(), report.info().runId())
         .hasSizeLessThan(3_000);

@@ -50,7 +50,7 @@ public final class JmsTransport implements Transport {
     } catch (JMSException e) {
       throw new IOException("the broker cannot be reached: " + e.getMessage(), e);
     }
-    Thread.ofVirtual().name("orca-jms-upkeep").start(transport::keepUp);
+    Thread.ofVirtual().name("orca-jms-upkeep").start(transport::maintainConnection);
     return transport;
   }
 
@@ -70,7 +70,8 @@ public final class JmsTransport implements Transport {
       current.publish(channel, message);
     } catch (JMSException e) {
       lost(current);
-      throw new IOException("not sent on channel %s: %s".formatted(channel, e.getMessage()), e);
+      throw new IOException(
+          "cannot publish to channel %s: %s".formatted(channel, e.getMessage()), e);
     }
   }
 
@@ -80,7 +81,7 @@ public final class JmsTransport implements Transport {
       throw new IOException("the transport is closed");
     }
     if (current == null) {
-      throw new IOException("the broker is away: connecting again every %s".formatted(RETRY));
+      throw new IOException("the broker is unavailable; reconnecting every %s".formatted(RETRY));
     }
     return current;
   }
@@ -106,13 +107,13 @@ public final class JmsTransport implements Transport {
     lock.lock();
     try {
       Link current = requireLink();
-      if (inbox.channels().add(channel) && !current.hears(channel)) {
-        current.hear(channel);
+      if (inbox.channels().add(channel) && !current.isSubscribed(channel)) {
+        current.subscribe(channel);
       }
     } catch (JMSException e) {
       inbox.channels().remove(channel);
       throw new IOException(
-          "channel %s cannot be received: %s".formatted(channel, e.getMessage()), e);
+          "cannot subscribe to channel %s: %s".formatted(channel, e.getMessage()), e);
     } finally {
       lock.unlock();
     }
@@ -123,11 +124,11 @@ public final class JmsTransport implements Transport {
     try {
       Link current = link;
       boolean removed = inbox.channels().remove(channel);
-      if (removed && current != null && !heard().contains(channel)) {
+      if (removed && current != null && !subscribedChannels().contains(channel)) {
         current.forget(channel);
       }
     } catch (JMSException e) {
-      LOG.debug("the next connection will not have it", e);
+      LOG.debug("unsubscribe failed; the next connection will omit the channel", e);
     } finally {
       lock.unlock();
     }
@@ -138,7 +139,7 @@ public final class JmsTransport implements Transport {
     inboxes.remove(inbox);
   }
 
-  private List<String> heard() {
+  private List<String> subscribedChannels() {
     return inboxes.stream().flatMap(inbox -> inbox.channels().stream()).distinct().toList();
   }
 
@@ -161,13 +162,13 @@ public final class JmsTransport implements Transport {
   }
 
   /** Makes a new connection whenever there is none, until all is closed. */
-  private void keepUp() {
+  private void maintainConnection() {
     lock.lock();
     try {
       while (!closed) {
         if (link != null) {
           changed.await();
-        } else if (!connectedAgain()) {
+        } else if (!tryReconnect()) {
           changed.await(RETRY.toMillis(), TimeUnit.MILLISECONDS);
         }
       }
@@ -178,18 +179,18 @@ public final class JmsTransport implements Transport {
     }
   }
 
-  private boolean connectedAgain() {
+  private boolean tryReconnect() {
     Link next = null;
     try {
       next = newLink();
-      for (String channel : heard()) {
-        next.hear(channel);
+      for (String channel : subscribedChannels()) {
+        next.subscribe(channel);
       }
       link = next;
-      LOG.info("connected to the broker again");
+      LOG.info("reconnected to the broker");
       return true;
     } catch (JMSException e) {
-      LOG.debug("the broker is still away", e);
+      LOG.debug("the broker is still unavailable", e);
       if (next != null) {
         next.close();
       }

@@ -71,12 +71,12 @@ final class Link {
     }
   }
 
-  boolean hears(String channel) {
+  boolean isSubscribed(String channel) {
     return consumers.containsKey(channel);
   }
 
   /** Receives a channel from now on: the broker has confirmed it when this returns. */
-  void hear(String channel) throws JMSException {
+  void subscribe(String channel) throws JMSException {
     // Another thread may modify a session only while delivery is stopped.
     connection.stop();
     MessageConsumer consumer = in.createConsumer(in.createTopic(TopicNames.of(channel)));
@@ -89,7 +89,7 @@ final class Link {
     try {
       received.accept(channel, message.getBody(byte[].class));
     } catch (JMSException e) {
-      LOG.warn("a message on {} is none of ours: {}", channel, e.getMessage());
+      LOG.warn("ignoring unrecognized message on {}: {}", channel, e.getMessage());
     }
   }
 
@@ -107,7 +107,7 @@ final class Link {
     try {
       connection.close();
     } catch (JMSException e) {
-      LOG.debug("the connection was lost already", e);
+      LOG.debug("the connection was already lost", e);
     }
   }
 }

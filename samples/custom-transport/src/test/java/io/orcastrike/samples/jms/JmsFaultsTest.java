@@ -59,7 +59,7 @@ class JmsFaultsTest {
   }
 
   @Test
-  void goesOnWithAllItHeardAfterTheBrokerWasRestartedEmpty() throws Exception {
+  void restoresSubscriptionsAfterBrokerRestart() throws Exception {
     try (Transport.Subscription inbox = there.subscribe(CHANNEL)) {
       inbox.add(CHANNEL + "2");
       inbox.add(CHANNEL + "3");
@@ -80,14 +80,14 @@ class JmsFaultsTest {
   }
 
   @Test
-  void refusesWhileTheBrokerIsAway() throws Exception {
+  void failsWhileBrokerIsDown() throws Exception {
     Transport.Subscription inbox = there.subscribe(CHANNEL);
     broker.stop();
     awaitRefusal(there);
 
     assertThatThrownBy(() -> there.publish(CHANNEL, new byte[1]))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("the broker is away");
+        .hasMessageContaining("the broker is unavailable");
     assertThatThrownBy(() -> there.subscribe(CHANNEL)).isInstanceOf(IOException.class);
     assertThatThrownBy(() -> inbox.add(CHANNEL + "2")).isInstanceOf(IOException.class);
     assertThatThrownBy(() -> broker.connect())
@@ -105,7 +105,7 @@ class JmsFaultsTest {
         transport.publish(CHANNEL, new byte[1]);
         Thread.onSpinWait();
       } catch (IOException e) {
-        if (e.getMessage().contains("is away")) {
+        if (e.getMessage().contains("is unavailable")) {
           return;
         }
       }
@@ -114,7 +114,7 @@ class JmsFaultsTest {
   }
 
   @Test
-  void closesWhileTheBrokerIsAway() throws Exception {
+  void closesWhileBrokerIsDown() throws Exception {
     broker.stop();
     here.close();
 

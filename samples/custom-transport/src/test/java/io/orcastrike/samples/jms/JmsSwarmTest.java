@@ -82,12 +82,12 @@ class JmsSwarmTest {
   }
 
   @Test
-  void makesAWholeRun() throws Exception {
+  void completesRun() throws Exception {
     assertWhole(lead(Duration.ofSeconds(2)).await(), 120);
   }
 
   @Test
-  void losesNothingWhenTheBrokerIsRestartedInTheMiddle() throws Exception {
+  void losesNothingWhenBrokerRestartsMidRun() throws Exception {
     Run run = lead(Duration.ofSeconds(4));
     while (run.progress().filter(now -> now.totals().succeeded() > 30).isEmpty()) {
       assertThat(run.await(Duration.ofMillis(10))).isEmpty();

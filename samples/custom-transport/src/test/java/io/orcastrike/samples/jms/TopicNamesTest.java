@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class TopicNamesTest {
 
   @Test
-  void areMadeOfLettersAndDigitsAndDifferWhereChannelsDo() {
+  void areAlphanumericAndUniquePerChannel() {
     List<String> channels =
         List.of("orca:{a}:beat", "orca:{a.b}:beat", "orca:{a_002eb}:beat", "*", ">", "#", "ä", "");
 

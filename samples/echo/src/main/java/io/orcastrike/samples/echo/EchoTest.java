@@ -84,7 +84,7 @@ public final class EchoTest implements LoadTest {
       var answers = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
       String answer = answers.readLine();
       if (answer == null) {
-        throw new IOException("the target hung up without an answer");
+        throw new IOException("the target closed the connection without a response");
       }
       return answer;
     }

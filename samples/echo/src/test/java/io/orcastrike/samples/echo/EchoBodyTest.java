@@ -37,7 +37,7 @@ class EchoBodyTest {
   }
 
   @Test
-  void refusesARateBelowZero() {
+  void rejectsNegativeRate() {
     Parameters parameters = Parameters.of(Map.of("rate", "-5"));
 
     assertThatThrownBy(() -> test.plan(parameters))
@@ -47,7 +47,7 @@ class EchoBodyTest {
   }
 
   @Test
-  void refusesATimeThatIsNone() {
+  void rejectsInvalidDuration() {
     Parameters parameters = Parameters.of(Map.of("duration", "long"));
 
     assertThatThrownBy(() -> test.plan(parameters))
@@ -57,7 +57,7 @@ class EchoBodyTest {
   }
 
   @Test
-  void startsATargetOfItsOwnAndClosesIt() throws Exception {
+  void startsAndClosesEmbeddedTarget() throws Exception {
     Map<String, String> values = test.setUp(DEFAULTS);
     test.prepare(new FakeDrone(DEFAULTS, values));
     FakeIteration it = new FakeIteration();
@@ -72,7 +72,7 @@ class EchoBodyTest {
   }
 
   @Test
-  void callsTheTargetGiven() throws Exception {
+  void callsConfiguredTarget() throws Exception {
     try (EchoTarget target = EchoTarget.start(0)) {
       Parameters parameters = Parameters.of(Map.of("target", target.address()));
       Map<String, String> values = test.setUp(parameters);
@@ -87,7 +87,7 @@ class EchoBodyTest {
   }
 
   @Test
-  void failsWhenOtherWordsComeBack() throws Exception {
+  void failsOnWrongEcho() throws Exception {
     try (ServerSocket parrot = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Thread.ofVirtual().start(() -> sayNo(parrot));
       prepare("127.0.0.1:" + parrot.getLocalPort());
@@ -99,7 +99,7 @@ class EchoBodyTest {
   }
 
   @Test
-  void refusesATargetWithoutAPort() {
+  void rejectsTargetWithoutPort() {
     for (String target : new String[] {"localhost", "localhost:", "localhost:http", "h:70000"}) {
       assertThatThrownBy(() -> prepare(target))
           .isInstanceOf(IllegalArgumentException.class)

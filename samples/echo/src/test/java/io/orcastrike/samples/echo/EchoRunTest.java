@@ -16,7 +16,7 @@ class EchoRunTest {
   private static final Duration BUSY = Duration.ofSeconds(1);
 
   @Test
-  void hearsEveryWordAgain() throws Exception {
+  void receivesEveryEcho() throws Exception {
     RunReport report =
         LoadTestRunner.run(
             Orca.test(EchoTest::new)

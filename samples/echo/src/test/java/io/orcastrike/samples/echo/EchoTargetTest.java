@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 class EchoTargetTest {
 
   @Test
-  void sendsBackLineAfterLine() throws IOException {
+  void echoesEachLine() throws IOException {
     try (EchoTarget target = EchoTarget.start(0);
         Socket socket = connect(target)) {
       assertThat(say(socket, "one")).isEqualTo("one");
@@ -29,7 +29,7 @@ class EchoTargetTest {
   }
 
   @Test
-  void talksToManyAtOnce() throws Exception {
+  void servesConcurrentClients() throws Exception {
     List<Socket> sockets = new ArrayList<>();
     try (EchoTarget target = EchoTarget.start(0);
         var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -53,7 +53,7 @@ class EchoTargetTest {
   }
 
   @Test
-  void hangsUpWhenClosed() throws IOException {
+  void disconnectsClientsOnClose() throws IOException {
     EchoTarget target = EchoTarget.start(0);
     try (Socket socket = connect(target)) {
       assertThat(say(socket, "hello")).isEqualTo("hello");
@@ -65,7 +65,7 @@ class EchoTargetTest {
   }
 
   @Test
-  void closesTwice() throws IOException {
+  void closeIsIdempotent() throws IOException {
     EchoTarget target = EchoTarget.start(0);
     target.close();
     target.close();

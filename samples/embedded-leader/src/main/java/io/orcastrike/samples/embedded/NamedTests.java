@@ -34,7 +34,7 @@ record NamedTests(Map<String, Supplier<LoadTest>> own, TestLoader coordinates)
       return coordinates.find(test);
     }
     throw new TestNotFoundException(
-        "a test must be one of %s, or Maven coordinates, was \"%s\""
+        "test must be one of %s, or Maven coordinates, was \"%s\""
             .formatted(new TreeSet<>(own.keySet()), test));
   }
 

@@ -18,7 +18,7 @@ final class Refusals {
     ParameterException.class,
     IllegalArgumentException.class
   })
-  ProblemDetail wrong(Exception e) {
+  ProblemDetail badRequest(Exception e) {
     return problem(HttpStatus.BAD_REQUEST, e);
   }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 record RunRequest(String test, @Nullable Map<String, String> parameters, @Nullable Integer drones) {
   RunRequest {
     if (test == null || test.isBlank()) {
-      throw new IllegalArgumentException("a run needs a test: {\"test\": \"echo\"}");
+      throw new IllegalArgumentException("missing test, for example {\"test\": \"echo\"}");
     }
   }
 

@@ -68,7 +68,7 @@ record RunView(
       return ended(report.get());
     }
     return run.progress()
-        .map(progress -> underWay(run, progress))
+        .map(progress -> active(run, progress))
         .orElseGet(() -> builder(run.id(), "STARTING").build());
   }
 
@@ -85,7 +85,7 @@ record RunView(
         .drones(List.of());
   }
 
-  private static RunView underWay(Run run, Progress progress) {
+  private static RunView active(Run run, Progress progress) {
     return builder(run.id(), progress.state().name())
         .elapsedSeconds(seconds(progress.elapsed()))
         .plannedSeconds(seconds(progress.planned()))

@@ -69,11 +69,11 @@ final class Runs {
     lock.lock();
     try {
       if (closed) {
-        throw new TooManyRunsException("the application ends");
+        throw new TooManyRunsException("the application is shutting down");
       }
-      if (starting + underWay().size() >= settings.maxRuns()) {
+      if (starting + active().size() >= settings.maxRuns()) {
         throw new TooManyRunsException(
-            "at most %s runs may go on at once: stop one, or wait".formatted(settings.maxRuns()));
+            "limit of %s concurrent runs reached: stop one, or wait".formatted(settings.maxRuns()));
       }
       starting++;
     } finally {
@@ -87,7 +87,7 @@ final class Runs {
       starting--;
       if (run != null) {
         runs.put(run.id(), run);
-        forgetOldest();
+        evictOldest();
         if (closed) {
           end(run);
         }
@@ -98,10 +98,10 @@ final class Runs {
   }
 
   /** Their results stay in the folder. */
-  private void forgetOldest() {
+  private void evictOldest() {
     Iterator<Run> oldest = runs.values().iterator();
     while (runs.size() > MAX_REMEMBERED && oldest.hasNext()) {
-      if (!isUnderWay(oldest.next())) {
+      if (!isActive(oldest.next())) {
         oldest.remove();
       }
     }
@@ -127,16 +127,16 @@ final class Runs {
     }
   }
 
-  private List<Run> underWay() {
-    return all().stream().filter(Runs::isUnderWay).toList();
+  private List<Run> active() {
+    return all().stream().filter(Runs::isActive).toList();
   }
 
-  private static boolean isUnderWay(Run run) {
+  private static boolean isActive(Run run) {
     return run.report().isEmpty();
   }
 
   private static void end(Run run) {
-    run.stop(Verdict.INTERRUPTED, "the application ends");
+    run.stop(Verdict.INTERRUPTED, "the application is shutting down");
   }
 
   /**
@@ -151,13 +151,13 @@ final class Runs {
     } finally {
       lock.unlock();
     }
-    List<Run> left = underWay();
+    List<Run> left = active();
     left.forEach(Runs::end);
     Instant until = Instant.now().plus(settings.stopWithin());
     for (Run run : left) {
       Duration max = Duration.between(Instant.now(), until);
       if (run.await(max.isNegative() ? Duration.ZERO : max).isEmpty()) {
-        run.abort(Verdict.INTERRUPTED, "the application ended before the run did");
+        run.abort(Verdict.INTERRUPTED, "the application shut down before the run finished");
       }
     }
     for (Run run : left) {

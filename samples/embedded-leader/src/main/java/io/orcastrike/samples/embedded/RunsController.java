@@ -39,7 +39,7 @@ final class RunsController {
   record Command(String command) {
     Command {
       if (command == null) {
-        throw new IllegalArgumentException("a command is missing: {\"command\": \"pause\"}");
+        throw new IllegalArgumentException("missing command, for example {\"command\": \"pause\"}");
       }
     }
   }
@@ -83,7 +83,7 @@ final class RunsController {
     FileSystemResource file = new FileSystemResource(page);
     if (!file.exists()) {
       throw new ResponseStatusException(
-          HttpStatus.NOT_FOUND, "run %s has no report, or none yet".formatted(id));
+          HttpStatus.NOT_FOUND, "run %s has no report yet".formatted(id));
     }
     return ResponseEntity.ok().contentType(MediaType.TEXT_HTML).body(file);
   }
@@ -94,6 +94,6 @@ final class RunsController {
             () ->
                 new ResponseStatusException(
                     HttpStatus.NOT_FOUND,
-                    "there is no run %s among the last: GET /runs names them".formatted(id)));
+                    "run %s not found; GET /runs lists recent runs".formatted(id)));
   }
 }

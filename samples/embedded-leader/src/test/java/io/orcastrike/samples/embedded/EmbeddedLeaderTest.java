@@ -43,7 +43,7 @@ class EmbeddedLeaderTest {
   }
 
   @Test
-  void startsWatchesSteersAndStopsARunInItself() throws Exception {
+  void startsWatchesSteersAndStopsInProcessRun() throws Exception {
     try (Application application = start()) {
       drive(application);
     }
@@ -95,7 +95,7 @@ class EmbeddedLeaderTest {
   }
 
   @Test
-  void refusesWhatCannotBeginAndSaysWhy() throws Exception {
+  void rejectsInvalidRunWithReason() throws Exception {
     try (Application application = start()) {
       assertRefused(
           application, "{\"test\": \"ecoh\"}", 400, "one of [echo], or Maven coordinates");
@@ -119,16 +119,16 @@ class EmbeddedLeaderTest {
   }
 
   @Test
-  void limitsRunsAtOnceAndKeepsTheirResultsWhenItEnds() throws Exception {
+  void limitsConcurrentRunsAndSavesResultsOnShutdown() throws Exception {
     String id;
     try (Application application = start("--orca.max-runs=1")) {
       id = begin(application, LONG_RUN);
-      assertRefused(application, LONG_RUN, 429, "at most 1 runs may go on at once");
+      assertRefused(application, LONG_RUN, 429, "limit of 1 concurrent runs reached");
       application.await(id, run -> run.get("totals").get("succeeded").asInt() > 0);
     }
 
     assertThat(Files.readString(folder.resolve(id).resolve("result.json")))
-        .contains("INTERRUPTED", "the application ends");
+        .contains("INTERRUPTED", "the application is shutting down");
     try (Application again = start()) {
       assertThat(again.get("/runs/" + id + "/report").body()).contains(id);
     }

@@ -85,14 +85,14 @@ final class Shop {
       default ->
           request.startsWith("GET /items/")
               ? item(request.substring("GET /items/".length()))
-              : new Answer(404, "there is no " + request);
+              : new Answer(404, "not found: " + request);
     };
   }
 
   private Answer item(String number) {
     int item = itemNumber(number);
     return item < 0
-        ? new Answer(404, "there is no item " + number)
+        ? new Answer(404, "no such item: " + number)
         : new Answer(200, "item %s, price %s cents".formatted(item, cents(item)));
   }
 
@@ -109,7 +109,7 @@ final class Shop {
   private Answer fillCart(String session, String number) {
     int item = itemNumber(number);
     if (item < 0) {
-      return new Answer(404, "there is no item " + number);
+      return new Answer(404, "no such item: " + number);
     }
     @Nullable String cart =
         carts.computeIfPresent(session, (any, items) -> items + "item " + item + "\n");

@@ -119,7 +119,7 @@ public final class ShopTarget implements AutoCloseable {
       Thread.sleep(delay);
       Shop.Answer answer =
           refused
-              ? new Shop.Answer(503, "out of order")
+              ? new Shop.Answer(503, "service unavailable")
               : shop.answer(line(exchange), session(exchange), form);
       if (!answer.session().isEmpty()) {
         exchange.getResponseHeaders().set("Set-Cookie", SESSION + answer.session() + "; HttpOnly");

@@ -167,6 +167,6 @@ public final class ShopTest implements LoadTest {
   }
 
   private Http http() {
-    return Objects.requireNonNull(http, "prepare(...) comes first");
+    return Objects.requireNonNull(http, "prepare(...) has not been called");
   }
 }

@@ -16,13 +16,13 @@ class BehaviourTest {
   private static final Duration LATENCY = ofMillis(5);
 
   @Test
-  void isQuickAndFlawlessByDefault() {
+  void isFastAndErrorFreeByDefault() {
     assertThat(Behaviour.of(Parameters.of(Map.of())))
         .isEqualTo(new Behaviour(LATENCY, Duration.ZERO, ofSeconds(8), 0));
   }
 
   @Test
-  void takesItsValuesFromParameters() {
+  void readsValuesFromParameters() {
     var given = Map.of("latency", "1ms", "stall", "2s", "stallAt", "3s", "errors", "0.25");
 
     assertThat(Behaviour.of(Parameters.of(given)))
@@ -30,7 +30,7 @@ class BehaviourTest {
   }
 
   @Test
-  void stallsWhoeverArrivesWithinTheStallUntilItsEnd() {
+  void delaysArrivalsUntilStallEnds() {
     Behaviour behaviour = new Behaviour(LATENCY, ofSeconds(2), ofSeconds(8), 0);
 
     assertThat(behaviour.delay(Duration.ZERO)).isEqualTo(LATENCY);
@@ -41,21 +41,21 @@ class BehaviourTest {
   }
 
   @Test
-  void neverStallsWithoutAStall() {
+  void doesNotStallUnlessConfigured() {
     Behaviour behaviour = new Behaviour(LATENCY, Duration.ZERO, ofSeconds(8), 0);
 
     assertThat(behaviour.delay(ofSeconds(8))).isEqualTo(LATENCY);
   }
 
   @Test
-  void refusesTheShareAskedFor() {
+  void failsConfiguredShareOfRequests() {
     assertThat(refusedOf(100_000, 0.1)).isCloseTo(10_000, within(300L));
     assertThat(refusedOf(1_000, 0)).isZero();
     assertThat(refusedOf(1_000, 1)).isEqualTo(1_000);
   }
 
   @Test
-  void refusesTheSameRequestsEachTime() {
+  void failsSameRequestsEachTime() {
     Behaviour one = new Behaviour(LATENCY, Duration.ZERO, Duration.ZERO, 0.5);
     Behaviour other = new Behaviour(ofMillis(9), Duration.ZERO, Duration.ZERO, 0.5);
 
@@ -65,7 +65,7 @@ class BehaviourTest {
   }
 
   @Test
-  void saysWhichValueIsWrong() {
+  void reportsInvalidValue() {
     assertThatThrownBy(() -> Behaviour.of(Parameters.of(Map.of("errors", "2"))))
         .hasMessage("errors must be between 0 and 1, was 2.0");
     assertThatThrownBy(() -> Behaviour.of(Parameters.of(Map.of("stall", "PT-2S"))))

@@ -28,7 +28,7 @@ class ShopPlanTest {
   }
 
   @Test
-  void endsBothLoadsTogether() {
+  void endsBothWorkloadsTogether() {
     Plan plan = plan(Map.of("duration", "1m"));
 
     assertThat(plan.workloads())
@@ -40,7 +40,7 @@ class ShopPlanTest {
   }
 
   @Test
-  void judgesEachScenarioAndOneStep() {
+  void setsThresholdsForEachScenarioAndOneStep() {
     assertThat(plan(Map.of()).thresholds())
         .map(Object::toString)
         .containsExactly(
@@ -53,7 +53,7 @@ class ShopPlanTest {
   }
 
   @Test
-  void isTheSameWhicheverObjectIsAsked() {
+  void isIdenticalAcrossInstances() {
     assertThat(plan(Map.of()).thresholds()).isEqualTo(plan(Map.of()).thresholds());
     assertThat(plan(Map.of()).workloads().get(0).profile())
         .isEqualTo(plan(Map.of()).workloads().get(0).profile());
@@ -65,7 +65,7 @@ class ShopPlanTest {
   }
 
   @Test
-  void saysEveryMistakeAtOnce() {
+  void reportsAllErrorsTogether() {
     assertThatThrownBy(() -> plan(Map.of("rate", "-5", "ramp", "30s")))
         .isInstanceOf(InvalidPlanException.class)
         .hasMessageContaining("rate must be >= 0 per second, was -5")
@@ -74,7 +74,7 @@ class ShopPlanTest {
   }
 
   @Test
-  void saysWhichParameterIsNoNumber() {
+  void reportsNonNumericParameter() {
     assertThatThrownBy(() -> plan(Map.of("rate", "many")))
         .isInstanceOf(ParameterException.class)
         .hasMessage("parameter \"rate\" must be a number such as 200 or 0.5, was \"many\"");

@@ -21,7 +21,7 @@ class ShopRunTest {
   private static final Duration BUSY = Duration.ofSeconds(1);
 
   @Test
-  void doesAllThatShoppersDo() throws Exception {
+  void runsAllShopperSteps() throws Exception {
     RunReport report = run(Map.of("rate", "40", "duration", "6s"));
 
     assertThat(report).isBalanced().hasNoErrors();
@@ -37,7 +37,7 @@ class ShopRunTest {
    */
   @Test
   @Tag("machine")
-  void responseKnowsOfTheStallThatServiceDoesNotSee() throws Exception {
+  void responseTimeIncludesStallThatServiceTimeMisses() throws Exception {
     RunReport report =
         run(
             Map.of(

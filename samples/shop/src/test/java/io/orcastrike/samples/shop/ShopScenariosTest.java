@@ -95,7 +95,7 @@ class ShopScenariosTest {
   }
 
   @Test
-  void refusesATargetThatIsNoUrl() {
+  void rejectsInvalidTargetUrl() {
     for (String target : new String[] {"localhost", "localhost:8080", "ftp://localhost", "http:"}) {
       FakeDrone drone = new FakeDrone(parameters, Map.of("target", target));
 
@@ -106,14 +106,14 @@ class ShopScenariosTest {
   }
 
   @Test
-  void closesItsOwnShop() {
+  void closesEmbeddedShop() {
     test.tearDown(parameters, values);
 
     assertThatThrownBy(() -> test.browse(new FakeIteration())).isInstanceOf(IOException.class);
   }
 
   @Test
-  void leavesAGivenShopAlone() throws Exception {
+  void leavesExternalShopRunning() throws Exception {
     ShopTest other = new ShopTest();
     Map<String, String> given = other.setUp(Parameters.of(values));
 

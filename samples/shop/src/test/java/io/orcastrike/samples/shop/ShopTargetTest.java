@@ -27,7 +27,7 @@ class ShopTargetTest {
   private static final Behaviour GOOD = new Behaviour(ZERO, ZERO, ZERO, 0);
 
   @Test
-  void sellsFromLoginToOrder() throws Exception {
+  void handlesLoginThroughOrder() throws Exception {
     try (ShopTarget target = ShopTarget.start(0, GOOD);
         Http http = http(target)) {
       HttpUser client = user(http);
@@ -42,7 +42,7 @@ class ShopTargetTest {
   }
 
   @Test
-  void listensOnLoopbackUnlessToldWhere() {
+  void listensOnLoopbackByDefault() {
     assertThat(ShopTarget.place("8080").getAddress().isLoopbackAddress()).isTrue();
     assertThat(ShopTarget.place("8080").getPort()).isEqualTo(8080);
     assertThat(ShopTarget.place("0.0.0.0:8081").getAddress().isAnyLocalAddress()).isTrue();
@@ -50,7 +50,7 @@ class ShopTargetTest {
   }
 
   @Test
-  void saysNoWithAStatus() throws Exception {
+  void rejectsBadRequestsWithErrorStatus() throws Exception {
     try (ShopTarget target = ShopTarget.start(0, GOOD);
         Http http = http(target)) {
       HttpUser client = user(http);
@@ -68,7 +68,7 @@ class ShopTargetTest {
   }
 
   @Test
-  void takesItsLatency() throws Exception {
+  void appliesConfiguredLatency() throws Exception {
     Duration latency = ofMillis(30);
     try (ShopTarget target = ShopTarget.start(0, new Behaviour(latency, ZERO, ZERO, 0));
         Http http = http(target)) {
@@ -82,7 +82,7 @@ class ShopTargetTest {
   }
 
   @Test
-  void holdsEverybodyUntilTheStallEnds() throws Exception {
+  void holdsAllRequestsUntilStallEnds() throws Exception {
     Duration stall = ofMillis(400);
     try (ShopTarget target = ShopTarget.start(0, new Behaviour(ZERO, stall, ZERO, 0));
         Http http = http(target);
@@ -102,7 +102,7 @@ class ShopTargetTest {
   }
 
   @Test
-  void refusesTheRequestsThatItsSeedPicks() throws Exception {
+  void failsRequestsSelectedBySeed() throws Exception {
     Behaviour behaviour = new Behaviour(ZERO, ZERO, ZERO, 0.2);
     try (ShopTarget target = ShopTarget.start(0, behaviour);
         Http http = http(target)) {
@@ -119,7 +119,7 @@ class ShopTargetTest {
   }
 
   @Test
-  void hangsUpOnStalledCallersWhenClosed() throws Exception {
+  void disconnectsStalledClientsOnClose() throws Exception {
     ShopTarget target = ShopTarget.start(0, new Behaviour(ZERO, ofSeconds(3600), ZERO, 0));
     try (Http http = http(target);
         var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -143,7 +143,7 @@ class ShopTargetTest {
 
   /** Longer ones leave the server in two writes, and wait 40 ms for an acknowledgement between. */
   @Test
-  void sendsEachAnswerInOneWrite() throws Exception {
+  void sendsEachResponseInOneWrite() throws Exception {
     try (ShopTarget target = ShopTarget.start(0, GOOD);
         Http http = http(target)) {
       HttpUser client = user(http);
