@@ -74,8 +74,8 @@ final class Cli {
     if (!console.out().checkError()) {
       return exitCode;
     }
-    console.screen().line("orca: standard output did not take all of the result");
-    console.screen().line("  likely: its disk is full, or whoever read it has gone");
+    console.screen().line("orca: cannot write the result to standard output");
+    console.screen().line("  likely: the disk is full or the pipe was closed");
     return exitCode == 0 ? Verdict.INTERNAL_ERROR.exitCode() : exitCode;
   }
 
@@ -97,7 +97,7 @@ final class Cli {
         CommandLine.Help.defaultColorScheme(
             console.outCapabilities().color() ? Ansi.ON : Ansi.OFF));
     line.setUsageHelpAutoWidth(false).setUsageHelpWidth(100);
-    line.setParameterExceptionHandler((exception, args) -> misused(exception));
+    line.setParameterExceptionHandler((exception, args) -> handleUsageError(exception));
     return line;
   }
 
@@ -139,7 +139,7 @@ final class Cli {
     return commands;
   }
 
-  private int misused(ParameterException exception) {
+  private int handleUsageError(ParameterException exception) {
     CommandSpec command = exception.getCommandLine().getCommandSpec();
     console.screen().line("orca: " + plain(exception));
     console.screen().line("  try: " + command.qualifiedName() + " --help");
@@ -157,15 +157,15 @@ final class Cli {
             .replace("is not a long", "is not a whole number");
     if (exception instanceof UnmatchedArgumentException unmatched) {
       if (!unmatched.isUnknownOption()) {
-        message = "nothing is expected here: " + String.join(" ", unmatched.getUnmatched());
+        message = "unexpected argument: " + String.join(" ", unmatched.getUnmatched());
         Set<String> commands = exception.getCommandLine().getSubcommands().keySet();
         if (!commands.isEmpty()) {
           message =
-              "there is no command \"%s\"%n  there are: %s"
+              "unknown command \"%s\"%n  available commands: %s"
                   .formatted(unmatched.getUnmatched().get(0), String.join(", ", commands));
         }
       } else if (!unmatched.getSuggestions().isEmpty()) {
-        message += "%n  likely meant: ".formatted() + unmatched.getSuggestions().get(0);
+        message += "%n  did you mean: ".formatted() + unmatched.getSuggestions().get(0);
       }
     }
     return message;
@@ -181,7 +181,10 @@ final class Cli {
     } else {
       console
           .screen()
-          .line("orca: internal error: " + thrown + "%n  try: -v for all frames".formatted());
+          .line(
+              "orca: internal error: "
+                  + thrown
+                  + "%n  try: -v for the full stack trace".formatted());
     }
     if (verbose && shown != null) {
       shown.printStackTrace(console.screen().printed());
@@ -193,16 +196,16 @@ final class Cli {
       name = "orca",
       mixinStandardHelpOptions = true,
       versionProvider = Version.class,
-      header = "Load tests in plain Java, on any number of machines, with one honest number.",
+      header = "Runs load tests written in plain Java, on one machine or many.",
       synopsisHeading = "Examples:%n",
       customSynopsis = {
         "",
-        "  orca demo                                 a load test of a small shop, in 20 s",
-        "  orca new shop-load                        a Maven project with a first test",
-        "  orca check samples/shop                   what a test would do",
-        "  orca run samples/shop --drones 3          do it",
+        "  orca demo                                 load test a demo shop for 20 s",
+        "  orca new shop-load                        create a Maven project with a sample test",
+        "  orca check samples/shop                   show what a test would do",
+        "  orca run samples/shop --drones 3          run it on three drones",
         "",
-        "orca COMMAND [OPTIONS]; orca COMMAND --help says more.",
+        "orca COMMAND [OPTIONS]; see orca COMMAND --help for details.",
       },
       commandListHeading = "%nCommands:%n")
   static final class Root {}
@@ -212,7 +215,7 @@ final class Cli {
     @Override
     public String[] getVersion() {
       @Nullable String version = Cli.class.getPackage().getImplementationVersion();
-      return new String[] {"orca " + (version == null ? "of a build folder" : version)};
+      return new String[] {"orca " + (version == null ? "(development build)" : version)};
     }
   }
 }

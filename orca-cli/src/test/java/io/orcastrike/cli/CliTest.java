@@ -25,7 +25,7 @@ class CliTest {
   }
 
   @Test
-  void helpBeginsWithExamples() {
+  void startsHelpWithExamples() {
     assertThat(console.run("run", "--help")).isZero();
     assertThat(console.out())
         .containsSubsequence("Examples:", "orca run shop.jar --drones 3", "TEST", "--drones=N");
@@ -33,13 +33,13 @@ class CliTest {
   }
 
   @Test
-  void tellsItsVersion() {
+  void printsVersion() {
     assertThat(console.run("--version")).isZero();
     assertThat(console.out()).startsWith("orca ");
   }
 
   @Test
-  void aResultThatNobodyGetsIsNoSuccess() {
+  void failsWhenStdoutIsUnwritable() {
     OutputStream full =
         new OutputStream() {
           @Override
@@ -57,18 +57,18 @@ class CliTest {
             TerminalCapabilities.PLAIN,
             TerminalCapabilities.PLAIN);
     assertThat(new Cli(narrow).run("--version")).isEqualTo(1);
-    assertThat(console.err()).contains("standard output did not take all of the result");
+    assertThat(console.err()).contains("cannot write the result to standard output");
     assertThat(new Cli(narrow).run("run", "gone.jar")).as("a verdict stays").isEqualTo(2);
   }
 
   @Test
-  void withoutACommandShowsTheHelpAsAMistake() {
+  void printsHelpAndFailsWithoutCommand() {
     assertThat(console.run()).isEqualTo(2);
     assertThat(console.err()).contains("Missing required subcommand").contains("try: orca --help");
   }
 
   @Test
-  void knowsEachCommandThatItsHelpNames() {
+  void acceptsEveryCommandListedInHelp() {
     assertThat(console.run("--help")).isZero();
     List<String> commands =
         console
@@ -91,25 +91,22 @@ class CliTest {
   }
 
   @Test
-  void refusesWhatIsNoOption() {
+  void rejectsUnknownOption() {
     assertThat(console.run("run", "x.jar", "--dornes", "3")).isEqualTo(2);
     assertThat(console.err()).contains("--dornes").contains("try: orca run --help");
     assertThat(console.out()).isEmpty();
   }
 
   @Test
-  void refusesWrongValues() {
-    refused("drones must be between 1 and 1,000, was 0", "run", shop(), "--drones", "0");
-    refused("scale must be positive, was -1.0", "run", shop(), "--scale=-1");
-    refused("must be a time such as", "run", shop(), "--max-duration", "soon");
+void rejectsInvalidValues() { refused("drones must be between 1 and 1,000, was 0", "run", shop(), "--drones", "0"); refused("scale must be positive, was -1.0", "run", shop(), "--scale=-1"); refused("must be a duration such as", "run", shop(), "--max-duration", "soon");
     refused("--max-lag", "run", shop(), "--max-lag", "little");
     refused("was \"-1ms\"", "run", shop(), "--max-lag=-1ms");
     refused("scale must be positive, was 0.0", "check", shop(), "--scale", "0");
   }
 
   @Test
-  void refusesATestThatIsNotThere() {
-    refused("there is no test \"gone.jar\"", "run", "gone.jar");
+  void rejectsMissingTest() {
+    refused("test not found: \"gone.jar\"", "run", "gone.jar");
     refused(
         "TEST is a jar, the folder of a Maven or Gradle project, a .java file or group:artifact",
         "run",
@@ -117,39 +114,39 @@ class CliTest {
   }
 
   @Test
-  void refusesAJarThatIsNone() throws Exception {
+  void rejectsInvalidJar() throws Exception {
     Files.writeString(folder.resolve("bad.jar"), "no");
     refused("not a valid jar file", "run", "bad.jar");
   }
 
   @Test
-  void saysWhereASourceDoesNotCompile() throws Exception {
+  void reportsCompileErrorLocation() throws Exception {
     write("Bad.java", "public class Bad {\n  int x = \"\";\n}\n");
     refused("Bad.java does not compile", "run", "Bad.java");
     refused("Bad.java:2: error: incompatible types", "run", "Bad.java");
   }
 
   @Test
-  void refusesASourceWithoutATest() throws Exception {
+  void rejectsSourceWithoutTest() throws Exception {
     write("None.java", "public class None {}");
     refused("its only class is not a load test", "run", "None.java");
   }
 
   @Test
-  void refusesALibraryThatIsNoCoordinates() throws Exception {
+  void rejectsInvalidDependencyCoordinates() throws Exception {
     write("Deps.java", "//DEPS gson\npublic class Deps {}");
     refused("//DEPS must name group:artifact:version, was \"gson\"", "run", "Deps.java");
   }
 
   @Test
-  void saysWhenMavenIsMissing() throws Exception {
+  void reportsMissingMaven() throws Exception {
     write("pom.xml", "<project/>");
     console.with("PATH", folder.toString());
-    refused("this project needs mvn, which is not there", "run", ".");
+    refused("this project requires mvn, which was not found", "run", ".");
   }
 
   @Test
-  void saysWhatMavenSaid() throws Exception {
+  void reportsMavenErrors() throws Exception {
     write("pom.xml", "<project/>");
     Path wrapper =
         Files.writeString(
@@ -167,7 +164,7 @@ class CliTest {
   }
 
   @Test
-  void saysWhereThePlanThrew() throws Exception {
+  void reportsWherePlanThrew() throws Exception {
     write("Thrower.java", Sources.test("Thrower", "throw new IllegalStateException(\"boom\");"));
     refused("boom", "run", "Thrower.java");
     refused("Thrower.java:5", "check", "Thrower.java");
@@ -175,7 +172,7 @@ class CliTest {
   }
 
   @Test
-  void saysEveryMistakeOfAPlan() throws Exception {
+  void reportsAllPlanErrors() throws Exception {
     write(
         "Bad.java",
         Sources.test(
@@ -185,31 +182,30 @@ class CliTest {
   }
 
   @Test
-  void refusesAPlanThatIsNone() throws Exception {
+  void rejectsNullPlan() throws Exception {
     write("Null.java", Sources.test("Null", "return null;"));
-    refused("plan() returned null", "run", "Null.java");
-    refused("try: mend it, then orca check Null.java", "check", "Null.java");
+refused("plan() returned null", "run", "Null.java"); refused("try: fix it, then orca check Null.java", "check", "Null.java");
   }
 
   @Test
-  void saysWhereAnErrorOfTheTestWasThrown() throws Exception {
+  void reportsWhereTestThrewError() throws Exception {
     write("Thrower.java", Sources.test("Thrower", "throw new AssertionError(\"boom\");"));
     refused("where: Thrower.java:5, Thrower.plan", "run", "Thrower.java");
   }
 
   @Test
-  void refusesASourceWithoutAClass() throws Exception {
+  void rejectsSourceWithoutClass() throws Exception {
     write("Empty.java", "");
-    refused("there is no class in this source", "run", "Empty.java");
+    refused("the source file declares no class", "run", "Empty.java");
   }
 
   @Test
-  void refusesAFolderThatIsNoModule() {
+  void rejectsFolderWithoutProject() {
     refused("it has no pom.xml", "run", taken());
   }
 
   @Test
-  void refusesAFeederWithoutRows() throws Exception {
+  void rejectsFeederWithoutRows() throws Exception {
     write("Rows.java", Sources.feeding("Rows", "rows.csv"));
     refused("\"rows.csv\" is not there", "run", "Rows.java");
     write("rows.csv", "");
@@ -219,26 +215,26 @@ class CliTest {
   }
 
   @Test
-  void refusesAFolderForFilesThatIsNone() throws Exception {
+  void rejectsInvalidOutputFolder() throws Exception {
     write("taken", "");
-    refused("the files of the run cannot be written", "run", shop(), "--out", "taken");
+    refused("cannot write the run's files", "run", shop(), "--out", "taken");
   }
 
   @Test
-  void saysInPlainWordsWhatAnOptionTakes() {
+  void describesExpectedOptionValue() {
     refused("option '--param' should be NAME=VALUE but was abc", "run", shop(), "--param", "abc");
-    refused("--param must name what it gives, was \"=3\"", "run", shop(), "--param", "=3");
-    refused("--tag must name what it gives", "run", shop(), "--tag", "=3");
+    refused("--param must have a name before \"=\", was \"=3\"", "run", shop(), "--param", "=3");
+    refused("--tag must have a name before", "run", shop(), "--tag", "=3");
     refused("'nonsense' is not a number such as 0.1", "run", shop(), "--scale", "nonsense");
     refused("is not a whole number", "run", shop(), "--seed", "x");
     refused("--show-config", "run", shop(), "--scale", "0");
-    refused("likely meant: --drones", "run", shop(), "--drone", "3");
-    refused("there is no command \"rnu\"%n  there are: demo, new".formatted(), "rnu", "x.jar");
-    refused("nothing is expected here: y.jar", "run", "x.jar", "y.jar");
+    refused("did you mean: --drones", "run", shop(), "--drone", "3");
+    refused("unknown command \"rnu\"%n  available commands: demo, new".formatted(), "rnu", "x.jar");
+    refused("unexpected argument: y.jar", "run", "x.jar", "y.jar");
   }
 
   @Test
-  void saysWhichParameterIsWrong() throws Exception {
+  void reportsInvalidParameter() throws Exception {
     write("Picky.java", Sources.test("Picky", "p.number(\"rate\", 1); throw new Error();"));
     refused("parameter \"rate\" must be a number", "run", "Picky.java", "--param", "rate=fast");
   }
@@ -250,9 +246,9 @@ class CliTest {
   }
 
   @Test
-  void refusesANameThatIsNone() {
-    refused("a project needs a name of small letters", "new", "../Shop");
-    refused("there is something named taken already", "new", taken());
+  void rejectsInvalidProjectName() {
+    refused("project name must consist of lowercase letters", "new", "../Shop");
+    refused("taken already exists", "new", taken());
   }
 
   private String taken() {

@@ -20,12 +20,12 @@ final class CommandReference {
       """
       # Commands
 
-      Made from the commands themselves; `orca COMMAND --help` says the same. An option that is given nowhere on the command line is taken
-      from the variable in the last column, else from the file of `--config FILE` (YAML; the option's name without dashes is the key), else its
-      default. `--show-config` prints each value with where it came from. Options of several commands are described once, [at the end](#shared-options).
+      Generated from the commands; `orca COMMAND --help` prints the same text. An option that is not on the command line is read
+      from the variable in the last column, then from the `--config FILE` (YAML; the key is the option's name without dashes), then from its
+      default. `--show-config` prints each value and its source. Options of several commands are described once, [at the end](#shared-options).
       """;
 
-  private static final String TABLE = "| | means | else from |\n|---|---|---|\n";
+  private static final String TABLE = "| | description | environment variable |\n|---|---|---|\n";
 
   /** How often each row stands in the tables of all commands. */
   private final Map<String, Integer> uses = new TreeMap<>();

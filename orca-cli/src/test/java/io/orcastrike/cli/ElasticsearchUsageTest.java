@@ -34,15 +34,15 @@ public class ElasticsearchUsageTest {
   }
 
   @Test
-  void aSinkIsAnElasticsearch() {
-    refused("--sink must begin with elasticsearch:, was \"kafka:x\"", run("kafka:x"));
+  void rejectsInvalidSinkAddress() {
+    refused("--sink must start with elasticsearch:, was \"kafka:x\"", run("kafka:x"));
     refused("Elasticsearch address must be http://", run("elasticsearch:ftp://es"));
     refused("Elasticsearch address must be http://", run("elasticsearch:"));
     refused("--es-namespace: namespace must be", run("elasticsearch:" + nobody(), "A B"));
   }
 
   @Test
-  void aPasswordInAnAddressIsRefusedAndNotShown() {
+  void rejectsPasswordInUrlWithoutPrintingIt() {
     String address = "http://elastic:" + SECRET + "@es:9200";
     refused("must not contain credentials", run("elasticsearch:" + address));
     assertThat(console.err()).doesNotContain(SECRET);
@@ -53,58 +53,57 @@ public class ElasticsearchUsageTest {
   }
 
   @Test
-  void credentialsAreWhole() {
+  void rejectsIncompleteCredentials() {
     console.with("ORCA_ES_USER", "elastic");
     for (String[] command : asking()) {
-      refused("$ORCA_ES_USER is set, so $ORCA_ES_PASSWORD or", command);
+      refused("$ORCA_ES_USER is set, but neither $ORCA_ES_PASSWORD nor", command);
       assertThat(console.err()).contains("read -rs ORCA_ES_PASSWORD");
     }
   }
 
   @Test
-  void filesOfCredentialsAndCertificatesCanBeRead() {
+  void rejectsUnreadableCredentialAndCertificateFiles() {
     for (String[] command : asking()) {
       List<String> trusting = new ArrayList<>(List.of(command));
       trusting.addAll(List.of("--es-certificates", "gone.pem"));
       refused(
-          "--es-certificates must name a file that can be read, was gone.pem",
+          "--es-certificates must be a readable file, was gone.pem",
           trusting.toArray(String[]::new));
     }
     console.with("ORCA_ES_API_KEY_FILE", "gone.key");
     for (String[] command : asking()) {
-      refused("$ORCA_ES_API_KEY_FILE names a file that cannot be read", command);
+      refused("cannot read the file in $ORCA_ES_API_KEY_FILE", command);
       assertThat(console.err()).contains("ls -l gone.key");
     }
   }
 
   @Test
-  void whereNothingListensNothingIsSetUp() throws Exception {
+  void failsSetupWhenServerIsUnreachable() throws Exception {
     String nobody = nobody();
-    ends(3, "not set up: ", "es", "setup", nobody);
+    ends(3, "setup failed: ", "es", "setup", nobody);
     assertThat(console.err()).contains(nobody);
-    refused("--retention: retention must be a duration", "es", "setup", nobody, "--retention", "x");
-    ends(3, "not imported: Kibana refused the connection", "kibana", "install", nobody);
+refused("--retention: retention must be a duration", "es", "setup", nobody, "--retention", "x"); ends(3, "import failed: Kibana refused the connection", "kibana", "install", nobody);
   }
 
   @Test
-  void onlyARunThatHasEndedIsReplayed() throws Exception {
+  void replaysOnlyFinishedRuns() throws Exception {
     String nobody = nobody();
     String[] replay = {"sink", "replay", "there", "--sink", "elasticsearch:" + nobody};
-    refused("--sink must say where to, was not given", "sink", "replay", "there");
-    refused("a run's folder must hold result.json, held none", replay);
+    refused("missing required option --sink", "sink", "replay", "there");
+    refused("result.json not found in", replay);
     Path there = Files.createDirectories(folder.resolve("there/private"));
     Path record = Files.createFile(there.resolve("journal-intervals"));
-    refused("has no result yet: orca report ", replay);
+    refused("has no result yet; run orca report ", replay);
     Files.delete(record);
 
     console = console.again();
     assertThat(console.run("run", "Small.java", "--out", "there")).as(console.err()).isZero();
-    ends(3, "not delivered: " + nobody, replay);
-    assertThat(console.err()).contains("Connection refused", "nothing is lost");
+    ends(3, "delivery failed: " + nobody, replay);
+    assertThat(console.err()).contains("Connection refused", "the local results are intact");
   }
 
   @Test
-  void dashboardsArePrintedAsTheFilesThatAreImported() throws Exception {
+  void exportsDashboardsAsImportableFiles() throws Exception {
     assertThat(console.run("kibana", "export")).isZero();
     List<String> types = new ArrayList<>();
     try (MappingIterator<JsonNode> objects =
@@ -121,7 +120,7 @@ public class ElasticsearchUsageTest {
   }
 
   @Test
-  void dashboardsAreImportedWhereKibanaSaysSo() throws Exception {
+  void importsDashboardsIntoKibana() throws Exception {
     HttpServer kibana = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     long objects = DashboardFiles.kibana().lines().count();
     List<String> asked = new ArrayList<>();
@@ -143,7 +142,7 @@ public class ElasticsearchUsageTest {
       int exitCode = console.run("kibana", "install", url, "--space", "load");
       assertThat(exitCode).as(console.err()).isZero();
       assertThat(console.out())
-          .contains(objects + " objects imported", "look at: " + url + "/s/load/app/");
+          .contains(objects + " objects imported", "open: " + url + "/s/load/app/");
       assertThat(asked).contains("POST /s/load/api/saved_objects/_import?overwrite=true");
       refused("space must be a space ID", "kibana", "install", url, "--space", "A/B");
     } finally {

@@ -85,7 +85,7 @@ class EmbeddableTest {
   }
 
   @Test
-  void sawEveryModule() {
+  void scansEveryModule() {
     for (String room : ROOMS) {
       assertThat(classes)
           .as(room)
@@ -95,13 +95,13 @@ class EmbeddableTest {
   }
 
   @Test
-  void neitherEndsTheJvmNorHooksIntoItsEnd() {
+  void neverExitsJvmOrAddsShutdownHooks() {
     never("java\\.lang\\.System", "exit");
     never("java\\.lang\\.Runtime", "exit|halt|addShutdownHook");
   }
 
   @Test
-  void setsNothingThatAllOfTheJvmShares() {
+  void changesNoGlobalJvmState() {
     noClasses()
         .that()
         .haveNameNotMatching(OF_THE_CONTRACT)
@@ -131,7 +131,7 @@ class EmbeddableTest {
   }
 
   @Test
-  void saysThingsToSlf4jOnly() {
+  void logsOnlyThroughSlf4j() {
     noClasses()
         .should()
         .accessField(System.class, "out")
@@ -148,7 +148,7 @@ class EmbeddableTest {
   }
 
   @Test
-  void hasNoStaticStateThatChanges() {
+  void hasNoMutableStaticState() {
     List<JavaField> fields =
         classes.stream()
             .flatMap(type -> type.getFields().stream())
@@ -189,7 +189,7 @@ class EmbeddableTest {
   }
 
   @Test
-  void seesStateWhereThereIsSome() {
+  void detectsMutableStaticState() {
     JavaClasses own = new ClassFileImporter().importClasses(Stateful.class);
     assertThat(own.get(Stateful.class).getFields())
         .filteredOn(EmbeddableTest::changes)

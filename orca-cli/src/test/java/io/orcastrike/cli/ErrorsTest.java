@@ -80,7 +80,7 @@ class ErrorsTest {
   }
 
   @Test
-  void aRunTellsEachStatusWithItsCountLineAndResponse() throws Exception {
+  void reportsEachStatusWithCountLineAndResponse() throws Exception {
     run("run", "Pay.java", "--out", "out", "--http-log", "http.log");
 
     JsonNode errors = new ObjectMapper().readTree(folder.resolve("out/result.json").toFile());
@@ -105,7 +105,7 @@ class ErrorsTest {
   }
 
   @Test
-  void checkOnceTellsTheSameAndWithVerboseWhatWasSent() {
+  void checkOnceReportsErrorsAndVerboseAddsRequests() {
     run("check", "--once", "Pay.java");
     assertThat(console.out())
         .contains("pay / POST /pay, Pay.java:11\n", "http 401 from POST /pay\n", "why p=***")

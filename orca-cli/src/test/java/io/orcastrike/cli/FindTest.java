@@ -51,9 +51,9 @@ class FindTest {
     int exitCode = find("--threshold", "errorRate < 1%", "--precision", "10%", "--out", "found");
     assertThat(exitCode).as(console.err()).isZero();
     assertThat(console.out())
-        .startsWith("FOUND  slots  keeps its thresholds up to 238/s, and not at 260/s")
+        .startsWith("FOUND  slots  passes its thresholds up to 238/s, and fails at 260/s")
         .containsSubsequence(
-            "kept at 238/s, 1 of 1 times; broken at 260/s, 1 of 1 times",
+            "passed at 238/s in 1 of 1 trials; failed at 260/s in 1 of 1 trials",
             "thresholds",
             "errorRate < 1%",
             "trials, by rate",
@@ -80,7 +80,7 @@ class FindTest {
 
   /** What the machine does besides may only make it slower. */
   @Test
-  void aTargetThatFallsBehindBreaksAThresholdOnTime() throws Exception {
+  void failsLatencyThresholdWhenTargetFallsBehind() throws Exception {
     write(SLOTS, "");
     find("--threshold", "p95(call) < 200 ms", "--from", "400", "--trials", "1", "--json");
     JsonNode trial = SwarmResult.parse(console.out()).at("/capacity/trials/0");
@@ -90,14 +90,14 @@ class FindTest {
   }
 
   @Test
-  void keepsThePlansOwnThresholdsUpToTheHighestRateAllowed() throws Exception {
+  void passesPlanThresholdsUpToMaxRate() throws Exception {
     write("", ".threshold(Metric.errorRate().below(0.01))");
     assertThat(find("--from", "120", "--to", "120", "--json")).isZero();
     JsonNode found = SwarmResult.parse(console.out());
     assertThat(found.path("outcome").asText()).isEqualTo("NEVER_BROKEN");
     assertThat(found.at("/capacity/low").asDouble()).isEqualTo(120);
     assertThat(found.at("/capacity/thresholds/0").asText()).isEqualTo("errorRate < 1%");
-    assertThat(console.err()).contains("no threshold is on a time").contains("rate=120/s kept");
+    assertThat(console.err()).contains("no latency threshold").contains("rate=120/s kept");
     try (Stream<Path> made = Files.list(folder.resolve("orca-out"))) {
       assertThat(made.map(path -> path.getFileName().toString()))
           .singleElement()
@@ -109,7 +109,7 @@ class FindTest {
   }
 
   @Test
-  void aTargetThatNeverKeepsThemFails() throws Exception {
+  void failsWhenNoRatePasses() throws Exception {
     write("throw new IllegalStateException(\"down\");", "");
     int exitCode =
         find(
@@ -122,13 +122,13 @@ class FindTest {
             "--quiet");
     assertThat(exitCode).isEqualTo(99);
     assertThat(console.out())
-        .startsWith("NEVER KEPT  slots  does not keep its thresholds, not even at 10/s")
-        .contains("broken at 10/s, 1 of 1 times, the lowest rate that was to be tried (threshold")
+        .startsWith("NEVER KEPT  slots  fails its thresholds even at 10/s")
+        .contains("failed at 10/s in 1 of 1 trials, the minimum rate of the search (threshold")
         .doesNotContain("trials, by rate");
   }
 
   @Test
-  void aRunThatCannotBePreparedEndsTheSearch() throws Exception {
+  void stopsSearchWhenPreparationFails() throws Exception {
     write("", ".threshold(Metric.errorRate().below(0.01))");
     Path source = folder.resolve("Slots.java");
     Files.writeString(
@@ -140,45 +140,41 @@ class FindTest {
                     + " IllegalStateException(\"no\"); }\n}\n"));
     assertThat(find()).isEqualTo(4);
     assertThat(console.out())
-        .startsWith("UNFINISHED  slots  no rate is known to keep its thresholds")
+        .startsWith("UNFINISHED  slots  no passing rate was found")
         .contains("ended the search: NOT PREPARED, setUp failed");
   }
 
   @Test
-  void refusesWhatCannotBeSearched() throws Exception {
+  void rejectsInvalidSearchOptions() throws Exception {
     write("", "");
-    refused("there must be a threshold to keep, the plan has none");
+refused("no threshold to search for: the plan defines none"); refused( "invalid threshold \"p95 > 1 ms\": p95 must be compared with <", "--threshold", "p95 > 1 ms");
     refused(
-        "invalid threshold \"p95 > 1 ms\": p95 must be compared with <",
-        "--threshold",
-        "p95 > 1 ms");
-    refused(
-        "a time of scenario \"call\" must have its unit, was \"p95(call) < 1\"",
+        "a time limit for scenario \"call\" must have a unit, was \"p95(call) < 1\"",
         "--threshold",
         "p95(call) < 1");
     refused("unknown scenario", "--threshold", "p95(gone) < 1 ms");
     refused(
-        "20/s must give its percentiles enough samples in 1s, which takes 100/s",
+        "20/s yields too few samples for the percentiles in 1s; at least 100/s is required",
         "--threshold",
         "p99 < 1 s",
         "--from",
         "20");
     refused(
-        "rates must be 0 < min <= from <= max",
+        "rates must satisfy 0 < min <= from <= max",
         "--threshold",
         "errorRate < 1%",
         "--from",
         "20",
         "--to",
         "10");
-    refused("must be a share such as 5%, was \"much\"", "--precision", "much");
+    refused("must be a percentage such as 5%, was \"much\"", "--precision", "much");
     refused(
         "settle and hold must be whole milliseconds",
         "--threshold",
         "errorRate < 1%",
         "--settle",
         "PT0.0001S");
-    refused("--scale and --max-duration must not be given", "--scale", "2");
+    refused("--scale and --max-duration are not supported", "--scale", "2");
     Files.writeString(
         folder.resolve("Slots.java"),
         Sources.test(
@@ -190,7 +186,7 @@ class FindTest {
                 .threshold(Metric.errorRate().below(0.1))
                 .build();
             """));
-    refused("a load must have an arrival rate to be searched for, none of plan \"closed\" has one");
+    refused("plan \"closed\" has no workload with an arrival rate");
   }
 
   private void refused(String text, String... flags) {
@@ -201,7 +197,7 @@ class FindTest {
   }
 
   @Test
-  void showsItsConfiguration() {
+  void printsConfiguration() {
     assertThat(
             console.run(
                 "find", "x.jar", "--show-config", "--threshold", "p95<1s", "--threshold", "max<2s"))

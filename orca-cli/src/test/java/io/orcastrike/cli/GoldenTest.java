@@ -33,19 +33,19 @@ class GoldenTest {
     "200, ascii",
     "200, colour",
   })
-  void theBlockOfARunWithTroubles(int width, String capabilities) throws Exception {
+  void rendersLiveBlockOfFailingRun(int width, String capabilities) throws Exception {
     block(
         "block-%s-%s.txt".formatted(width, capabilities), Examples.progress(), width, capabilities);
   }
 
   @ParameterizedTest
   @CsvSource({"80", "120", "200"})
-  void theBlockOfARunThatCannotBeBelieved(int width) throws Exception {
+  void rendersLiveBlockOfInvalidRun(int width) throws Exception {
     block("crowded-%s.txt".formatted(width), Examples.crowded(), width, "unicode");
   }
 
   @Test
-  void theBlockOfHostileNames() throws Exception {
+  void rendersLiveBlockWithHostileNames() throws Exception {
     RunReport report = SampleReports.hostile();
     String text =
         lines(LiveBlock.lines(report.info(), SampleReports.progress(report, 7), unicode(), 80));
@@ -53,7 +53,7 @@ class GoldenTest {
   }
 
   @Test
-  void theBlockOfWideNames() throws Exception {
+  void rendersLiveBlockWithWideNames() throws Exception {
     RunReport report = SampleReports.named("\u8ca8\u7269\u8239");
     String text =
         lines(LiveBlock.lines(report.info(), SampleReports.progress(report, 7), unicode(), 80));
@@ -62,27 +62,27 @@ class GoldenTest {
 
   @ParameterizedTest
   @CsvSource({"unicode", "ascii", "colour"})
-  void theSummaryOfARunWithTroubles(String capabilities) throws Exception {
+  void rendersSummaryOfFailedRun(String capabilities) throws Exception {
     summary("summary-%s.txt".formatted(capabilities), Examples.report(), capabilities);
   }
 
   @Test
-  void theSummaryOfARunThatPassed() throws Exception {
+  void rendersSummaryOfPassedRun() throws Exception {
     summary("summary-passed.txt", SampleReports.passed(), "unicode");
   }
 
   @Test
-  void theSummaryOfARunThatNeverBegan() throws Exception {
+  void rendersSummaryOfRunThatNeverStarted() throws Exception {
     summary("summary-never-began.txt", SampleReports.neverBegan(), "unicode");
   }
 
   @Test
-  void theSummaryOfHostileNames() throws Exception {
+  void rendersSummaryWithHostileNames() throws Exception {
     summary("summary-hostile.txt", SampleReports.hostile(), "unicode");
   }
 
   @Test
-  void theSummaryOfARunAsLargeAsTheyGet() throws Exception {
+  void rendersSummaryOfLargestRun() throws Exception {
     summary("summary-big.txt", SampleReports.big(), "unicode");
   }
 

@@ -17,7 +17,7 @@ class HowToDoctorTest {
   @TempDir Path folder;
 
   @Test
-  void eachCommandLooksAtWhatItNames() throws Exception {
+  void runsEveryDocumentedCommand() throws Exception {
     TestConsole console = new TestConsole().in(folder);
     assertThat(console.run("keys", "leader")).isZero();
     Path tests = Files.createDirectory(folder.resolve("tests"));

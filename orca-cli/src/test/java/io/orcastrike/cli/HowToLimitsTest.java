@@ -22,7 +22,7 @@ class HowToLimitsTest {
   @TempDir Path folder;
 
   @Test
-  void aDroneSaysItsLimitsAndTheLeaderIsToldWhatBreaksThem() throws Exception {
+  void printsDroneLimitsAndReportsViolationsToLeader() throws Exception {
     HowTo page = HowTo.read("limits.md");
     Files.writeString(folder.resolve(SOURCE), page.blocks("java").getFirst());
     try (SwarmProcesses swarm = new SwarmProcesses(folder, PATIENT)) {
@@ -49,7 +49,7 @@ class HowToLimitsTest {
   }
 
   @Test
-  void theTestOfThePageShowsItsTarget() throws Exception {
+  void showsTargetOfDocumentedTest() throws Exception {
     Files.writeString(folder.resolve(SOURCE), HowTo.read("limits.md").blocks("java").getFirst());
     TestConsole console = new TestConsole().in(folder);
     assertThat(console.run("check", SOURCE)).as(console.err()).isZero();

@@ -57,7 +57,7 @@ class PlanMistakesTest {
   }
 
   @Test
-  void aFeederThatTheScenarioDoesNotDeclare() throws Exception {
+  void reportsUndeclaredFeeder() throws Exception {
     String words = "scenario \"login\" must declare feeder \"rows\" with feed(...)";
     write("", "iterations(2)", "it.row(rows);", "");
 
@@ -68,7 +68,7 @@ class PlanMistakesTest {
   }
 
   @Test
-  void aFieldThatOnlyTheLeadersObjectHasSet() throws Exception {
+  void reportsFieldSetOnlyOnLeader() throws Exception {
     write(
         "String token; public Map<String, String> setUp(Parameters p) { token = \"t\"; return"
             + " Map.of(); }",
@@ -81,7 +81,7 @@ class PlanMistakesTest {
   }
 
   @Test
-  void aPlanThatIsAnotherOnEachDrone() throws Exception {
+  void reportsPlanThatDiffersBetweenDrones() throws Exception {
     write(
         "final Feeder<String> ids = Feeder.of(\"ids\", List.of(UUID.randomUUID().toString()));",
         "iterations(2)",
@@ -96,7 +96,7 @@ class PlanMistakesTest {
   }
 
   @Test
-  void aSecretThatIsNotSet() throws Exception {
+  void reportsMissingSecret() throws Exception {
     write(
         "public void prepare(DroneContext drone) { drone.parameters().secret(\"back-end\"); }",
         "iterations(2)",
@@ -115,7 +115,7 @@ class PlanMistakesTest {
   }
 
   @Test
-  void rowsThatEndBeforeTheLoad() throws Exception {
+  void reportsTooFewRowsForArrivals() throws Exception {
     String load = "arrivalRate(perSecond(20)).hold(ofMinutes(10))";
     write("", load, "it.row(once);", ".feed(once)");
     String words = "takes 12,000 rows of feeder \"rows\": its 10 rows last 0.5 s of 600 s";
@@ -133,7 +133,7 @@ class PlanMistakesTest {
   }
 
   @Test
-  void rowsThatUsersTakeBeforeTheEnd() throws Exception {
+  void reportsRowsExhaustedByUsers() throws Exception {
     write("", "users(2).hold(ofMinutes(10))", "it.row(once);", ".feed(once)");
 
     assertThat(run()).isEqualTo(5);

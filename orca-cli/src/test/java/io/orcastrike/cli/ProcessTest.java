@@ -31,7 +31,7 @@ class ProcessTest {
 
   @Tag("machine")
   @Test
-  void whatATestPrintsIsNotTheResult() throws Exception {
+  void separatesTestOutputFromResult() throws Exception {
     Process process =
         start(
             "Prints",
@@ -44,14 +44,14 @@ class ProcessTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"System.exit(0);", "Runtime.getRuntime().halt(0);"})
-  void aTestThatExitsIsNotCompleted(String body) throws Exception {
+  void reportsNotCompletedWhenTestExits(String body) throws Exception {
     Process process = start("Exits", Sources.body("Exits", body));
     assertThat(out(process)).startsWith("NOT COMPLETED").contains("System.exit");
     assertThat(process.waitFor()).isEqualTo(5);
   }
 
   @Test
-  void aTestThatExitsBeforeThereIsARunIsNotCompleted() throws Exception {
+  void reportsNotCompletedWhenTestExitsBeforeRun() throws Exception {
     Process process = start("Early", Sources.test("Early", "System.exit(0); return null;"));
     assertThat(out(process)).isEmpty();
     assertThat(process.waitFor()).isEqualTo(5);
@@ -61,7 +61,7 @@ class ProcessTest {
   }
 
   @Test
-  void aTerminationStopsWithTheFullResult() throws Exception {
+  void writesFullResultOnSigterm() throws Exception {
     Process process =
         start(
             "Long",
@@ -77,7 +77,7 @@ class ProcessTest {
 
   @Tag("machine")
   @Test
-  void aTerminationEndsASearchWithTheAnswerSoFar() throws Exception {
+  void endsSearchWithPartialResultOnSigterm() throws Exception {
     Files.writeString(
         folder.resolve("Found.java"),
         Sources.test(
@@ -94,7 +94,7 @@ class ProcessTest {
     awaitLine(process, "trial=1 rate=50/s kept");
     signal(process, "TERM");
     assertThat(out(process))
-        .startsWith("UNFINISHED  found  keeps its thresholds up to 50/s, as far as it was tried")
+        .startsWith("UNFINISHED  found  passes its thresholds up to 50/s (search incomplete)")
         .contains("capacity.json");
     assertThat(process.waitFor()).isEqualTo(143);
   }
@@ -102,7 +102,7 @@ class ProcessTest {
   /** By SIGTERM: a shell has what it starts in the background ignore SIGINT. */
   @Tag("machine")
   @Test
-  void aSecondSignalAborts() throws Exception {
+  void abortsOnSecondSignal() throws Exception {
     Process process =
         start("Stuck", Sources.test("Stuck", LONG.formatted("Thread.sleep(600_000);")));
     awaitStart(process);
@@ -115,7 +115,7 @@ class ProcessTest {
 
   @Tag("machine")
   @Test
-  void threadsLeftBehindDoNotKeepTheProcess() throws Exception {
+  void exitsDespiteLeakedThreads() throws Exception {
     Process process =
         start(
             "Leaves",

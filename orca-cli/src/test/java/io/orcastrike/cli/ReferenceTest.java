@@ -15,12 +15,12 @@ class ReferenceTest {
   private static final Path DOCS = Path.of("../docs");
 
   @Test
-  void theCommands() throws Exception {
+  void matchesCommandReference() throws Exception {
     Golden.assertIs(DOCS.resolve("reference/commands.md"), CommandReference.of(commands()));
   }
 
   @Test
-  void everyCommandStandsInThePage() throws Exception {
+  void documentsEveryCommand() throws Exception {
     String page = CommandReference.of(commands());
     assertThat(commands().getSubcommands().keySet())
         .hasSizeGreaterThan(10)

@@ -42,7 +42,7 @@ class RunCoordinatesTest {
   }
 
   @Test
-  void runsWhatIsPublishedAndLocksItsFiles() throws Exception {
+  void runsPublishedTestAndLocksItsFiles() throws Exception {
     assertThat(console.run(there("run", TEST, "--out", "out"))).as(console.err()).isZero();
     assertThat(console.out())
         .startsWith("PASSED  shop 1  run ")
@@ -54,7 +54,7 @@ class RunCoordinatesTest {
   }
 
   @Test
-  void aSourceGetsTheLibrariesThatItNames() throws Exception {
+  void resolvesDependenciesOfSourceFile() throws Exception {
     repository.deploy(PublishedCalls.words("hello"));
     repository.deploy(Artifact.of("org.lib:speech:1").needing("org.lib:words:1"));
     String source = Sources.once("Speech").replace("\"small\"", "org.lib.Words.FIRST");
@@ -71,7 +71,7 @@ class RunCoordinatesTest {
         "//DEPS org.lib:marks:1, org.lib:speech:1 org.lib:words:1",
         "//DEPS org.lib:speech:1 org.lib:marks:1\n//FILES rows.csv" // packed, as for drones
       })
-  void aSourceGetsAllOfSeveralLibraries(String header) throws Exception {
+  void resolvesMultipleDependenciesOfSourceFile(String header) throws Exception {
     repository.deploy(PublishedCalls.words("hello"));
     repository.deploy(Artifact.of("org.lib:speech:1").needing("org.lib:words:1"));
     repository.deploy(
@@ -88,14 +88,14 @@ class RunCoordinatesTest {
   }
 
   @Test
-  void checksWhatIsPublishedAndRunsNothing() {
+  void checksPublishedTestWithoutRunningIt() {
     assertThat(console.run(there("check", TEST + ":com.acme.ShopTest"))).as(console.err()).isZero();
     assertThat(console.out()).contains("shop 1", "browse 100%");
     assertThat(folder.resolve("orca-out")).doesNotExist();
   }
 
   @Test
-  void runsASnapshotIfThatIsWanted() throws Exception {
+  void runsSnapshotWhenAllowed() throws Exception {
     refused("try: --snapshots", there("run", "com.acme:shop:2-SNAPSHOT"));
     console = console.again();
     assertThat(console.run(there("run", "com.acme:shop:2-SNAPSHOT", "--snapshots", "--json")))
@@ -106,21 +106,19 @@ class RunCoordinatesTest {
   }
 
   @Test
-  void saysWhereItLookedForWhatIsNotThere() {
+  void listsSearchedRepositoriesForMissingArtifact() {
     refused("com.acme:shop:9 cannot be found", there("run", "com.acme:shop:9"));
     refused("acme (" + repository.url(), there("check", "com.acme:shop:9"));
     refused("--repository ID=URL of the repository that has it", there("run", "com.acme:shop:9"));
   }
 
   @Test
-  void saysWhatAreNoCoordinatesOfATest() {
-    refused("version ranges are not supported: \"[1,2)\"", there("run", "com.acme:shop:[1,2)"));
-    refused("LATEST is not a fixed version", there("check", "com.acme:shop:LATEST"));
+void rejectsInvalidCoordinates() { refused("version ranges are not supported: \"[1,2)\"", there("run", "com.acme:shop:[1,2)")); refused("LATEST is not a fixed version", there("check", "com.acme:shop:LATEST"));
     refused("the version is empty", there("run", "com.acme:shop:"));
   }
 
   @Test
-  void refusesARepositoryThatIsNone() {
+  void rejectsInvalidRepository() {
     refused(
         "option '--repository' should be ID=URL but was acme", "run", TEST, "--repository", "acme");
     String url = "https://orca:%s@repo.acme.com/".formatted(PASSWORD);
@@ -130,8 +128,7 @@ class RunCoordinatesTest {
   }
 
   @Test
-  void namesSettingsThatAreNotThere() {
-    refused("settings file not found", "run", TEST, "--settings", "gone.xml");
+void reportsMissingSettingsFile() { refused("settings file not found", "run", TEST, "--settings", "gone.xml");
   }
 
   private String[] there(String... command) {

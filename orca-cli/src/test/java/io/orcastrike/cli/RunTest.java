@@ -28,7 +28,7 @@ class RunTest {
   }
 
   @Test
-  void printsTheSummaryAndLeavesTheFiles() throws Exception {
+  void printsSummaryAndWritesFiles() throws Exception {
     run("run", "Small.java", "--drones", "2", "--out", "out", "--tag", "team=shop");
     assertThat(console.out())
         .startsWith("PASSED  small  run ")
@@ -46,7 +46,7 @@ class RunTest {
   }
 
   @Test
-  void othersMayReadTheResult() throws Exception {
+  void makesResultReadableByOthers() throws Exception {
     run("run", "Small.java", "--out", "out");
     Set<PosixFilePermission> usual =
         Files.getPosixFilePermissions(Files.createFile(folder.resolve("usual")));
@@ -59,7 +59,7 @@ class RunTest {
   }
 
   @Test
-  void theSameFolderAgainKeepsTheEarlierRun() throws Exception {
+  void keepsEarlierRunWhenFolderIsReused() throws Exception {
     Files.writeString(Files.createDirectory(folder.resolve("out")).resolve("notes"), "mine");
     for (int i = 0; i < 3; i++) {
       run("run", "Small.java", "--out", "out", "--note", "run " + i);
@@ -71,7 +71,7 @@ class RunTest {
   }
 
   @Test
-  void aFolderThatARunWritesToIsRefused() throws Exception {
+  void rejectsOutputFolderInUse() throws Exception {
     Path out = folder.resolve("out");
     try (JournalFile journal =
         JournalFile.create(PrivateFolder.makeIn(out).resolve(JournalFile.NAME))) {
@@ -82,7 +82,7 @@ class RunTest {
   }
 
   @Test
-  void leavesTheFilesInAFolderNamedLikeTheRun() throws Exception {
+  void namesOutputFolderAfterRun() throws Exception {
     run("run", "Small.java", "--quiet");
     List<String> lines = console.out().lines().toList();
     assertThat(lines).hasSize(5);
@@ -105,7 +105,7 @@ class RunTest {
   }
 
   @Test
-  void theLimitOfLagStandsInTheResultAndInTheCommandToRunItAgain() throws Exception {
+  void recordsMaxLagInResultAndRerunCommand() throws Exception {
     run("run", "Small.java", "--out", "out", "--max-lag", "250ms");
     assertThat(console.out()).contains("orca run Small.java --max-lag 250ms --seed ");
     JsonNode result = new ObjectMapper().readTree(folder.resolve("out/result.json").toFile());
@@ -113,7 +113,7 @@ class RunTest {
   }
 
   @Test
-  void feedsFromAFileBesideTheSourceAndLocksIt() throws Exception {
+  void readsAndLocksFeederFileNextToSource() throws Exception {
     Files.writeString(folder.resolve("Rows.java"), Sources.feeding("Rows", "rows.csv"));
     Files.writeString(folder.resolve("rows.csv"), "name\nann\nbob\n");
     run("run", "Rows.java", "--out", "out");
@@ -125,7 +125,7 @@ class RunTest {
   }
 
   @Test
-  void failsByDefaultWhereThePlanSaysNothingOfErrors() throws Exception {
+  void appliesDefaultErrorThreshold() throws Exception {
     Files.writeString(
         folder.resolve("Failing.java"),
         Sources.body("Failing", "throw new java.io.IOException();")
@@ -136,13 +136,13 @@ class RunTest {
   }
 
   @Test
-  void warnsAboutAParameterThatNobodyAskedFor() throws Exception {
+  void warnsAboutUnusedParameter() throws Exception {
     run("run", "Small.java", "--param", "greetnig=ahoy");
     assertThat(console.out()).contains("greetnig").contains("greeting");
   }
 
   @Test
-  void appendsToTheSummaryOfTheJob() throws Exception {
+  void appendsToGitHubJobSummary() throws Exception {
     Path summary = Files.writeString(folder.resolve("step.md"), "before\n");
     console.with("GITHUB_STEP_SUMMARY", summary.toString());
     run("run", "Small.java");
@@ -150,7 +150,7 @@ class RunTest {
   }
 
   @Test
-  void annotatesTheJobBesideExactlyOneJsonDocument() throws Exception {
+  void annotatesJobWithoutCorruptingJson() throws Exception {
     Files.writeString(
         folder.resolve("Failing.java"),
         Sources.body("Failing", "throw new java.io.IOException(\"##[stop-commands]x\");"));
@@ -162,7 +162,7 @@ class RunTest {
         .filteredOn(line -> line.startsWith("::error"))
         .singleElement()
         .asString()
-        .startsWith("::error title=Orca%3A small%3A FAILED::errorRate < 50 %25: 100 %25");
+        .startsWith("::error title=Orca%3A small%3A FAILED::errorRate < 50%25: 100%25");
 
     TestConsole text = console.again();
     text.run("run", "Failing.java");
@@ -173,7 +173,7 @@ class RunTest {
   }
 
   @Test
-  void aBrokenThresholdEndsWith99() throws Exception {
+  void exitsWith99WhenThresholdFails() throws Exception {
     Files.writeString(
         folder.resolve("Failing.java"),
         Sources.body("Failing", "throw new java.io.IOException(\"no \" + it.number());"));
@@ -182,7 +182,7 @@ class RunTest {
   }
 
   @Test
-  void aFailingSetUpEndsWith4() throws Exception {
+  void exitsWith4WhenSetUpFails() throws Exception {
     Files.writeString(
         folder.resolve("Unready.java"),
         Sources.once("Unready")
@@ -199,7 +199,7 @@ class RunTest {
   }
 
   @Test
-  void checkShowsTheLoadAndRunsNothing() {
+  void checkShowsLoadWithoutRunning() {
     assertThat(console.run("check", "Small.java")).isZero();
     assertThat(console.out())
         .contains("few  in users, expected 6 iterations")

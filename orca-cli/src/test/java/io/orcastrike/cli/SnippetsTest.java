@@ -31,7 +31,7 @@ class SnippetsTest {
   @TempDir Path classes;
 
   @Test
-  void everyJavaBlockOfTheDocumentationCompiles() throws Exception {
+  void compilesEveryJavaBlockInDocs() throws Exception {
     int blocks = 0;
     List<String> mistakes = new ArrayList<>();
     for (Path file : documents()) {
@@ -44,7 +44,7 @@ class SnippetsTest {
   }
 
   @Test
-  void saysInWhichFileAndLineABlockDoesNotCompile() {
+  void reportsFileAndLineOfCompileError() {
     List<String> lines =
         List.of(
             "Text", "```java", "class A {", "  int x = \"\";", "}", "```", "```java", "class B");
@@ -59,7 +59,7 @@ class SnippetsTest {
   }
 
   @Test
-  void aBlockMayUseWhatAnEarlierOneOfTheFileDeclares() {
+  void sharesDeclarationsBetweenBlocksOfFile() {
     List<String> lines =
         List.of("```java", "public class A {}", "```", "```java", "class B extends A {}", "```");
     assertThat(mistakes(blocks("x.md", lines))).isEmpty();

@@ -40,7 +40,7 @@ class SummaryFiguresTest {
   }
 
   @Test
-  void errorShareIsOfCallsWhenErrorsAreCaughtAndRetried() throws Exception {
+  void computesErrorSharePerCallWhenRetried() throws Exception {
     run(
         "iterations(20).users(2)",
         """

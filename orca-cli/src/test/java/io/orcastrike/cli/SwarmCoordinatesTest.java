@@ -44,7 +44,7 @@ class SwarmCoordinatesTest {
   }
 
   @Test
-  void runsOnDronesThatHadNothingAndThenWithoutTheRepository() throws Exception {
+  void downloadsTestThenRunsFromCache() throws Exception {
     Machine leads = published.machine("leader");
     for (String name : List.of("one", "two", "three")) {
       add(name, published.machine(name), PublishedCalls.GROUP);
@@ -84,7 +84,7 @@ class SwarmCoordinatesTest {
 
   @Test
   @Tag("long")
-  void dronesThatHaveOtherFilesOrMayNotHaveThemRefuse() throws Exception {
+  void rejectsMismatchedOrDisallowedArtifacts() throws Exception {
     Machine leads = published.filled(published.machine("leader"));
     add("willing", published.machine("willing"), PublishedCalls.GROUP);
     add("wary", published.machine("wary"), "org.other");
@@ -122,7 +122,7 @@ class SwarmCoordinatesTest {
 
   @Test
   @Tag("long")
-  void aSnapshotDeployedInBetweenIsNotTheLeaders() throws Exception {
+  void rejectsRedeployedSnapshot() throws Exception {
     String first = "2-20261122.101112-1";
     published.repository().deploy(PublishedCalls.calls("2-SNAPSHOT"), "20261122.101112", 1);
     add("early", published.machine("early"), PublishedCalls.GROUP, "--snapshots");

@@ -79,7 +79,7 @@ class SwarmElasticsearchTest {
 
   @Test
   @Order(1)
-  void aNodeThatIsKilledInTheMiddleHasEverythingOnceAtTheEnd() throws Exception {
+  void deliversExactlyOnceWhenNodeIsKilled() throws Exception {
     List<SwarmProcess> drones = swarm.drones();
     swarm.newTarget();
     SwarmProcess leader =
@@ -112,11 +112,11 @@ class SwarmElasticsearchTest {
 
   @Test
   @Order(2)
-  void aNodeThatStaysAwayDisturbsNothingAndGetsEverythingLater() throws Exception {
+  void completesRunDuringOutageAndReplaysLater() throws Exception {
     assertThat(away.awaitEnd()).as(away.out()).isZero();
     assertThat(away.out())
         .startsWith("PASSED")
-        .containsPattern("results elsewhere\\R  elasticsearch  0 documents, the rest pending: ");
+.containsPattern("sinks\\R  elasticsearch  0 documents, the rest pending: ");
     Matcher replay = REPLAY.matcher(away.out());
     assertThat(replay.find()).as(away.out()).isTrue();
     assertThat(replay.group(2)).isEqualTo(nobody);
@@ -128,7 +128,7 @@ class SwarmElasticsearchTest {
         .isEqualTo(other.numbers().size());
 
     TestConsole gone = replay(folder, nobody);
-    assertThat(gone.err()).contains("not delivered: ", "nothing is lost");
+    assertThat(gone.err()).contains("delivery failed: ", "the local results are intact");
     replayed(folder, "%,d documents");
     assertIsThere(result, "away");
     int before = documents("away");

@@ -18,7 +18,7 @@ class SwarmFindTest {
   @TempDir Path folder;
 
   @Test
-  void theDronesServeEachTrialAtItsRate() throws Exception {
+  void runsEachTrialAtItsRate() throws Exception {
     try (SwarmProcesses swarm = new SwarmProcesses(folder, SCALE)) {
       swarm.add("one", "one", swarm.redis().port());
       swarm.add("two", "two", swarm.redis().port());

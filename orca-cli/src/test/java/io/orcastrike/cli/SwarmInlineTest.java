@@ -52,7 +52,7 @@ class SwarmInlineTest {
   }
 
   @Test
-  void canBeRunAgainWithoutItsSourceAndLeavesNothing() throws Exception {
+  void rerunsWithoutSourceAndCleansUp() throws Exception {
     for (String name : List.of("one", "two", "three")) {
       add(name, "--accept-inline");
     }
@@ -79,19 +79,19 @@ class SwarmInlineTest {
   }
 
   @Test
-  void aDroneThatTakesNothingFromALeaderSaysSo() throws Exception {
+  void reportsDroneThatRejectsInlineTests() throws Exception {
     add("willing", "--accept-inline");
     add("wary", "--allow", "source");
     swarm.drones();
     swarm.leadRefused(
         2,
-        "1 of 2 drones joined (willing); wary refused: this drone takes no test from a",
+        "1 of 2 drones joined (willing); wary refused: this drone does not accept tests sent by a",
         "--accept-inline");
     assertThat(swarm.target().arrivals()).isEmpty();
   }
 
   @Test
-  void aDroneEndsAfterTheRunsItWasStartedFor() throws Exception {
+  void droneExitsAfterConfiguredRuns() throws Exception {
     add("two-runs", "--accept-inline", "--runs", "2");
     SwarmProcess drone = swarm.drones().getFirst();
     for (int run = 1; run <= 2; run++) {

@@ -18,22 +18,22 @@ class SwarmJobTest {
   @TempDir Path folder;
 
   @Test
-  void aDroneThatComesTooLateEndsWell() throws Exception {
+  void lateDroneExitsCleanly() throws Exception {
     try (SwarmProcesses swarm = new SwarmProcesses(folder, PATIENT)) {
       String on = "redis://" + swarm.redis().hostAndPort();
       SwarmProcess idle = swarm.start("drone", "--on", on, "--run-within", "1s");
       assertThat(idle.awaitEnd()).as(idle.err()).isZero();
-      assertThat(idle.err()).contains("no run has begun within 1s");
+      assertThat(idle.err()).contains("no run started within 1s");
 
       swarm.killRedis();
       SwarmProcess alone = swarm.start("drone", "--on", on, "--run-within", "1s");
       assertThat(alone.awaitEnd()).as(alone.err()).isZero();
-      assertThat(alone.err()).contains("no Redis, and so no run, within 1s");
+      assertThat(alone.err()).contains("cannot connect to Redis within 1s");
     }
   }
 
   @Test
-  void aDroneThatIsToldToEndFinishesItsRun() throws Exception {
+  void droneFinishesRunOnSignal() throws Exception {
     try (SwarmProcesses swarm = new SwarmProcesses(folder, PATIENT)) {
       String port = "" + swarm.redis().port();
       swarm.add("d1", "d1", swarm.redis().port());
@@ -55,12 +55,12 @@ class SwarmJobTest {
       SwarmResult result = SwarmResult.of(leader);
       assertThat(result.verdict()).as(result.reasons()).isEqualTo("PASSED");
       assertThat(gentle.awaitEnd()).isEqualTo(143);
-      assertThat(gentle.err()).contains("finishing the run first");
+      assertThat(gentle.err()).contains("finishing the current run before exiting");
     }
   }
 
   @Test
-  void aLeaderStaysUntilItsResultsHaveBeenFetched() throws Exception {
+  void leaderWaitsUntilResultsAreFetched() throws Exception {
     try (SwarmProcesses swarm = new SwarmProcesses(folder, PATIENT)) {
       swarm.add("d1", "d1", swarm.redis().port());
       swarm.drones();
@@ -68,7 +68,7 @@ class SwarmJobTest {
       SwarmProcess leader =
           swarm.lead(
               "--quorum", "1", "--param", "length=1s", "--out", out + "", "--fetch-within", "60s");
-      leader.awaitText("the results wait to be fetched, for 60s at most");
+      leader.awaitText("waiting up to 60s for the results to be fetched");
       assertThat(leader.isAlive()).isTrue();
       assertThat(List.of("result.json", "report.html"))
           .allMatch(name -> Files.exists(out.resolve(name)));

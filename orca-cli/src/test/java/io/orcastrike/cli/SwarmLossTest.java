@@ -45,7 +45,7 @@ class SwarmLossTest {
   }
 
   @Test
-  void aKilledDroneEndsTheRun() throws Exception {
+  void stopsRunWhenDroneIsKilled() throws Exception {
     List<SwarmProcess> drones = swarm.drones();
     SwarmProcess leader = swarm.leadWhole(2, "--param", "length=60s");
     SwarmTarget target = swarm.target();
@@ -66,7 +66,7 @@ class SwarmLossTest {
 
   @Test
   @Tag("long")
-  void theOthersTakeUpTheLoadOfAKilledDrone() throws Exception {
+  void redistributesLoadOfKilledDrone() throws Exception {
     List<SwarmProcess> drones = swarm.drones();
     SwarmProcess leader = swarm.leadWhole(1.5, "--param", "length=12s", "--on-loss", "respread");
     SwarmTarget target = swarm.target();
@@ -92,7 +92,7 @@ class SwarmLossTest {
 
   @Test
   @Tag("long")
-  void aDroneThatSleptLongerThanItsLeaseTakesUpNoLoad() throws Exception {
+  void startsNoLoadAfterLeaseExpires() throws Exception {
     List<SwarmProcess> drones = swarm.drones();
     SwarmProcess leader = swarm.leadWhole(1, "--param", "length=12s", "--on-loss", "respread");
     SwarmTarget target = swarm.target();
@@ -120,7 +120,7 @@ class SwarmLossTest {
 
   @Test
   @Tag("long")
-  void aDroneThatIsCutOffEitherWayStopsItsLoad() throws Exception {
+  void stopsLoadWhenPartitionedInEitherDirection() throws Exception {
     List<SwarmProcess> drones = swarm.drones();
     SwarmProcess leader = swarm.leadWhole(1, "--param", "length=8s", "--on-loss", "carry-on:0.7");
     SwarmTarget target = swarm.target();

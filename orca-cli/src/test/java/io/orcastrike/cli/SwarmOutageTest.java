@@ -51,7 +51,7 @@ class SwarmOutageTest {
   }
 
   @Test
-  void aRedisThatComesBackEmptyCostsNothing() throws Exception {
+  void survivesRedisRestart() throws Exception {
     List<SwarmProcess> drones = swarm.drones();
     SwarmProcess leader = swarm.leadWhole(2, "--param", "length=8s");
     SwarmTarget target = swarm.target();
@@ -65,7 +65,7 @@ class SwarmOutageTest {
 
   @Test
   @Tag("long")
-  void connectionsThatGoSilentEitherWayCostNothing() throws Exception {
+  void survivesHalfOpenConnections() throws Exception {
     List<SwarmProcess> drones = swarm.drones();
     SwarmProcess leader = swarm.leadWhole(1, "--param", "length=8s");
     SwarmTarget target = swarm.target();
@@ -75,7 +75,7 @@ class SwarmOutageTest {
   }
 
   @Test
-  void theReportOfADeadLeadersRunHasWhatDronesHaveKept() throws Exception {
+  void includesDroneDataInReportAfterLeaderDies() throws Exception {
     List<SwarmProcess> drones = swarm.drones();
     SwarmProcess leader = swarm.leadWhole(2, "--param", "length=60s", "--out", "left");
     SwarmTarget target = swarm.target();
@@ -121,7 +121,7 @@ class SwarmOutageTest {
 
   @Test
   @Tag("long")
-  void whatWasDueWhileADroneSleptIsDroppedAndCounted() throws Exception {
+  void countsArrivalsDroppedWhileDroneWasFrozen() throws Exception {
     List<SwarmProcess> drones = swarm.drones();
     SwarmProcess leader = swarm.leadWhole(2, "--param", "length=8s", "--max-lag", "900ms");
     SwarmTarget target = swarm.target();

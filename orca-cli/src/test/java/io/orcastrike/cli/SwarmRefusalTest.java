@@ -22,7 +22,7 @@ class SwarmRefusalTest {
   @TempDir Path folder;
 
   @Test
-  void theLeaderNamesWhoJoinedAndWhoRefused() throws Exception {
+  void listsDronesThatJoinedAndRefused() throws Exception {
     try (SwarmProcesses swarm = new SwarmProcesses(folder, PATIENT)) {
       String on = "redis://" + swarm.redis().hostAndPort();
       swarm.add("willing", "willing", swarm.redis().port());
@@ -41,7 +41,7 @@ class SwarmRefusalTest {
   }
 
   @Test
-  void aRedisThatDoesNotLetInOrIsNotThereIsNamed() throws Exception {
+  void reportsRedisAuthenticationAndConnectionFailures() throws Exception {
     int nobody;
     try (SwarmProcesses swarm = new SwarmProcesses(folder, PATIENT);
         RedisServer closed = RedisServer.start("--requirepass", "the-right-one")) {
@@ -67,12 +67,12 @@ class SwarmRefusalTest {
   }
 
   @Test
-  void aDroneWaitsForARedisThatStartsLater() throws Exception {
+  void droneWaitsForRedisToStart() throws Exception {
     try (SwarmProcesses swarm = new SwarmProcesses(folder, PATIENT)) {
       String on = "redis://" + swarm.redis().hostAndPort();
       swarm.killRedis();
       SwarmProcess drone = swarm.start("drone", "--on", on, "--time-scale", "" + PATIENT);
-      drone.awaitText("waiting for the Redis: ");
+      drone.awaitText("waiting for Redis: ");
       swarm.redis().restart();
       drone.awaitText("waiting for runs");
     }

@@ -44,7 +44,7 @@ class SwarmRunsTest {
 
   @Test
   @Tag("long")
-  void runAfterRunNothingGrows() throws Exception {
+  void leaksNothingAcrossRuns() throws Exception {
     List<SwarmProcess> drones = swarm.drones();
     List<SwarmFigures> before = List.of();
     for (int run = 1; run <= RUNS; run++) {
@@ -73,7 +73,7 @@ class SwarmRunsTest {
   }
 
   @Test
-  void withoutALeaderTheLoadEnds() throws Exception {
+  void stopsLoadWhenLeaderDies() throws Exception {
     List<SwarmProcess> drones = swarm.drones();
     SwarmProcess leader = swarm.leadWhole(1, "--param", "length=60s");
     SwarmTarget target = swarm.target();
@@ -90,7 +90,7 @@ class SwarmRunsTest {
 
   @Test
   @Tag("long")
-  void aRedisThatStaysAwayEndsTheRunButNotTheSwarm() throws Exception {
+  void endsRunButKeepsDronesAfterLongRedisOutage() throws Exception {
     List<SwarmProcess> drones = swarm.drones();
 
     // Longer than the lease of 3 s, shorter than the leader's patience of 6 s.

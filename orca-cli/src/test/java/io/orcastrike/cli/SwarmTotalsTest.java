@@ -34,7 +34,7 @@ class SwarmTotalsTest {
   }
 
   @Test
-  void countsAreThoseOfTheTargetAlsoOfDronesWithTheSameName() throws Exception {
+  void matchesTargetCountsWithDuplicateDroneNames() throws Exception {
     List<SwarmProcess> drones = swarm.drones();
     SwarmResult result = SwarmResult.of(swarm.leadWhole(1));
     SwarmTarget target = swarm.target();
@@ -50,7 +50,7 @@ class SwarmTotalsTest {
 
   @Tag("machine")
   @Test
-  void anAbortReachesTheTarget() throws Exception {
+  void stopsRequestsOnAbort() throws Exception {
     SwarmTarget target = swarm.newTarget(StubScript.after(Duration.ofMinutes(5)));
     List<SwarmProcess> drones = swarm.drones();
     SwarmProcess leader = swarm.lead("--param", "length=60s").awaitText("run=");

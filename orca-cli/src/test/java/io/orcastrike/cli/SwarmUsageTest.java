@@ -37,18 +37,18 @@ class SwarmUsageTest {
   }
 
   @Test
-  void onlyOneThingIsLed() {
-    String rule = "TEST or --lock must be given, and one only";
+  void requiresEitherTestOrLock() {
+    String rule = "specify either TEST or --lock";
     refused(rule, "lead");
     assertThat(console.err()).contains("try: orca lead --help");
     refused(rule, "lead", "com.acme:shop:1", "--lock", "result.json");
   }
 
   @Test
-  void aLockIsAResult() throws Exception {
+  void rejectsInvalidLockFile() throws Exception {
     String rule = "--lock must name a result.json of a run from files or coordinates";
     refused(rule, "lead", "--lock", "gone.json");
-    assertThat(console.err()).contains("there is no such file", "gone.json");
+    assertThat(console.err()).contains("file not found", "gone.json");
     for (String text : List.of("", "[]", "{}", "{ nonsense")) {
       Files.writeString(folder.resolve("other.json"), text);
       refused(rule, "lead", "--lock", "other.json");
@@ -56,28 +56,28 @@ class SwarmUsageTest {
     }
     writeResult("com.acme:shop:1", List.of());
     refused(rule, "lead", "--lock", "result.json");
-    assertThat(console.err()).contains("it names no test with its files");
+    assertThat(console.err()).contains("it does not list the test's files");
   }
 
   @Test
-  void aTestThatWasHandedOutLiesBesideItsResult() throws Exception {
+  void requiresInlineTestNextToResult() throws Exception {
     writeResult("inline:Calls:10:" + "0".repeat(64), List.of(new LockedFile("a", "b")));
-    refused("the test that was handed out cannot be read again", "lead", "--lock", "result.json");
+    refused("cannot read the saved copy of the test", "lead", "--lock", "result.json");
     assertThat(console.err()).contains(folder.resolve("private/test.jar").toString());
     Files.writeString(Files.createDirectory(folder.resolve("private")).resolve("test.jar"), "no");
-    refused("the test that was handed out cannot be read again", "lead", "--lock", "result.json");
-    assertThat(console.err()).contains("it is another than was run");
+    refused("cannot read the saved copy of the test", "lead", "--lock", "result.json");
+    assertThat(console.err()).contains("it differs from the test that was run");
   }
 
   @Test
-  void aSourceThatNamesFilesHasThem() throws Exception {
+  void rejectsSourceWithMissingFiles() throws Exception {
     Files.writeString(folder.resolve("Rows.java"), "//FILES rows.csv\n" + Sources.once("Rows"));
     refused("//FILES must name files, was \"rows.csv\"", "lead", "Rows.java");
     assertThat(console.err()).contains(folder.resolve("rows.csv").toString());
   }
 
   @Test
-  void whatADroneMayRunIsThereOrIsAGroup() {
+  void requiresAllowToBePathOrGroupId() {
     String rule = "--allow must name an existing file or folder, or a group id";
     refused(rule, "drone", "--allow", "gone/tests");
     refused(rule, "drone", "--allow", "gone.jar");
@@ -86,7 +86,7 @@ class SwarmUsageTest {
   }
 
   @Test
-  void aDroneServesOneRunAtLeast() {
+  void rejectsRunCountBelowOne() {
     refused("--runs: ", "drone", "--accept-inline", "--runs=-1");
     assertThat(console.err()).contains("was -1", "try: orca drone --help");
   }

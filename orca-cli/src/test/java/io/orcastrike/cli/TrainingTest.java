@@ -13,7 +13,7 @@ class TrainingTest {
   @TempDir Path folder;
 
   @Test
-  void theTestThatMakesTheArchivePasses() throws Exception {
+  void passesTrainingRun() throws Exception {
     String test = Path.of("src/build/Training.java").toAbsolutePath().toString();
     TestConsole console = new TestConsole().in(folder);
     assertThat(console.run("run", test, "--drones", "3", "--max-lag", "10s"))

@@ -47,7 +47,7 @@ class VerdictTest {
   }
 
   @Test
-  void aTargetThatIsDownEndsTheRunByTheThresholdOfTheReadme() throws Exception {
+  void abortsByReadmeThresholdWhenTargetIsDown() throws Exception {
     int exit =
         run(
             "arrivalRate(perSecond(12)).hold(ofMinutes(10))",
@@ -61,7 +61,7 @@ class VerdictTest {
   }
 
   @Test
-  void arrivalsThatAreDroppedAreNoPass() throws Exception {
+  void failsWhenArrivalsAreDropped() throws Exception {
     int exit =
         run(
             "arrivalRate(perSecond(40)).hold(ofSeconds(1)).maxInFlight(2,"
@@ -74,7 +74,7 @@ class VerdictTest {
   }
 
   @Test
-  void aRunThatMeasuredNothingIsNoPass() throws Exception {
+  void failsWhenNothingWasMeasured() throws Exception {
     int exit =
         run(
             "arrivalRate(perSecond(20)).hold(ofSeconds(30)).warmUp(ofSeconds(20))",
@@ -88,7 +88,7 @@ class VerdictTest {
   }
 
   @Test
-  void aGeneratorWithoutFilesIsNoFaultOfTheTargets() throws Exception {
+  void doesNotBlameTargetForFileDescriptorExhaustion() throws Exception {
     int exit =
         run(
             "iterations(40)",
@@ -103,7 +103,7 @@ class VerdictTest {
   }
 
   @Test
-  void whoPausesWhenTheLoadEndsHasNotFailed() throws Exception {
+  void doesNotFailIterationsPausedAtEndOfLoad() throws Exception {
     int exit =
         run(
             "users(2).hold(ofSeconds(2)).grace(ZERO)",

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "acl",
     mixinStandardHelpOptions = true,
-    header = "Prints the Redis ACL rule with the least rights that a leader or a drone needs.",
+    header = "Prints a least-privilege Redis ACL rule for a leader or a drone.",
     customSynopsis = {
       "",
       "  ORCA_REDIS_PASSWORD=… orca acl --role leader       for an ACL file of Redis 7 or newer",
@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
       "orca acl [OPTIONS]",
     },
     synopsisHeading = "Examples:%n",
-    footer = {"", "The password is in the rule only as its SHA-256."})
+    footer = {"", "The rule contains only the SHA-256 hash of the password."})
 public final class AclCommand implements Callable<Integer> {
   /** A side of the protocol. */
   enum Role {
@@ -45,15 +45,15 @@ public final class AclCommand implements Callable<Integer> {
   @Option(
       names = "--user",
       paramLabel = "NAME",
-      description = "The user's name; orca-leader or orca-drone by default.")
+      description = "Redis user name; orca-leader or orca-drone by default.")
   private String user = "";
 
-  @Option(names = "--namespace", paramLabel = "NAME", description = "Swarm's name.")
+  @Option(names = "--namespace", paramLabel = "NAME", description = "Swarm namespace.")
   private String namespace = Swarm.DEFAULT_NAMESPACE;
 
   @Option(
       names = "--redis-6",
-      description = "A rule for Redis 6.2, which cannot tell the roles' channels apart.")
+      description = "Print a rule for Redis 6.2, which cannot restrict channels by role.")
   private boolean redis6;
 
   public AclCommand(Console console) {
@@ -66,9 +66,10 @@ public final class AclCommand implements Callable<Integer> {
     String password = console.environment().getOrDefault("ORCA_REDIS_PASSWORD", "");
     if (password.isEmpty()) {
       throw CliException.of(
-          "the user's password must be in ORCA_REDIS_PASSWORD, which is not set",
+          "ORCA_REDIS_PASSWORD is not set",
           "the environment",
-          "it must not be on a command line, where others can read it",
+          "the password is read only from the environment, because command lines are visible to"
+              + " other users",
           "read -rs ORCA_REDIS_PASSWORD && export ORCA_REDIS_PASSWORD");
     }
     RedisAcl.Role asked = role.onRedis();
@@ -81,7 +82,7 @@ public final class AclCommand implements Callable<Integer> {
       return 0;
     } catch (IllegalArgumentException e) {
       throw CliException.of(
-          String.valueOf(e.getMessage()), "the options", "another sign", "orca acl --help");
+          String.valueOf(e.getMessage()), "the options", "an invalid character", "orca acl --help");
     }
   }
 }

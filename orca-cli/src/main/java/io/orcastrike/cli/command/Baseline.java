@@ -46,7 +46,7 @@ final class Baseline {
   }
 
   /** Returns the median stored run with the same plan and load, if any. */
-  Optional<RunReport> measureOf(RunReport report) {
+  Optional<RunReport> baselineFor(RunReport report) {
     List<RunReport> runs =
         kept(report).stream()
             .map(StoredRun::report)
@@ -105,7 +105,7 @@ final class Baseline {
           .limit(MAX_FILES)
           .toList();
     } catch (IOException e) {
-      troubles.add("the runs kept in %s cannot be listed: %s".formatted(folder, e));
+      troubles.add("cannot list the baseline runs in %s: %s".formatted(folder, e));
       return List.of();
     }
   }
@@ -116,7 +116,7 @@ final class Baseline {
     } catch (NoSuchFileException e) {
       return Optional.empty(); // another job has removed it
     } catch (IOException e) {
-      troubles.add("a kept run is left out: " + e.getMessage());
+      troubles.add("skipping a baseline run: " + e.getMessage());
       return Optional.empty();
     }
   }

@@ -43,7 +43,7 @@ final class BaselineCheck {
    * @return the exit code: that of the run, unless it passed and is worse or not comparable
    */
   int exitCode(RunReport report, Path files) {
-    Optional<RunReport> measure = baseline.measureOf(report);
+    Optional<RunReport> measure = baseline.baselineFor(report);
     baseline.troubles().forEach(this::warn);
     Optional<Comparison> comparison =
         measure.map(before -> RunComparer.runs(before, report, settings));
@@ -68,38 +68,35 @@ final class BaselineCheck {
     try {
       ComparisonJson.write(files, before, report, comparison);
     } catch (IOException e) {
-      warn("the comparison could not be written: " + e);
+      warn("cannot write the comparison: " + e);
     }
   }
 
   private void keep(RunReport report, Optional<Outcome> outcome) {
     if (!Baseline.isGood(report)) {
-      note(
-          "this run is not kept in %s: only a run that passed, unsteered, is a measure"
-              .formatted(shown));
+      note("run not saved to %s: only passed, unsteered runs can be a baseline".formatted(shown));
       return;
     }
     String again = "rm " + baseline.pattern(shown, report.info());
     if (outcome.isPresent() && outcome.get().exitCode() != 0) {
       note(
-          "this run is not kept in %s; to take it as it is, %s and run again"
+          "run not saved to %s; to accept it as the new baseline, %s and run again"
               .formatted(shown, again));
       return;
     }
     try {
       baseline.keep(report);
     } catch (IOException e) {
-      warn("this run could not be kept in %s: %s".formatted(shown, e));
+      warn("cannot save the run to %s: %s".formatted(shown, e));
       return;
     }
     if (outcome.isEmpty()) {
-      note("no run of this plan and load was kept in %s yet: this is the first".formatted(shown));
+      note("no baseline for this plan and load in %s yet; this run is the first".formatted(shown));
     } else if (outcome.get() == Outcome.BETTER) {
       note(
-          "kept in %s; to measure by the better level at once, %s and run again"
-              .formatted(shown, again));
+          "saved to %s; to make it the new baseline now, %s and run again".formatted(shown, again));
     } else {
-      note("kept in %s".formatted(shown));
+      note("saved to %s".formatted(shown));
     }
   }
 

@@ -93,7 +93,7 @@ final class CapacityFiles {
       writer.write(console.directory().resolve(named));
       written.add(named);
     } catch (IOException e) {
-      troubles.add("%s could not be written: %s".formatted(named, e));
+      troubles.add("cannot write %s: %s".formatted(named, e));
     }
   }
 

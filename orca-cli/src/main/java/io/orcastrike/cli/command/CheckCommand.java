@@ -48,12 +48,12 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "check",
     mixinStandardHelpOptions = true,
-    header = "Shows what a load test would do, and runs nothing.",
+    header = "Shows what a load test would do, without running it.",
     synopsisHeading = "Examples:%n",
     customSynopsis = {
       "",
-      "  orca check samples/shop                      its load over time, as a chart",
-      "  orca check shop.jar --param rate=500         with another parameter",
+      "  orca check samples/shop                      chart the load over time",
+      "  orca check shop.jar --param rate=500         override a parameter",
       "  orca check ShopTest.java --once              run each scenario once, print every step",
       "",
       "orca check [OPTIONS] TEST",
@@ -68,10 +68,13 @@ public final class CheckCommand implements Callable<Integer> {
   @Option(
       names = "--param",
       paramLabel = "NAME=VALUE",
-      description = "Give the test a parameter; may be repeated.")
+      description = "Set a test parameter; may be repeated.")
   private Map<String, String> parameters = new LinkedHashMap<>();
 
-  @Option(names = "--scale", paramLabel = "FACTOR", description = "Multiply every load.")
+  @Option(
+      names = "--scale",
+      paramLabel = "FACTOR",
+      description = "Scale every workload by this factor.")
   private double scale = 1;
 
   @Option(
@@ -132,7 +135,7 @@ public final class CheckCommand implements Callable<Integer> {
         console.print(String.join("%n".formatted(), lines) + "%n%n".formatted());
       }
     } catch (IOException e) {
-      console.screen().line("warning: %s could not be read again: %s".formatted(file, e));
+      console.screen().line("warning: cannot reread %s: %s".formatted(file, e));
     }
   }
 

@@ -24,22 +24,22 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "compare",
     mixinStandardHelpOptions = true,
-    header = "Tells whether a run is worse than another, and in what.",
+    header = "Compares two runs and reports regressions.",
     synopsisHeading = "Examples:%n",
     customSynopsis = {
       "",
       "  orca compare orca-out/20261122-180000-7f3a orca-out/20261123-180000-04bc",
       "  orca compare before/result.json after/result.json --min-change 10%% --json",
-      "  orca compare before after --out change.html   both in one page, curves over each other",
+      "  orca compare before after --out change.html   overlay both runs in one report",
       "",
       "orca compare [OPTIONS] BEFORE AFTER",
     },
     footer = {
       "",
-      "A change counts when it is more than chance, and larger than --min-change and",
+      "A change counts when it is statistically significant and larger than --min-change and",
       "--min-difference. docs/compare.md explains the rules.",
       "",
-      "Exit codes: 0 better or noise, 99 worse, 98 not comparable, 2 wrong usage."
+      "Exit codes: 0 better or noise, 99 worse, 98 not comparable, 2 usage error."
     })
 public final class CompareCommand implements Callable<Integer> {
   private final Console console;
@@ -53,7 +53,7 @@ public final class CompareCommand implements Callable<Integer> {
   @Parameters(index = "1", paramLabel = "AFTER", description = "The run to compare with BEFORE.")
   private Path after = Path.of("");
 
-  @Option(names = "--json", description = "Print the comparison as exactly one JSON document.")
+  @Option(names = "--json", description = "Print the comparison as a single JSON document.")
   private boolean json;
 
   @Option(

@@ -93,7 +93,7 @@ final class DebugRunPrinter {
       }
       case IterationEvent.Trace trace -> table.row(TextStyle.DIM, "trace", "", trace.id());
       case IterationEvent.Pause pause ->
-          table.row(TextStyle.DIM, "pause", millis(pause.duration()) + " ms", "not waited for");
+          table.row(TextStyle.DIM, "pause", millis(pause.duration()) + " ms", "skipped");
       case IterationEvent.Count count ->
           table.row(
               TextStyle.PLAIN, "count " + count.name(), TerminalText.count(count.amount()), "");

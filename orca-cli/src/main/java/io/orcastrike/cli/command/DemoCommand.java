@@ -26,13 +26,13 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "demo",
     mixinStandardHelpOptions = true,
-    header = "Runs a load test of a small shop that it starts itself: three drones, 20 s.",
+    header = "Starts a demo shop and load tests it with three drones for 20 s.",
     synopsisHeading = "Examples:%n",
     customSynopsis = {
       "",
       "  orca demo                  a healthy shop",
-      "  orca demo --stall 2s       one that stands still once: see what that does to the numbers",
-      "  orca demo --errors 10%%     one that fails one request in ten",
+      "  orca demo --stall 2s       a shop that stalls once, to show the effect on latency",
+      "  orca demo --errors 10%%     a shop that fails one request in ten",
       "",
       "orca demo [OPTIONS]",
     })
@@ -52,7 +52,7 @@ public final class DemoCommand implements Callable<Integer> {
       names = "--errors",
       paramLabel = "SHARE",
       converter = PercentConverter.class,
-      description = "Requests refused, such as 10%%.")
+      description = "Share of requests that fail, such as 10%%.")
   private @Nullable Double errors;
 
   @Option(names = "--rate", paramLabel = "PER-SECOND", description = "Shoppers; 100 by default.")
@@ -80,11 +80,11 @@ public final class DemoCommand implements Callable<Integer> {
     LogbackSetup.verbose(common.verbose);
     LoadOptions load = new LoadOptions();
     load.validity = validity;
-    give(load, "stall", stall);
-    give(load, "latency", latency);
-    give(load, "errors", errors == null ? null : errors.toString());
-    give(load, "rate", rate);
-    give(load, "duration", duration);
+    setParameter(load, "stall", stall);
+    setParameter(load, "latency", latency);
+    setParameter(load, "errors", errors == null ? null : errors.toString());
+    setParameter(load, "rate", rate);
+    setParameter(load, "duration", duration);
     ClassPathLoader loader = new ClassPathLoader(ShopTest::new);
     String next = stall == null ? "orca demo --stall 2s" : "orca new my-load";
     Orca.Builder builder = Orca.test(loader, loader.name()).drones(3);
@@ -97,7 +97,7 @@ public final class DemoCommand implements Callable<Integer> {
             report -> stall == null ? "" : LatencyExplanation.text(report));
   }
 
-  private static void give(LoadOptions load, String name, @Nullable String value) {
+  private static void setParameter(LoadOptions load, String name, @Nullable String value) {
     if (value != null) {
       load.parameters.put(name, value);
     }

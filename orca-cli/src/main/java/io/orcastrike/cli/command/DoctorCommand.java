@@ -37,7 +37,8 @@ import picocli.CommandLine.Option;
     customSynopsis = {
       "",
       "  orca doctor                                           this machine",
-      "  orca doctor --on redis://redis:6379 --role leader     and the Redis, as a leader's user",
+      "  orca doctor --on redis://redis:6379 --role leader     also check Redis, as the leader's"
+          + " user",
       "  orca doctor --on redis://redis:6379 --allow /tests --trust leader.pub",
       "  orca doctor --sink elasticsearch:https://es:9200 --json",
       "",
@@ -46,9 +47,9 @@ import picocli.CommandLine.Option;
     synopsisHeading = "Examples:%n",
     footer = {
       "",
-      "Takes the options of a drone or leader, and starts neither. Nothing is changed anywhere.",
+      "Accepts the options of a drone or leader, but starts and changes nothing.",
       "",
-      "Exit codes: 0 all is well, perhaps with warnings, 2 wrong usage, 3 something will not work."
+      "Exit codes: 0 passed, possibly with warnings, 2 usage error, 3 a check failed."
     })
 public final class DoctorCommand implements Callable<Integer> {
   private final Console console;

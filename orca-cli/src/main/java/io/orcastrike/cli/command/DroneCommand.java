@@ -54,10 +54,10 @@ import picocli.CommandLine.Option;
     synopsisHeading = "Examples:%n",
     footer = {
       "",
-      "Secrets that tests ask for come from this drone's ORCA_SECRET_<NAME> or _FILE.",
+      "Test secrets are read from this drone's ORCA_SECRET_<NAME> or _FILE.",
       "",
-      "Exit codes: 3 when the server refuses the drone's user, 5 when iterations of a test" + " go",
-      "on although interrupted, so that the process is to be started anew, 130 and 143 by a signal."
+      "Exit codes: 3 the server rejected the drone's user, 5 iterations ignored interruption",
+      "and the drone must be restarted, 130 and 143 stopped by a signal."
     })
 public final class DroneCommand implements Callable<Integer> {
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
@@ -106,13 +106,13 @@ public final class DroneCommand implements Callable<Integer> {
   @Option(
       names = "--unsent",
       paramLabel = "DIR",
-      description = "Folder for results no leader received; orca-unsent by default.")
+      description = "Folder for undelivered results; orca-unsent by default.")
   private Path unsent = Path.of("orca-unsent");
 
   @Option(
       names = "--trust",
       paramLabel = "FILE",
-      description = "Obey only a leader with this public key; may be repeated.")
+      description = "Accept only leaders with this public key; may be repeated.")
   private List<Path> trusted = new ArrayList<>();
 
   @Option(
@@ -172,7 +172,8 @@ public final class DroneCommand implements Callable<Integer> {
     try {
       drone = builder.start();
     } catch (IOException e) {
-      throw new CliException(Verdict.NO_QUORUM, "the swarm cannot be heard: " + e.getMessage(), e);
+      throw new CliException(
+          Verdict.NO_QUORUM, "cannot subscribe to the swarm: " + e.getMessage(), e);
     }
     Thread hook =
         new Thread(
@@ -189,11 +190,11 @@ public final class DroneCommand implements Callable<Integer> {
     if (max != null) {
       Thread.ofVirtual().start(() -> endWithoutRun(drone, max));
     }
-    boolean unfit = drone.await();
-    if (unfit) {
-      console.screen().line("iterations of a test go on although interrupted: start me anew");
+    boolean needsRestart = drone.await();
+    if (needsRestart) {
+      console.screen().line("iterations are still running after interruption; restart the drone");
     }
-    return unfit ? Verdict.NOT_COMPLETED.exitCode() : Verdict.PASSED.exitCode();
+    return needsRestart ? Verdict.NOT_COMPLETED.exitCode() : Verdict.PASSED.exitCode();
   }
 
   private void endWithoutRun(SwarmDrone drone, Duration max) {
@@ -201,7 +202,7 @@ public final class DroneCommand implements Callable<Integer> {
     try {
       while (!drone.isBusy()) {
         if (System.nanoTime() >= end) {
-          console.screen().line("no run has begun within " + DurationConverter.text(max));
+          console.screen().line("no run started within " + DurationConverter.text(max));
           drone.close();
           return;
         }
@@ -215,7 +216,7 @@ public final class DroneCommand implements Callable<Integer> {
   /** On shutdown, lets the run finish within the time limit and sends the remaining results. */
   private void finish(SwarmDrone drone) {
     if (drone.isBusy() && finishWithin.isPositive()) {
-      console.screen().line("finishing the run first, then I end");
+      console.screen().line("finishing the current run before exiting");
     }
     try {
       drone.drain(finishWithin);

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "es",
     mixinStandardHelpOptions = true,
-    header = "Prepares an Elasticsearch for results.",
+    header = "Prepares Elasticsearch to store results.",
     synopsisHeading = "Examples:%n",
     customSynopsis = {
       "",
@@ -32,7 +32,7 @@ public final class EsCommand {
   @Command(
       name = "setup",
       mixinStandardHelpOptions = true,
-      header = "Installs the index templates that say how results are kept, and for how long.",
+      header = "Installs the index templates that define the mappings and retention of results.",
       synopsisHeading = "Examples:%n",
       customSynopsis = {
         "",
@@ -43,8 +43,8 @@ public final class EsCommand {
       },
       footer = {
         "",
-        "Whoever asks needs the cluster privilege manage_index_templates; runs do not:",
-        "see docs/elasticsearch.md. Doing it again is harmless."
+        "Requires the cluster privilege manage_index_templates, which runs do not need;",
+        "see docs/elasticsearch.md. Safe to run again."
       })
   public static final class Setup implements Callable<Integer> {
     private final Console console;
@@ -75,15 +75,15 @@ public final class EsCommand {
           console
               .screen()
               .line(
-                  "warning: this server has no field type \"histogram\". It keeps the same"
-                      + " documents, but cannot compute percentiles from their histograms;"
-                      + " fields such as orca.judged.p95_ms are there.");
+                  "warning: this server does not support the \"histogram\" field type. It stores"
+                      + " the same documents, but cannot compute percentiles from their histograms;"
+                      + " fields such as orca.judged.p95_ms are still available.");
         }
         return 0;
       } catch (IllegalArgumentException e) {
         throw LoadOptions.slip("--retention: " + e.getMessage(), "--retention 30d");
       } catch (IOException e) {
-        throw new CliException(Verdict.NO_QUORUM, "not set up: " + e.getMessage(), e);
+        throw new CliException(Verdict.NO_QUORUM, "setup failed: " + e.getMessage(), e);
       }
     }
   }

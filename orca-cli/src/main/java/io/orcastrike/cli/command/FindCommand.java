@@ -57,7 +57,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "find",
     mixinStandardHelpOptions = true,
-    header = "Finds the highest rate at which a load test keeps its thresholds.",
+    header = "Finds the highest rate at which a load test passes its thresholds.",
     customSynopsis = {
       "",
       "  orca find shop.jar --threshold \"p95(checkout) < 800 ms\"",
@@ -69,12 +69,11 @@ import picocli.CommandLine.Spec;
     synopsisHeading = "Examples:%n",
     footer = {
       "",
-      "Each trial is a run of its own at a steady rate: that of all arrivals together, each load",
-      "with its share of the plan's. See docs/capacity.md.",
+      "Each trial is a separate run at a constant total arrival rate, split among the workloads",
+      "in the same proportions as in the plan. See docs/capacity.md.",
       "",
-      "Exit codes: 0 found, 99 no rate keeps them, 98 cannot tell (the drones are the limit, or"
-          + " the",
-      "trials were used up), else as orca run and orca lead."
+      "Exit codes: 0 found, 99 no rate passed, 98 inconclusive (limited by the drones, or out of",
+      "trials), otherwise as for orca run and orca lead."
     })
 public final class FindCommand implements Callable<Integer> {
   private final Console console;
@@ -108,11 +107,12 @@ public final class FindCommand implements Callable<Integer> {
     }
     if (output.prometheus != null) {
       throw LoadOptions.slip(
-          "--prometheus shows one run, and a search makes many", "orca run, at the rate found");
+          "--prometheus is not supported by orca find, which starts many runs",
+          "orca run, at the rate found");
     }
     if (load.scale != 1 || load.maxDuration != null) {
       throw LoadOptions.slip(
-          "--scale and --max-duration must not be given: the rate is what is searched",
+          "--scale and --max-duration are not supported by orca find, which sets the rate itself",
           "--from, --to and --hold");
     }
     load.addFrom(configuration);

@@ -26,18 +26,18 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "import",
     mixinStandardHelpOptions = true,
-    header = "Makes a load test of what a browser has recorded.",
+    header = "Generates a load test from a browser recording.",
     synopsisHeading = "Examples:%n",
     customSynopsis = {
       "",
-      "  orca import visit.har                      makes VisitTest.java",
-      "  orca import --curl \"$(cat command.txt)\"    of a browser's \"copy as cURL\"",
+      "  orca import visit.har                      creates VisitTest.java",
+      "  orca import --curl \"$(cat command.txt)\"    from a browser's \"copy as cURL\"",
       "",
       "orca import [OPTIONS] [FILE]",
     },
     footer = {
       "",
-      "Passwords are not copied: the test asks for them as secrets. See docs/how-to/record.md."
+      "Passwords are not copied: the test reads them as secrets. See docs/how-to/record.md."
     })
 public final class ImportCommand implements Callable<Integer> {
   private final Console console;
@@ -61,8 +61,8 @@ public final class ImportCommand implements Callable<Integer> {
       names = "--host",
       paramLabel = "HOST",
       description =
-          "Keep calls to this host, too; may be repeated. Others are left out, unless they served a"
-              + " page.")
+          "Also include calls to this host; may be repeated. Other hosts are skipped unless they"
+              + " served a page.")
   private List<String> hosts = new ArrayList<>();
 
   @Option(names = "--resources", description = "Load pages with their images, scripts and styles.")
@@ -78,11 +78,11 @@ public final class ImportCommand implements Callable<Integer> {
   public Integer call() throws CliException {
     LogbackSetup.verbose(common.verbose);
     if ((har == null) == (curl == null)) {
-      throw LoadOptions.slip("FILE or --curl must be given, and one only", "orca import --help");
+      throw LoadOptions.slip("specify either FILE or --curl", "orca import --help");
     }
     String type = name == null ? typeName() : name;
     if (!type.matches("[A-Z]\\w*")) {
-      throw LoadOptions.slip("--name must be the name of a class, was " + type, "--name VisitTest");
+      throw LoadOptions.slip("--name must be a valid class name, was " + type, "--name VisitTest");
     }
     TestFromRecording test = test(type);
     write(type + ".java", test.source());
@@ -100,10 +100,10 @@ public final class ImportCommand implements Callable<Integer> {
           : TestFromRecording.ofHar(console.directory().resolve(har), type, hosts, resources);
     } catch (IOException | IllegalArgumentException e) {
       throw CliException.of(
-          "the recording cannot be read: " + e.getMessage(),
+          "cannot read the recording: " + e.getMessage(),
           har == null ? "--curl" : har,
-          "it is of another kind, or was cut off",
-          "save it anew: in a browser's network tools, \"save all as HAR with content\"");
+          "wrong format, or truncated",
+          "export it again: in a browser's network tools, \"save all as HAR with content\"");
     }
   }
 
@@ -118,29 +118,29 @@ public final class ImportCommand implements Callable<Integer> {
     try {
       if (Files.exists(path)) {
         throw CliException.of(
-            "there is a file %s already".formatted(file),
+            "file already exists: %s".formatted(file),
             path,
-            "it was made before",
+            "it was created earlier",
             "--name Other");
       }
       Files.writeString(path, text);
     } catch (IOException e) {
       throw CliException.of(
-          "the test cannot be written: " + e.getMessage(),
+          "cannot write the test: " + e.getMessage(),
           path,
-          "the rights of the folder",
+          "no write permission for the folder",
           "ls -ld .");
     }
   }
 
   private static String summary(String type, TestFromRecording test) {
     StringBuilder text =
-        new StringBuilder("made\n  %s.java, %s calls\n".formatted(type, test.calls()));
+        new StringBuilder("created\n  %s.java, %s calls\n".formatted(type, test.calls()));
     if (!test.users().isEmpty()) {
-      text.append("  %s.csv, with one user: add more\n".formatted(type));
+      text.append("  %s.csv, one user (add more as needed)\n".formatted(type));
     }
     if (!test.leftOut().isEmpty()) {
-      text.append("\nleft out\n");
+      text.append("\nskipped\n");
       test.leftOut().forEach((what, count) -> text.append("  %s %s\n".formatted(count, what)));
     }
     List<String> constants = RecordedValues.describe(type + ".java", test.source());

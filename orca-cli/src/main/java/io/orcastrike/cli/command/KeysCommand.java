@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "keys",
     mixinStandardHelpOptions = true,
-    header = "Makes a pair of keys, with which a leader proves to drones who it is.",
+    header = "Generates a key pair that authenticates a leader to drones.",
     customSynopsis = {
       "",
       "  orca keys leader                                      writes leader.key and leader.pub",
@@ -50,9 +50,9 @@ public final class KeysCommand implements Callable<Integer> {
       Files.writeString(open, SigningKeys.pem(pair.getPublic()), StandardOpenOption.CREATE_NEW);
     } catch (IOException | UnsupportedOperationException e) {
       throw CliException.of(
-          "the keys cannot be written: " + e,
+          "cannot write the keys: " + e,
           secret.toAbsolutePath(),
-          "such files are there already, or the folder is not to be written to",
+          "the files already exist, or the folder is not writable",
           "another name");
     }
     console.print("%s (keep it secret), %s (give it to drones)%n".formatted(secret, open));

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "kibana",
     mixinStandardHelpOptions = true,
-    header = "Brings dashboards for results into a Kibana, or prints them.",
+    header = "Installs or exports the result dashboards.",
     synopsisHeading = "Examples:%n",
     customSynopsis = {
       "",
@@ -34,7 +34,7 @@ public final class KibanaCommand {
   @Command(
       name = "install",
       mixinStandardHelpOptions = true,
-      header = "Imports the dashboards, or replaces them by newer ones.",
+      header = "Imports the dashboards, replacing older versions.",
       synopsisHeading = "Examples:%n",
       customSynopsis = {
         "",
@@ -43,7 +43,7 @@ public final class KibanaCommand {
         "",
         "orca kibana install [OPTIONS] URL",
       },
-      footer = {"", "Exit codes: 0 imported, 3 Kibana cannot be reached or refuses."})
+      footer = {"", "Exit codes: 0 imported, 3 Kibana is unreachable or rejected the request."})
   public static final class Install implements Callable<Integer> {
     private final Console console;
 
@@ -68,13 +68,12 @@ public final class KibanaCommand {
         KibanaInstaller install = servers.kibana(url, console);
         KibanaInstaller.Installed done =
             (space.isEmpty() ? install : install.inSpace(space)).install();
-        console.print(
-            "%s objects imported%nlook at: %s%n".formatted(done.objects(), done.overview()));
+        console.print("%s objects imported%nopen: %s%n".formatted(done.objects(), done.overview()));
         return 0;
       } catch (IllegalArgumentException e) {
         throw LoadOptions.slip(String.valueOf(e.getMessage()), "orca kibana install --help");
       } catch (IOException e) {
-        throw new CliException(Verdict.NO_QUORUM, "not imported: " + e.getMessage(), e);
+        throw new CliException(Verdict.NO_QUORUM, "import failed: " + e.getMessage(), e);
       }
     }
   }
@@ -104,7 +103,7 @@ public final class KibanaCommand {
   @Command(
       name = "grafana",
       mixinStandardHelpOptions = true,
-      header = "Prints a dashboard of the same data for Grafana.",
+      header = "Prints an equivalent Grafana dashboard.",
       synopsisHeading = "Examples:%n",
       customSynopsis = {"", "  orca kibana grafana > orca.json", "", "orca kibana grafana"})
   public static final class Grafana implements Callable<Integer> {

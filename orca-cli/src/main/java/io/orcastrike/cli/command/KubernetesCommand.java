@@ -57,7 +57,7 @@ public final class KubernetesCommand {
   @Command(
       name = "run",
       mixinStandardHelpOptions = true,
-      header = "Runs a load test in the cluster that kubectl points at, and brings its files here.",
+      header = "Runs a load test in the current kubectl cluster and downloads the results.",
       synopsisHeading = "Examples:%n",
       customSynopsis = {
         "",
@@ -68,10 +68,11 @@ public final class KubernetesCommand {
       },
       footer = {
         "",
-        "All that it makes in the cluster is deleted at the end, also after Ctrl-C. What else a run"
-            + " can have there, the Helm chart gives it: see docs/how-to/kubernetes.md.",
+        "All created objects are deleted at the end, even after Ctrl-C. For more options, use the"
+            + " Helm chart; see docs/how-to/kubernetes.md.",
         "",
-        "Exit codes: as orca run, and 3 when the cluster refuses or no quorum was found."
+        "Exit codes: as for orca run, and 3 if the cluster rejects the run or the quorum is not"
+            + " reached."
       })
   public static final class Run implements Callable<Integer> {
     /** The size limit of a Kubernetes object. */
@@ -183,7 +184,7 @@ public final class KubernetesCommand {
           "TEST must be a .java file, coordinates, or a path in the image, was \"%s\""
               .formatted(test),
           file,
-          "a misspelt path, or a project, which the cluster does not have",
+          "a wrong path, or a local project that the cluster cannot access",
           "mvn deploy, then orca kubernetes run group:artifact:version");
     }
 
@@ -206,10 +207,10 @@ public final class KubernetesCommand {
       long bytes = files.values().stream().mapToLong(each -> each.length).sum();
       if (bytes > MAX_BYTES) {
         throw CliException.of(
-            "a source and its data must have at most 1 MB, had %s bytes".formatted(bytes),
+            "source and data too large: %s bytes (limit 1 MB)".formatted(bytes),
             file,
-            "an object of Kubernetes holds no more",
-            "make it a project (orca new), publish it, and name its coordinates");
+            "Kubernetes limits the size of objects",
+            "create a project (orca new), publish it, and pass its coordinates");
       }
       return files;
     }
@@ -222,7 +223,7 @@ public final class KubernetesCommand {
       Path place = console.directory().resolve(folder);
       Path result = place.resolve("result.json");
       if (!Files.exists(result)) {
-        console.screen().line("the run has left no result");
+        console.screen().line("the run produced no result");
         return;
       }
       RunReport report = ResultJson.read(result);

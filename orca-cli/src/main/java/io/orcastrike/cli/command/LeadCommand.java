@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "lead",
     mixinStandardHelpOptions = true,
-    header = "Leads a load test on a swarm of drones that wait on a Redis.",
+    header = "Leads a load test on a swarm of drones connected through Redis.",
     customSynopsis = {
       "",
       "  orca lead com.acme:shop-test:1.2 --on redis://redis:6379 --quorum 3",
@@ -47,11 +47,11 @@ import picocli.CommandLine.Spec;
     synopsisHeading = "Examples:%n",
     footer = {
       "",
-      "Each drone gets the test itself, from Maven repositories or from the same path, and must be"
-          + " allowed to;",
-      "one .java file is handed out to drones that accept that. See orca drone.",
+      "Each drone loads the test from a Maven repository or the same path, if its --allow permits;",
+      "a single .java file is sent to drones started with --accept-inline. See orca drone.",
       "",
-      "Exit codes: as orca run, and 3 when no quorum was found or the server cannot be reached."
+      "Exit codes: as for orca run, and 3 if the quorum is not reached or the server is"
+          + " unreachable."
     })
 public final class LeadCommand implements Callable<Integer> {
   private final Console console;
@@ -63,7 +63,7 @@ public final class LeadCommand implements Callable<Integer> {
       paramLabel = "TEST",
       arity = "0..1",
       description =
-          "group:artifact:version, one .java file, or a jar; with #CLASS where it holds several"
+          "group:artifact:version, one .java file, or a jar; append #CLASS if it contains several"
               + " tests.")
   private @Nullable String test;
 
@@ -102,10 +102,10 @@ public final class LeadCommand implements Callable<Integer> {
       return 0;
     }
     if ((test == null) == (lock == null)) {
-      throw LoadOptions.slip("TEST or --lock must be given, and one only", "orca lead --help");
+      throw LoadOptions.slip("specify either TEST or --lock", "orca lead --help");
     }
     if (fetchWithin != null && output.out == null) {
-      throw LoadOptions.slip("--fetch-within needs --out, which was not given", "--out results");
+      throw LoadOptions.slip("--fetch-within requires --out", "--out results");
     }
     load.addFrom(configuration);
     LogbackSetup.verbose(common.verbose);

@@ -35,10 +35,10 @@ final class LivePageLauncher implements AutoCloseable {
       return Optional.of(view);
     } catch (IOException | IllegalArgumentException e) {
       throw CliException.of(
-          "the live page cannot be opened: " + e.getMessage(),
+          "cannot start the live page: " + e.getMessage(),
           "port " + port,
-          "something else listens there",
-          "--live, which takes a free port");
+          "the port is in use",
+          "--live, which picks a free port");
     }
   }
 
@@ -54,7 +54,7 @@ final class LivePageLauncher implements AutoCloseable {
   private Answer steer(String command) throws InterruptedException {
     Run steered = run.get();
     if (steered == null) {
-      return new Answer(false, "the run has not begun yet");
+      return new Answer(false, "the run has not started yet");
     }
     try {
       SteeringResponse answer = steered.steer(SteeringCommand.parse(command), "live page");

@@ -21,11 +21,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "new",
     mixinStandardHelpOptions = true,
-    header = "Makes a project for Maven or Gradle with a load test and its JUnit test.",
+    header = "Creates a Maven or Gradle project with a load test and its JUnit test.",
     synopsisHeading = "Examples:%n",
     customSynopsis = {
       "",
-      "  orca new shop-load          makes the folder shop-load",
+      "  orca new shop-load          creates the folder shop-load",
       "  orca run shop-load          runs its load test",
       "",
       "orca new NAME [--gradle]",
@@ -52,21 +52,22 @@ public final class NewCommand implements Callable<Integer> {
     LogbackSetup.verbose(common.verbose);
     if (!name.matches("[a-z][a-z0-9]*(-[a-z0-9]+)*")) {
       throw CliException.of(
-          "a project needs a name of small letters, digits and hyphens, was \"%s\"".formatted(name),
+          "project name must consist of lowercase letters, digits and hyphens, was \"%s\""
+              .formatted(name),
           "the command line",
-          "a path, or capital letters",
+          "a path, or uppercase letters",
           "orca new my-load");
     }
     Path folder = console.directory().resolve(name);
     if (Files.exists(folder)) {
       throw CliException.of(
-          "there is something named %s already".formatted(name),
+          "%s already exists".formatted(name),
           folder.toAbsolutePath(),
-          "it was made before",
+          "it was created earlier",
           "orca new %s-2, or orca run %s".formatted(name, name));
     }
     String version = OwnRepository.ofThisProgram().version();
-    StringBuilder made = new StringBuilder("made\n");
+    StringBuilder made = new StringBuilder("created\n");
     try {
       for (Map.Entry<String, String> file :
           ProjectTemplate.files(name, version, gradle).entrySet()) {
@@ -77,9 +78,9 @@ public final class NewCommand implements Callable<Integer> {
       }
     } catch (IOException e) {
       throw CliException.of(
-          "the project cannot be written: " + e.getMessage(),
+          "cannot create the project: " + e.getMessage(),
           folder.toAbsolutePath(),
-          "the rights of the folder",
+          "no write permission for the folder",
           "ls -ld .");
     }
     console.print(made.toString());

@@ -35,7 +35,7 @@ final class PrometheusEndpoint implements AutoCloseable {
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Semaphore readers = new Semaphore(MAX_AT_ONCE);
-  private final CountDownLatch endIsRead = new CountDownLatch(1);
+  private final CountDownLatch finalScrape = new CountDownLatch(1);
   private volatile boolean isRead;
   private volatile boolean isOver;
   private final HttpServer server;
@@ -55,10 +55,10 @@ final class PrometheusEndpoint implements AutoCloseable {
       return page;
     } catch (IOException e) {
       throw CliException.of(
-          "the page for Prometheus cannot be opened: " + e.getMessage(),
+          "cannot start the Prometheus endpoint: " + e.getMessage(),
           address.getHostString() + ":" + address.getPort(),
-          "something else listens there, or the address is not this machine's",
-          "--prometheus 0, which takes a free port");
+          "the port is in use, or the address is not local",
+          "--prometheus 0, which picks a free port");
     }
   }
 
@@ -115,9 +115,9 @@ final class PrometheusEndpoint implements AutoCloseable {
           exchange.getRequestMethod().equals("GET")
               && exchange.getRequestURI().getPath().equals("/metrics");
       if (isForeign(exchange.getRequestHeaders().getFirst("Host"))) {
-        answer(exchange, 403, "the address must be the one that was printed\n");
+        answer(exchange, 403, "unexpected host; use the URL that the run printed\n");
       } else if (!isMetrics) {
-        answer(exchange, 404, "there is nothing here but GET /metrics\n");
+        answer(exchange, 404, "not found; use GET /metrics\n");
       } else if (readers.tryAcquire()) {
         try {
           read(exchange);
@@ -125,7 +125,7 @@ final class PrometheusEndpoint implements AutoCloseable {
           readers.release();
         }
       } else {
-        answer(exchange, 503, "at most %s can read at once\n".formatted(MAX_AT_ONCE));
+        answer(exchange, 503, "too many concurrent requests (limit %s)\n".formatted(MAX_AT_ONCE));
       }
     }
   }
@@ -143,7 +143,7 @@ final class PrometheusEndpoint implements AutoCloseable {
     isRead = true;
     answer(exchange, 200, registry.scrape(TYPE));
     if (isLast) {
-      endIsRead.countDown();
+      finalScrape.countDown();
     }
   }
 
@@ -159,7 +159,7 @@ final class PrometheusEndpoint implements AutoCloseable {
   public void close() throws InterruptedException {
     try {
       if (isRead && isOver) {
-        boolean unused = endIsRead.await(LAST_READING.toMillis(), TimeUnit.MILLISECONDS);
+        boolean unused = finalScrape.await(LAST_READING.toMillis(), TimeUnit.MILLISECONDS);
       }
     } finally {
       server.stop(0);

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "report",
     mixinStandardHelpOptions = true,
-    header = "Makes the report of a run again, from its stored result.",
+    header = "Regenerates the report of a run from its stored result.",
     synopsisHeading = "Examples:%n",
     customSynopsis = {
       "",
@@ -50,7 +50,7 @@ public final class ReportCommand implements Callable<Integer> {
   @Option(
       names = "--out",
       paramLabel = "FILE",
-      description = "Where the report goes; by default report.html beside the result.")
+      description = "Output file; by default report.html next to the result.")
   private @Nullable Path out;
 
   @Mixin private MavenOptions maven = new MavenOptions();
@@ -104,9 +104,9 @@ public final class ReportCommand implements Callable<Integer> {
 
   private static CliException unreadable(Path folder, IOException thrown) {
     return CliException.of(
-        "the run cannot be reported: " + thrown.getMessage(),
+        "cannot create the report: " + thrown.getMessage(),
         folder,
-        "a leader that still writes there, or files of another version",
+        "the leader is still running, or the files are from another Orca version",
         "ls " + folder);
   }
 }

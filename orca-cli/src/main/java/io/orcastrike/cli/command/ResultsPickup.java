@@ -25,12 +25,12 @@ final class ResultsPickup {
       Files.deleteIfExists(mark);
       Files.createFile(mark);
     } catch (IOException e) {
-      throw new CliException("nobody can be waited for to fetch the results: " + e);
+      throw new CliException("cannot wait for the results to be fetched: " + e);
     }
     console
         .screen()
         .line(
-            "the results wait to be fetched, for %s at most"
+            "waiting up to %s for the results to be fetched"
                 .formatted(DurationConverter.text(max)));
     long end = System.nanoTime() + max.toNanos();
     while (Files.exists(mark) && System.nanoTime() < end) {

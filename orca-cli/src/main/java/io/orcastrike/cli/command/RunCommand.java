@@ -32,32 +32,31 @@ import picocli.CommandLine.Spec;
     header = "Runs a load test in this process: a leader and its drones.",
     customSynopsis = {
       "",
-      "  orca run samples/shop                     a project of Maven or Gradle",
-      "  orca run shop.jar --drones 3              a jar, its load divided",
+      "  orca run samples/shop                     a Maven or Gradle project",
+      "  orca run shop.jar --drones 3              a jar, on three drones",
       "  orca run ShopTest.java --param rate=200   a source file, with a parameter",
       "  orca run shop.jar#shop.CartTest           one test of several",
       "  orca run com.acme:shop-test:1.2           a test from a Maven repository",
       "  orca run shop.jar --scale 0.1 --json      a tenth of the load, the result as JSON",
-      "  orca run shop.jar --baseline kept         and no worse than the good runs before",
+      "  orca run shop.jar --baseline kept         fail if worse than the baseline",
       "",
       "orca run [OPTIONS] TEST",
     },
     synopsisHeading = "Examples:%n",
     footer = {
       "",
-      "Options come from flags, else from ORCA_<OPTION> (ORCA_DRONES=3, ORCA_PARAM_rate=200), else",
-      "from the file of --config. Secrets come from ORCA_SECRET_<NAME> or ORCA_SECRET_<NAME>_FILE.",
+      "Options are read from flags, then ORCA_<OPTION> (ORCA_DRONES=3, ORCA_PARAM_rate=200), then",
+      "the --config file. Secrets come from ORCA_SECRET_<NAME> or ORCA_SECRET_<NAME>_FILE.",
       "",
-      "Exit codes: 0 passed, 99 a threshold failed, 98 the numbers cannot be believed, 5 not",
-      "completed, 4 the test could not be prepared, 2 wrong usage, 130 and 143 stopped by a"
+      "Exit codes: 0 passed, 99 a threshold failed, 98 invalid or inconclusive, 5 not",
+      "completed, 4 the test could not be prepared, 2 usage error, 130 and 143 stopped by a"
           + " signal.",
-      "A run that passed and is worse than its baseline ends with 99, with 98 if it cannot be"
-          + " compared."
+      "A passed run exits with 99 if it is worse than its baseline, or 98 if it cannot be compared."
     })
 public final class RunCommand implements Callable<Integer> {
   static final String TEST =
-      "A jar, a Maven or Gradle project, one .java file, or group:artifact:version; with #CLASS"
-          + " where it holds several tests.";
+      "A jar, a Maven or Gradle project, one .java file, or group:artifact:version; append #CLASS"
+          + " if it contains several tests.";
 
   private final Console console;
   private final Configuration configuration;
@@ -71,7 +70,7 @@ public final class RunCommand implements Callable<Integer> {
       names = "--http-log",
       paramLabel = "FILE",
       description =
-          "Write the requests and responses of each load's first 10 iterations to a file, with"
+          "Write the requests and responses of each workload's first 10 iterations to a file, with"
               + " secrets masked.")
   private @Nullable Path httpLog;
 

@@ -67,7 +67,7 @@ final class RunFiles implements ResultSink {
         sink.ended(report);
         written.add(folder.resolve(sink.name()));
       } catch (IOException e) {
-        troubles.add("%s could not be written: %s".formatted(folder.resolve(sink.name()), e));
+        troubles.add("cannot write %s: %s".formatted(folder.resolve(sink.name()), e));
       }
     }
     appendToJobSummary(report);
@@ -91,7 +91,7 @@ final class RunFiles implements ResultSink {
       byte[] text = (SummaryMarkdown.text(report) + "\n").getBytes(StandardCharsets.UTF_8);
       Files.write(Path.of(file), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     } catch (IOException e) {
-      troubles.add("$GITHUB_STEP_SUMMARY could not be written: " + e);
+      troubles.add("cannot write $GITHUB_STEP_SUMMARY: " + e);
     }
   }
 }

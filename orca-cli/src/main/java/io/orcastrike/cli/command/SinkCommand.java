@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "sink",
     mixinStandardHelpOptions = true,
-    header = "Sends the results of a finished run elsewhere.",
+    header = "Sends the results of a finished run to a sink.",
     synopsisHeading = "Examples:%n",
     customSynopsis = {
       "",
@@ -35,7 +35,7 @@ public final class SinkCommand {
   @Command(
       name = "replay",
       mixinStandardHelpOptions = true,
-      header = "Sends a finished run to a sink; data that is already there stays.",
+      header = "Sends a finished run to a sink; existing data is kept.",
       synopsisHeading = "Examples:%n",
       customSynopsis = {
         "",
@@ -43,11 +43,11 @@ public final class SinkCommand {
         "",
         "orca sink replay [OPTIONS] DIR",
       },
-      footer = {"", "Exit codes: 0 everything is there, 3 the sink cannot be reached or refuses."})
+      footer = {"", "Exit codes: 0 delivered, 3 the sink is unreachable or rejected the data."})
   public static final class ReplayCommand implements Callable<Integer> {
     private final Console console;
 
-    @Parameters(paramLabel = "DIR", description = "The folder of the run's files.")
+    @Parameters(paramLabel = "DIR", description = "The run's output folder.")
     private Path folder = Path.of("");
 
     @Mixin private SinkOptions sinks = new SinkOptions();
@@ -63,8 +63,7 @@ public final class SinkCommand {
       Path place = console.directory().resolve(folder);
       if (sinks.addresses.isEmpty()) {
         throw LoadOptions.slip(
-            "--sink must say where to, was not given",
-            "--sink elasticsearch:https://localhost:9200");
+            "missing required option --sink", "--sink elasticsearch:https://localhost:9200");
       }
       boolean isComplete = true;
       for (IntervalSink sink : sinks.sinks(console, run -> place)) {
@@ -82,7 +81,7 @@ public final class SinkCommand {
         replay = Replay.of(place);
       } catch (IOException e) {
         throw CliException.of(
-            String.valueOf(e.getMessage()), place, "another folder than a run's", "ls " + place);
+            String.valueOf(e.getMessage()), place, "not a run's output folder", "ls " + place);
       }
       try {
         sink.check();
@@ -91,7 +90,9 @@ public final class SinkCommand {
         throw e;
       } catch (Exception e) {
         throw new CliException(
-            Verdict.NO_QUORUM, "not delivered: " + e.getMessage() + "; nothing is lost", e);
+            Verdict.NO_QUORUM,
+            "delivery failed: " + e.getMessage() + "; the local results are intact",
+            e);
       }
     }
   }

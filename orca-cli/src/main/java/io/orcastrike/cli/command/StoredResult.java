@@ -25,13 +25,10 @@ record StoredResult(Path file, RunReport report) {
       return new StoredResult(file, ResultJson.read(console.directory().resolve(file)));
     } catch (NoSuchFileException e) {
       throw CliException.of(
-          "there is no such result",
-          file,
-          "the run has left none there, or the name is another",
-          "ls orca-out");
+          "result not found", file, "a wrong path, or the run wrote no result", "ls orca-out");
     } catch (IOException e) {
       throw new CliException(
-          "%s%n  try: the folder of a run, orca-out/RUN".formatted(e.getMessage()));
+          "%s%n  try: a run's output folder, orca-out/RUN".formatted(e.getMessage()));
     }
   }
 
@@ -41,9 +38,9 @@ record StoredResult(Path file, RunReport report) {
       page.writeTo(console.directory().resolve(file));
     } catch (IOException e) {
       throw CliException.of(
-          "the report cannot be written: " + e,
+          "cannot write the report: " + e,
           file,
-          "no right to, or no room",
+          "no write permission, or a full disk",
           "--out another.html");
     }
   }

@@ -55,7 +55,7 @@ final class SwarmConnector {
       PrivateKey read = SigningKeys.readPrivate(console.directory().resolve(key));
       return new SigningTransport(connect(), read);
     } catch (IOException e) {
-      throw wrong("--sign-with: " + e.getMessage(), "orca keys leader");
+      throw usageError("--sign-with: " + e.getMessage(), "orca keys leader");
     }
   }
 
@@ -71,7 +71,7 @@ final class SwarmConnector {
       throws CliException, InterruptedException {
     if (trusted.isEmpty()) {
       warnUnsigned("--trust");
-      return watched.apply(connectWhenThere(max));
+      return watched.apply(connectWithRetry(max));
     }
     List<PublicKey> keys = new ArrayList<>();
     try {
@@ -79,9 +79,9 @@ final class SwarmConnector {
         keys.add(SigningKeys.readPublic(console.directory().resolve(file)));
       }
     } catch (IOException e) {
-      throw wrong("--trust: " + e.getMessage(), "orca keys leader");
+      throw usageError("--trust: " + e.getMessage(), "orca keys leader");
     }
-    return new VerifyingTransport(watched.apply(connectWhenThere(max)), keys);
+    return new VerifyingTransport(watched.apply(connectWithRetry(max)), keys);
   }
 
   /** Warns about unsigned messages, unless Redis is local: a local attacker can do worse. */
@@ -90,14 +90,14 @@ final class SwarmConnector {
       console
           .screen()
           .line(
-              "WARNING: without %s, whoever can write to this Redis can have drones run what they"
+              "WARNING: without %s, anyone with write access to this Redis can run any test that the drones"
                       .formatted(option)
-                  + " are allowed to; see docs/security.md");
+                  + " allow; see docs/security.md");
     }
   }
 
   /** Retries until Redis is up, since it may start together with the drone. */
-  private RedisTransport connectWhenThere(@Nullable Duration max)
+  private RedisTransport connectWithRetry(@Nullable Duration max)
       throws CliException, InterruptedException {
     RedisAddress address = address();
     long begin = System.nanoTime();
@@ -109,11 +109,11 @@ final class SwarmConnector {
       } catch (IOException e) {
         String reason = String.valueOf(e.getMessage());
         if (!reason.equals(lastPrinted)) {
-          console.screen().line("waiting for the Redis: " + reason);
+          console.screen().line("waiting for Redis: " + reason);
           lastPrinted = reason;
         }
         if (max != null && System.nanoTime() - begin >= max.toNanos()) {
-          String text = "no Redis, and so no run, within " + DurationConverter.text(max);
+          String text = "cannot connect to Redis within " + DurationConverter.text(max);
           throw new CliException(Verdict.PASSED, text, e);
         }
       }
@@ -135,8 +135,7 @@ final class SwarmConnector {
         ErrorMessage.of(
             String.valueOf(thrown.getMessage()),
             "--on " + address,
-            "no server there, or other credentials than it knows",
-            address.diagnosticCommand() + "; orca run TEST needs no server"),
+"the server is not running, or the credentials are wrong", address.diagnosticCommand() + "; orca run TEST needs no server"),
         thrown);
   }
 
@@ -145,14 +144,14 @@ final class SwarmConnector {
     try {
       return new Swarm(transport, options.namespace, options.timing());
     } catch (IllegalArgumentException e) {
-      throw wrong(String.valueOf(e.getMessage()), "--namespace shop");
+      throw usageError(String.valueOf(e.getMessage()), "--namespace shop");
     }
   }
 
   /** Returns the Redis address, with credentials from the environment. */
   RedisAddress address() throws CliException {
     if (options.on == null) {
-      throw wrong("--on must say where the swarm meets, was not given", "--on redis://localhost");
+      throw usageError("missing required option --on", "--on redis://localhost");
     }
     RedisAddress address = options.on;
     Map<String, String> environment = console.environment();
@@ -173,7 +172,7 @@ final class SwarmConnector {
     try {
       return TestEnvironment.content(file);
     } catch (IOException e) {
-      throw wrong("$%s_FILE names a file that cannot be read".formatted(PASSWORD), "ls -l " + file);
+      throw usageError("cannot read the file in $%s_FILE".formatted(PASSWORD), "ls -l " + file);
     }
   }
 
@@ -186,7 +185,7 @@ final class SwarmConnector {
     }
   }
 
-  private static CliException wrong(String rule, String remedy) {
+  private static CliException usageError(String rule, String remedy) {
     return CliException.of(rule, "the options", "a typo on the command line", remedy);
   }
 }

@@ -67,20 +67,20 @@ final class TrialRunner implements SignalHandler.Target {
     try (ExitGuard guard = ExitGuard.begin(console.screen());
         SignalHandler signals = SignalHandler.end(this, console.screen())) {
       OptionalDouble next = search.next(trials);
-      while (next.isPresent() && goesOn()) {
-        carryOut(next.getAsDouble(), runs, test, guard);
+      while (next.isPresent() && shouldContinue()) {
+        execute(next.getAsDouble(), runs, test, guard);
         next = search.next(trials);
       }
     }
   }
 
   /** Pauses to let the target recover, then tells whether to continue. */
-  private boolean goesOn() throws InterruptedException {
+  private boolean shouldContinue() throws InterruptedException {
     return failed.isEmpty()
         && !stopped.await(trials.isEmpty() ? 0 : pause.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private void carryOut(double rate, Runs runs, String test, ExitGuard guard)
+  private void execute(double rate, Runs runs, String test, ExitGuard guard)
       throws CliException, InterruptedException {
     int number = trials.size() + 1;
     files.begin(number);
@@ -94,7 +94,7 @@ final class TrialRunner implements SignalHandler.Target {
     guard.guard(run);
     Verdict asked = end;
     if (asked != null) {
-      run.stop(asked, "stopped before it began");
+      run.stop(asked, "stopped before it started");
     }
     RunReport report = run.await();
     write(report);
@@ -113,7 +113,7 @@ final class TrialRunner implements SignalHandler.Target {
     try (ResultJson sink = new ResultJson(folder)) {
       sink.ended(report);
     } catch (IOException e) {
-      console.screen().line("warning: %s could not be written: %s".formatted(folder, e));
+      console.screen().line("warning: cannot write %s: %s".formatted(folder, e));
     } catch (Exception e) {
       throw new IllegalStateException(e);
     }

@@ -28,12 +28,14 @@ record FilePermissionChecks(Path file, boolean secret) implements Check {
       return List.of(
           secret && isOpen()
               ? Finding.warning(
-                  check, kind + ", which others can read", "chmod 600 " + file + "; or a new pair")
+                  check,
+                  kind + " is readable by other users",
+                  "chmod 600 " + file + ", or generate a new key pair")
               : Finding.ok(check, kind));
     } catch (IOException e) {
       return List.of(
           Finding.trouble(
-              check, String.valueOf(e.getMessage()), "orca keys leader makes a pair of files"));
+              check, String.valueOf(e.getMessage()), "generate a key pair with orca keys leader"));
     }
   }
 
@@ -55,15 +57,14 @@ record FilePermissionChecks(Path file, boolean secret) implements Check {
             Files.getPosixFilePermissions(allowed).contains(PosixFilePermission.OTHERS_WRITE)
                 ? Finding.warning(
                     "allowed tests",
-                    allowed + ", which anybody can write to",
-                    "who writes there has code run by the drone: chmod o-w " + allowed)
+                    allowed + " is world-writable",
+                    "anyone could make the drone run their code: chmod o-w " + allowed)
                 : Finding.ok("allowed tests", allowed.toString()));
       } catch (UnsupportedOperationException e) {
         return List.of(Finding.ok("allowed tests", allowed.toString()));
       } catch (IOException e) {
         return List.of(
-            Finding.trouble(
-                "allowed tests", allowed + " cannot be looked at", "ls -ld " + allowed));
+            Finding.trouble("allowed tests", allowed + " is not accessible", "ls -ld " + allowed));
       }
     }
   }

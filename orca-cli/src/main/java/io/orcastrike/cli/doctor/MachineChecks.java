@@ -23,23 +23,17 @@ record MachineChecks(long heap, long memory) implements Check {
   @Override
   public List<Finding> run() {
     String figure =
-        String.format(
-            Locale.ROOT,
-            "%,d MB, of which the heap may take %,d MB",
-            memory / MEGABYTE,
-            heap / MEGABYTE);
+        String.format(Locale.ROOT, "%,d MB, max heap %,d MB", memory / MEGABYTE, heap / MEGABYTE);
     if (heap < MIN_HEAP) {
       return List.of(
           Finding.warning(
-              "memory",
-              figure,
-              "give more memory, or with ORCA_JAVA_OPTS=-Xmx… more of it to the heap"));
+              "memory", figure, "add memory, or raise the heap size with ORCA_JAVA_OPTS=-Xmx…"));
     }
     return List.of(
         heap <= memory * MAX_SHARE
             ? Finding.ok("memory", figure)
             : Finding.warning(
-                "memory", figure, "leave a tenth to sockets and stacks: ORCA_JAVA_OPTS=-Xmx…"));
+                "memory", figure, "leave 10% for sockets and stacks: ORCA_JAVA_OPTS=-Xmx…"));
   }
 
   /**
@@ -59,8 +53,8 @@ record MachineChecks(long heap, long memory) implements Check {
               : Finding.warning(
                   "java",
                   version,
-                  "Java 25 is advised: before 24, code of a test that waits in synchronized blocks"
-                      + " holds up others; set ORCA_JAVA_HOME"));
+                  "Java 25 is recommended: before Java 24, blocking in synchronized code pins"
+                      + " virtual threads; set ORCA_JAVA_HOME"));
     }
   }
 
@@ -75,15 +69,15 @@ record MachineChecks(long heap, long memory) implements Check {
 
     private static final long MIN_FILES = 1_024;
     private static final String REMEDY =
-        "raise it: ulimit -Hn 65536 before the start, LimitNOFILE=65536 in a unit, --ulimit"
-            + " nofile=65536 of a container";
+        "raise it: ulimit -Hn 65536 in a shell, LimitNOFILE=65536 in a systemd unit, --ulimit"
+            + " nofile=65536 for a container";
 
     @Override
     public List<Finding> run() {
       if (limit < 0) {
-        return List.of(Finding.ok("open files", "not known on this system"));
+        return List.of(Finding.ok("open files", "unknown on this system"));
       }
-      String figure = String.format(Locale.ROOT, "%,d at most", limit);
+      String figure = String.format(Locale.ROOT, "limit %,d", limit);
       if (limit >= ENOUGH) {
         return List.of(Finding.ok("open files", figure));
       }
@@ -106,17 +100,17 @@ record MachineChecks(long heap, long memory) implements Check {
     public List<Finding> run() {
       String[] ends = range.orElse("").strip().split("\\s+", -1);
       if (ends.length != 2 || !ends[0].matches("\\d{1,5}") || !ends[1].matches("\\d{1,5}")) {
-        return List.of(Finding.ok("ports", "not known on this system"));
+        return List.of(Finding.ok("ports", "unknown on this system"));
       }
       int count = Integer.parseInt(ends[1]) - Integer.parseInt(ends[0]) + 1;
-      String figure = String.format(Locale.ROOT, "%,d to one address of a target", count);
+      String figure = String.format(Locale.ROOT, "%,d per target address", count);
       return List.of(
           count >= ENOUGH
               ? Finding.ok("ports", figure)
               : Finding.warning(
                   "ports",
                   figure,
-                  "each connection keeps one for a minute after its end: sysctl -w"
+                  "a closed connection holds its port for a minute: sysctl -w"
                       + " net.ipv4.ip_local_port_range=\"10240 65535\""));
     }
   }
@@ -136,16 +130,14 @@ record MachineChecks(long heap, long memory) implements Check {
           "%s%s"
               .formatted(
                   processors,
-                  quota
-                      .map(max -> String.format(Locale.ROOT, ", a quota of %.3g", max))
-                      .orElse(""));
+                  quota.map(max -> String.format(Locale.ROOT, ", CPU quota %.3g", max)).orElse(""));
       if (quota.filter(max -> max < processors).isPresent()) {
         return List.of(
             Finding.warning(
                 "processors",
                 figure,
-                "a quota stops all threads when it is used up, which delays the load: give whole"
-                    + " processors, or none but a weight"));
+                "CPU throttling pauses all threads and delays the load: assign whole CPUs, or use a"
+                    + " CPU weight instead of a quota"));
       }
       return List.of(
           processors > 1
@@ -153,7 +145,7 @@ record MachineChecks(long heap, long memory) implements Check {
               : Finding.warning(
                   "processors",
                   figure,
-                  "give a drone two: with one, collecting garbage delays the load"));
+                  "use at least two CPUs per drone: with one, garbage collection delays the load"));
     }
 
     private static Optional<Double> quota(String text) {
@@ -172,7 +164,7 @@ record MachineChecks(long heap, long memory) implements Check {
     private static final long MIN_BYTES = 16L << 20;
 
     private static final String ELSEWHERE =
-        "ORCA_JAVA_OPTS=-Djava.io.tmpdir=… names another folder";
+        "choose another folder with ORCA_JAVA_OPTS=-Djava.io.tmpdir=…";
 
     @Override
     public List<Finding> run() {
@@ -181,8 +173,7 @@ record MachineChecks(long heap, long memory) implements Check {
         Files.delete(file);
         return List.of(found(Files.getFileStore(folder).getUsableSpace()));
       } catch (IOException e) {
-        return List.of(
-            Finding.trouble("temporary files", "nothing can be written to " + folder, ELSEWHERE));
+        return List.of(Finding.trouble("temporary files", "cannot write to " + folder, ELSEWHERE));
       }
     }
 
@@ -191,7 +182,8 @@ record MachineChecks(long heap, long memory) implements Check {
       if (free >= ENOUGH) {
         return Finding.ok("temporary files", figure);
       }
-      String remedy = "tests and their libraries are unpacked there: free some, or " + ELSEWHERE;
+      String remedy =
+          "tests and their libraries are unpacked there: free up space, or " + ELSEWHERE;
       return free < MIN_BYTES
           ? Finding.trouble("temporary files", figure, remedy)
           : Finding.warning("temporary files", figure, remedy);

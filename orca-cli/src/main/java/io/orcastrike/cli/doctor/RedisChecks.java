@@ -22,7 +22,7 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
   public List<Finding> run() {
     List<Finding> found = new ArrayList<>();
     try (RedisProbe probe = RedisProbe.connect(address)) {
-      found.add(Finding.ok("redis", "%s is of version %s".formatted(address, probe.version())));
+      found.add(Finding.ok("redis", "%s, version %s".formatted(address, probe.version())));
       found.addAll(new RoundTripCheck(probe.roundTrips(PINGS)).run());
       found.addAll(new RightsCheck(role, namespace, probe.forbidden(role, namespace)).run());
       found.addAll(new ClockCheck(probe.clock(CLOCKS)).run());
@@ -33,7 +33,7 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
           Finding.trouble(
               "redis",
               String.valueOf(e.getMessage()),
-              address.diagnosticCommand() + "; docs/redis.md has addresses, users and TLS"));
+address.diagnosticCommand() + "; see docs/redis.md for addresses, users and TLS"));
     }
     return found;
   }
@@ -54,12 +54,11 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
       Matcher parts = PUBSUB.matcher(limits.orElse(""));
       if (!parts.find()) {
         return List.of(
-            Finding.ok(
-                "buffers", "not known, this user may not ask for CONFIG; 32 MB is the default"));
+            Finding.ok("buffers", "unknown (no permission for CONFIG); the default is 32 MB"));
       }
       long hard = Long.parseLong(parts.group(1));
       String figure =
-          "%s of a subscriber, or %s for %s s"
+          "%s per subscriber, or %s for %s s"
               .formatted(size(hard), size(Long.parseLong(parts.group(2))), parts.group(3));
       return List.of(
           hard == 0 || hard >= ENOUGH
@@ -71,7 +70,7 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
     }
 
     private static String size(long bytes) {
-      return bytes == 0 ? "no end" : String.format(Locale.ROOT, "%,d MB", bytes >> 20);
+      return bytes == 0 ? "unlimited" : String.format(Locale.ROOT, "%,d MB", bytes >> 20);
     }
   }
 
@@ -84,18 +83,19 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
   record ClockCheck(Optional<ServerClock> clock) implements Check {
     private static final Duration VISIBLE = Duration.ofSeconds(1);
     private static final Duration TOO_FAR = Duration.ofSeconds(30);
-    private static final String REMEDY = "let both machines set their clocks: chronyc tracking";
+    private static final String REMEDY =
+        "synchronize the clocks of both machines: chronyc tracking";
 
     @Override
     public List<Finding> run() {
       if (clock.isEmpty()) {
-        return List.of(Finding.ok("clock", "not known, this user may not ask for TIME"));
+        return List.of(Finding.ok("clock", "unknown (no permission for TIME)"));
       }
       Duration off = clock.get().ahead().abs();
       String figure =
           String.format(
               Locale.ROOT,
-              "%.1f ms %s the Redis', within %.1f ms",
+              "%.1f ms %s Redis, accurate to %.1f ms",
               off.toNanos() / 1e6,
               clock.get().ahead().isNegative() ? "ahead of" : "behind",
               clock.get().within().toNanos() / 1e6);
@@ -105,8 +105,9 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
       }
       return List.of(
           surely.compareTo(TOO_FAR) > 0
-              ? Finding.trouble("clock", figure, REMEDY + "; drones find announcements too old")
-              : Finding.warning("clock", figure, REMEDY + "; results show other times"));
+              ? Finding.trouble(
+                  "clock", figure, REMEDY + "; drones will reject announcements as expired")
+              : Finding.warning("clock", figure, REMEDY + "; timestamps in results will be off"));
     }
   }
 
@@ -124,7 +125,7 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
         return List.of(
             Finding.ok(
                 "persistence",
-                "not known, this user may not ask for INFO; docs/redis.md: best off"));
+                "unknown (no permission for INFO); should be off, see docs/redis.md"));
       }
       boolean appends = info.get().contains("aof_enabled:1");
       boolean snapshots = save.filter(times -> !times.isBlank()).isPresent();
@@ -132,14 +133,16 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
         return List.of(
             Finding.ok(
                 "persistence",
-                save.isPresent() ? "off" : "no append-only file; this user may not ask for save"));
+                save.isPresent()
+                    ? "off"
+                    : "no append-only file; no permission to read the save setting"));
       }
       return List.of(
           Finding.warning(
               "persistence",
-              appends ? "an append-only file" : "snapshots, save " + save.orElse(""),
-              "off unless others need it: CONFIG SET save \"\" and appendonly no; a Redis of its"
-                  + " own is better"));
+              appends ? "append-only file" : "snapshots, save " + save.orElse(""),
+              "disable it unless other clients need it: CONFIG SET save \"\" and appendonly no; a"
+                  + " dedicated Redis is better"));
     }
   }
 
@@ -156,13 +159,14 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
       String name = role.name().toLowerCase(Locale.ROOT);
       if (forbidden.isEmpty()) {
         return List.of(
-            Finding.ok("rights", "those of a %s in namespace \"%s\"".formatted(name, namespace)));
+            Finding.ok(
+                "rights", "sufficient for a %s in namespace \"%s\"".formatted(name, namespace)));
       }
       return List.of(
           Finding.trouble(
               "rights",
               "this user may not " + String.join(", ", forbidden),
-              "orca acl --role %s --namespace %s prints the rule that is needed"
+              "orca acl --role %s --namespace %s prints the required rule"
                   .formatted(name, namespace)));
     }
   }
@@ -183,7 +187,7 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
       String figure =
           String.format(
               Locale.ROOT,
-              "%.2f ms in the middle, %.2f ms at most, of %s",
+              "median %.2f ms, max %.2f ms, %s samples",
               median.toNanos() / 1e6,
               max.toNanos() / 1e6,
               sorted.size());
@@ -194,8 +198,7 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
           Finding.warning(
               "round trip",
               figure,
-              "a Redis nearer by, or one with nothing else to do: redis-cli --latency, SLOWLOG"
-                  + " GET"));
+              "use a closer or less busy Redis: redis-cli --latency, SLOWLOG GET"));
     }
   }
 }

@@ -20,8 +20,8 @@ record RepositoryCheck(String id, URI url) implements Check {
     if ("file".equals(url.getScheme())) {
       return List.of(
           Files.isDirectory(Path.of(url))
-              ? Finding.ok(check, "is the folder " + Path.of(url))
-              : Finding.trouble(check, "there is no folder " + Path.of(url), "correct its URL"));
+              ? Finding.ok(check, "local folder " + Path.of(url))
+              : Finding.trouble(check, "folder not found: " + Path.of(url), "check the URL"));
     }
     try (HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
       HttpRequest request =
@@ -36,18 +36,18 @@ record RepositoryCheck(String id, URI url) implements Check {
           Finding.trouble(
               check,
               "%s cannot be reached (%s)".formatted(url, e.getClass().getSimpleName()),
-              "correct its URL, or the network; in settings.xml may be a mirror instead"));
+              "check the URL and the network, or configure a mirror in settings.xml"));
     }
   }
 
   private Finding found(String check, int status) {
-    String figure = "%s answers with %s".formatted(url, status);
+    String figure = "%s returned %s".formatted(url, status);
     if (status >= 500) {
-      return Finding.trouble(check, figure, "look at the repository's own log");
+      return Finding.trouble(check, figure, "check the repository's log");
     }
     return status == 401 || status == 403
         ? Finding.warning(
-            check, figure, "it wants a user: settings.xml must have a <server> of id " + id)
+            check, figure, "authentication required: add a <server> to settings.xml with id " + id)
         : Finding.ok(check, figure);
   }
 }

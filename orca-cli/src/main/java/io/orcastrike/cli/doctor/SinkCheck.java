@@ -14,7 +14,7 @@ record SinkCheck(String address, IntervalSink sink) implements Check {
   public List<Finding> run() throws InterruptedException {
     try (sink) {
       sink.check();
-      return List.of(Finding.ok("sink", address + " is set up and lets us ask"));
+      return List.of(Finding.ok("sink", address + " is set up and accessible"));
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
@@ -22,7 +22,7 @@ record SinkCheck(String address, IntervalSink sink) implements Check {
           Finding.trouble(
               "sink",
               String.valueOf(e.getMessage()),
-              "orca es setup; docs/elasticsearch.md names the privileges"));
+              "orca es setup; see docs/elasticsearch.md for the required privileges"));
     }
   }
 }

@@ -24,8 +24,8 @@ record TimeLimitedCheck(String name, Duration max, Check check) implements Check
       return List.of(
           Finding.trouble(
               name,
-              "no answer within %s s".formatted(max.toSeconds()),
-              "look at the network between here and there, and at the server's load"));
+              "timed out after %s s".formatted(max.toSeconds()),
+              "check the network and the server's load"));
     } catch (ExecutionException e) {
       return List.of(Finding.trouble(name, String.valueOf(e.getCause()), "report this as a bug"));
     } finally {

@@ -94,9 +94,9 @@ public final class ClusterRun implements AutoCloseable {
         if (pod.lacksImage()) {
           String text =
               ErrorMessage.of(
-                  "the cluster cannot get the image",
+                  "the cluster cannot pull the image",
                   pod.name(),
-                  "it was not pushed, or the cluster may not pull it",
+                  "it was not pushed, or the cluster has no access to it",
                   "orca kubernetes run --image registry.acme.com/orca:0.1.0 …");
           throw new CliException(Verdict.NO_QUORUM, text, null);
         }
@@ -155,7 +155,7 @@ public final class ClusterRun implements AutoCloseable {
     try {
       fetching.get();
     } catch (ExecutionException e) {
-      throw new IOException("the results cannot be fetched: " + e.getCause(), e);
+      throw new IOException("cannot fetch the results: " + e.getCause(), e);
     }
     return leader.exitCode().orElse(Verdict.NOT_COMPLETED.exitCode());
   }
@@ -186,7 +186,7 @@ public final class ClusterRun implements AutoCloseable {
         console.screen().line(line);
       }
     } catch (IOException e) {
-      console.screen().line("the leader's log has ended: " + e.getMessage());
+      console.screen().line("the leader's log ended: " + e.getMessage());
     }
   }
 
@@ -210,7 +210,7 @@ public final class ClusterRun implements AutoCloseable {
                   .start()
                   .waitFor();
           if (status != 0) {
-            throw new IOException("tar could not unpack them into " + results);
+            throw new IOException("tar failed to extract into " + results);
           }
           return;
         }
@@ -233,7 +233,7 @@ public final class ClusterRun implements AutoCloseable {
     try {
       kubectl.call("", "delete", KINDS, "--selector=" + OF_RUN + name, "--wait=false");
     } catch (CliException e) {
-      console.screen().line("the run's objects stay in the cluster: " + e.getMessage());
+      console.screen().line("cannot delete the run's objects from the cluster: " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -53,7 +53,7 @@ public final class Kubectl {
       return call.start();
     } catch (IOException e) {
       throw CliException.of(
-          "kubectl is needed, and cannot be run: " + e.getMessage(),
+          "cannot run kubectl: " + e.getMessage(),
           "the PATH",
           "it is not installed",
           "https://kubernetes.io/docs/tasks/tools");
@@ -65,7 +65,7 @@ public final class Kubectl {
     try {
       return JSON.readTree(call(input, arguments));
     } catch (IOException e) {
-      throw new CliException(Verdict.INTERNAL_ERROR, "kubectl answered no JSON: " + e, e);
+      throw new CliException(Verdict.INTERNAL_ERROR, "kubectl returned invalid JSON: " + e, e);
     }
   }
 
@@ -99,7 +99,7 @@ public final class Kubectl {
           throw refused(
               arguments[0],
               ended.isCompletedExceptionally()
-                  ? "no answer within %s s".formatted(MAX_SECONDS)
+                  ? "timed out after %s s".formatted(MAX_SECONDS)
                   : Files.readString(stderr).strip());
         }
         return printed;
@@ -107,7 +107,7 @@ public final class Kubectl {
         Files.deleteIfExists(stderr);
       }
     } catch (IOException e) {
-      throw new CliException(Verdict.NO_QUORUM, "kubectl cannot be used: " + e, e);
+      throw new CliException(Verdict.NO_QUORUM, "cannot use kubectl: " + e, e);
     }
   }
 
@@ -115,8 +115,8 @@ public final class Kubectl {
     String text =
         ErrorMessage.of(
             "kubectl %s failed: %s".formatted(verb, reason),
-            options.isEmpty() ? "the cluster that kubectl points at" : String.join(" ", options),
-            "no such cluster or namespace, or no right to do that there",
+            options.isEmpty() ? "the current kubectl cluster" : String.join(" ", options),
+            "no such cluster or namespace, or insufficient permissions",
             "kubectl auth can-i --list " + String.join(" ", options));
     return new CliException(Verdict.NO_QUORUM, text, null);
   }

@@ -30,7 +30,7 @@ record PodState(
     for (JsonNode condition : pod.at("/status/conditions")) {
       if (condition.path("type").asText().equals("PodScheduled")
           && condition.path("status").asText().equals("False")) {
-        return "no machine for it: " + condition.path("message").asText();
+        return "unschedulable: " + condition.path("message").asText();
       }
     }
     String reason = waiting.path("reason").asText();

@@ -11,8 +11,8 @@ public final class BaselineOptions {
       names = "--baseline",
       paramLabel = "DIR",
       description =
-          "Compare with the good runs in DIR. Exit with 99 if worse; otherwise store this"
-              + " run there.")
+          "Compare with the baseline runs in DIR. Exit with 99 if worse; otherwise store this run"
+              + " there.")
   @Nullable
   public Path folder;
 

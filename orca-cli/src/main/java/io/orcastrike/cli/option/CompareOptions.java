@@ -11,13 +11,13 @@ public final class CompareOptions {
       names = "--min-change",
       paramLabel = "SHARE",
       converter = PercentConverter.class,
-      description = "The smallest change that matters; 10%% by default.")
+      description = "Minimum relative change to report; 10%% by default.")
   double minChange = CompareSettings.DEFAULT.minChange();
 
   @Option(
       names = "--min-difference",
       paramLabel = "TIME",
-      description = "The smallest change of a latency that matters; 1ms by default.")
+      description = "Minimum latency change to report; 1ms by default.")
   Duration minDifference = CompareSettings.DEFAULT.minDifference();
 
   public CompareSettings settings() throws CliException {

@@ -122,10 +122,10 @@ public final class Configuration {
     for (Map.Entry<String, Object> entry : file.entrySet()) {
       if (!isKnown(entry, known)) {
         throw CliException.of(
-            "the configuration has no key \"%s\"%s"
+            "unknown configuration key \"%s\"%s"
                 .formatted(entry.getKey(), entry.getValue() instanceof Map ? " with a map" : ""),
             fileName,
-            "a misspelt key",
+            "a misspelled key",
             "one of " + String.join(", ", known));
       }
     }
@@ -177,13 +177,13 @@ public final class Configuration {
         throw CliException.of(
             "the configuration is not a YAML map",
             file,
-            "a list or a text at the top",
+            "a list or a scalar at the top level",
             "lines such as \"drones: 3\"");
       } catch (IOException e) {
         throw CliException.of(
-            "the configuration cannot be read: " + e.getMessage(),
+            "cannot read the configuration: " + e.getMessage(),
             file.toAbsolutePath(),
-            "a misspelt path",
+            "a wrong path",
             "ls " + file.toAbsolutePath().getParent());
       }
       return values;

@@ -24,7 +24,7 @@ public final class DurationConverter implements ITypeConverter<Duration> {
       return Parameters.of(Map.of("time", text)).duration("time", Duration.ZERO);
     } catch (ParameterException e) {
       throw new TypeConversionException(
-          "must be a time such as 250ms, 2s, 1.5m or 1h, was \"%s\"".formatted(text));
+          "must be a duration such as 250ms, 2s, 1.5m or 1h, was \"%s\"".formatted(text));
     }
   }
 }

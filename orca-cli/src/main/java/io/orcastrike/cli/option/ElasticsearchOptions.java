@@ -72,7 +72,7 @@ public final class ElasticsearchOptions {
         .orElseThrow(
             () ->
                 CliException.of(
-                    "$%s is set, so $%s or $%s_FILE must be, and is not"
+                    "$%s is set, but neither $%s nor $%s_FILE is"
                         .formatted(USER, PASSWORD, PASSWORD),
                     "the environment",
                     "a variable that was not exported",
@@ -89,9 +89,9 @@ public final class ElasticsearchOptions {
       return Optional.of(TestEnvironment.content(console.directory().resolve(file)));
     } catch (IOException e) {
       throw CliException.of(
-          "$%s_FILE names a file that cannot be read".formatted(variable),
+          "cannot read the file in $%s_FILE".formatted(variable),
           file,
-          "a misspelt path",
+          "a wrong path",
           "ls -l " + file);
     }
   }
@@ -100,7 +100,7 @@ public final class ElasticsearchOptions {
     Path file = console.directory().resolve(String.valueOf(certificates));
     if (!Files.isReadable(file)) {
       throw LoadOptions.slip(
-          "--es-certificates must name a file that can be read, was " + certificates,
+          "--es-certificates must be a readable file, was " + certificates,
           "ls -l " + certificates);
     }
     return file;

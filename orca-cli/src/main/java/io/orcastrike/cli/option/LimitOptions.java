@@ -25,19 +25,19 @@ public final class LimitOptions {
   @Option(
       names = "--max-rate",
       paramLabel = "PER_SECOND",
-      description = "Refuse runs with a higher arrival rate, summed over all drones.")
+      description = "Reject runs with a higher arrival rate, summed over all drones.")
   private @Nullable Double maxRate;
 
   @Option(
       names = "--max-users",
       paramLabel = "N",
-      description = "Refuse runs with more users across all drones.")
+      description = "Reject runs with more users across all drones.")
   private @Nullable Integer maxUsers;
 
   @Option(
       names = "--max-duration",
       paramLabel = "TIME",
-      description = "Refuse runs whose load lasts longer, e.g. 15m.")
+      description = "Reject runs whose load lasts longer, e.g. 15m.")
   private @Nullable Duration maxDuration;
 
   public DroneLimits limits() throws CliException {

@@ -16,12 +16,12 @@ final class ListenAddressConverter implements ITypeConverter<InetSocketAddress> 
     Matcher parts = FORM.matcher(text);
     if (!parts.matches() || Integer.parseInt(parts.group(2)) > MAX_PORT) {
       throw new TypeConversionException(
-          "must be [HOST:]PORT, the port 0 to 65535, was \"%s\"".formatted(text));
+          "must be [HOST:]PORT with a port from 0 to 65535, was \"%s\"".formatted(text));
     }
     String host = parts.group(1) == null ? "127.0.0.1" : parts.group(1);
     InetSocketAddress address = new InetSocketAddress(host, Integer.parseInt(parts.group(2)));
     if (address.isUnresolved()) {
-      throw new TypeConversionException("host must be known, was \"%s\"".formatted(host));
+      throw new TypeConversionException("unknown host: \"%s\"".formatted(host));
     }
     return address;
   }

@@ -17,13 +17,13 @@ public final class LoadOptions {
   @Option(
       names = "--param",
       paramLabel = "NAME=VALUE",
-      description = "Give the test a parameter; may be repeated.")
+      description = "Set a test parameter; may be repeated.")
   public Map<String, String> parameters = new LinkedHashMap<>();
 
   @Option(
       names = "--scale",
       paramLabel = "FACTOR",
-      description = "Multiply every load of the plan, as in 0.1.")
+      description = "Scale every workload by this factor, e.g. 0.1.")
   public double scale = 1;
 
   @Option(
@@ -42,10 +42,10 @@ public final class LoadOptions {
   @Option(
       names = "--tag",
       paramLabel = "NAME=VALUE",
-      description = "Keep a tag in the result, to find it again; may be repeated.")
+      description = "Add a tag to the result; may be repeated.")
   Map<String, String> tags = new LinkedHashMap<>();
 
-  @Option(names = "--note", paramLabel = "TEXT", description = "Keep a note in the result.")
+  @Option(names = "--note", paramLabel = "TEXT", description = "Add a note to the result.")
   String note = "";
 
   @Mixin public ValidityOptions validity = new ValidityOptions();
@@ -78,7 +78,8 @@ public final class LoadOptions {
   public static void checkNames(String option, Map<String, String> given, String test)
       throws CliException {
     if (given.containsKey("")) {
-      throw wrong("%s must name what it gives, was \"=%s\"".formatted(option, given.get("")), test);
+      throw wrong(
+          "%s must have a name before \"=\", was \"=%s\"".formatted(option, given.get("")), test);
     }
   }
 
@@ -91,7 +92,7 @@ public final class LoadOptions {
     return CliException.of(
         rule,
         "the options",
-        "a typo on the command line, in an ORCA_ variable or in the file of --config",
+        "a typo on the command line, in an ORCA_ variable or in the --config file",
         remedy);
   }
 

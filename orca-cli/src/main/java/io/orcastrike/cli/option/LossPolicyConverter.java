@@ -20,8 +20,8 @@ public final class LossPolicyConverter implements ITypeConverter<LossPolicy> {
     Matcher parts = FORM.matcher(text);
     if (!parts.matches()) {
       throw new TypeConversionException(
-          "must be stop, carry-on or respread, with the largest share that may be lost as in"
-              + " respread:0.3, was \"%s\"".formatted(text));
+          "must be stop, carry-on or respread, optionally with the maximum share of lost drones as in respread:0.3, was \"%s\""
+              .formatted(text));
     }
     double share = parts.group(2) == null ? TOLERATED : Double.parseDouble(parts.group(2));
     return new LossPolicy(parts.group(1).equals("respread") ? Kind.RESPREAD : Kind.CARRY_ON, share);

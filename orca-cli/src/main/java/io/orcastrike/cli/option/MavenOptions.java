@@ -17,8 +17,8 @@ public final class MavenOptions {
       names = "--repository",
       paramLabel = "ID=URL",
       description =
-          "Another repository for tests: https, http or file; may be repeated."
-              + " Credentials come from settings.xml.")
+          "Additional repository for tests: https, http or file; may be repeated. Credentials come"
+              + " from settings.xml.")
   private Map<String, String> repositories = new LinkedHashMap<>();
 
   @Option(

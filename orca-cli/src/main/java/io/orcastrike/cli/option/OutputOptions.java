@@ -17,7 +17,7 @@ public final class OutputOptions {
   @Nullable
   public Path out;
 
-  @Option(names = "--json", description = "Print the result as exactly one JSON document.")
+  @Option(names = "--json", description = "Print the result as a single JSON document.")
   public boolean json;
 
   @Option(
@@ -47,8 +47,6 @@ public final class OutputOptions {
 
   @Mixin public SinkOptions sinks = new SinkOptions();
 
-  @Option(
-      names = "--show-config",
-      description = "Print each option's value and where it came from, and run nothing.")
+  @Option(names = "--show-config", description = "Print each option's value and source, then exit.")
   public boolean showConfig;
 }

@@ -24,7 +24,7 @@ public final class PercentConverter implements ITypeConverter<Double> {
     Matcher percent = PERCENT.matcher(text);
     if (!percent.matches()) {
       throw new TypeConversionException(
-          "must be a share such as 5%% or 0.05, was \"%s\"".formatted(text));
+          "must be a percentage or fraction such as 5%% or 0.05, was \"%s\"".formatted(text));
     }
     return Double.parseDouble(percent.group(1)) / 100;
   }
@@ -38,7 +38,7 @@ public final class PercentConverter implements ITypeConverter<Double> {
       Matcher parts = FORM.matcher(text);
       if (!parts.matches()) {
         throw new TypeConversionException(
-            "must be a share such as 5%%, was \"%s\"".formatted(text));
+            "must be a percentage such as 5%%, was \"%s\"".formatted(text));
       }
       double value = Double.parseDouble(parts.group(1));
       return parts.group(2).isEmpty() ? value : value / 100;

@@ -41,7 +41,7 @@ public final class SearchOptions {
   @Option(
       names = "--to",
       paramLabel = "RATE",
-      description = "Highest rate to try, in arrivals a second.")
+      description = "Highest rate to try, in arrivals per second.")
   private double to = MAX_PER_SECOND;
 
   @Option(
@@ -81,14 +81,14 @@ public final class SearchOptions {
   public List<Threshold> thresholds(Plan plan) throws CliException {
     List<Threshold> kept = thresholds.isEmpty() ? plan.thresholds() : thresholds;
     if (kept.isEmpty()) {
-      throw wrong(
-          "there must be a threshold to keep, the plan has none", "--threshold \"errorRate < 1%\"");
+      throw usageError(
+          "no threshold to search for: the plan defines none", "--threshold \"errorRate < 1%\"");
     }
     for (Threshold threshold : kept) {
-      Optional<String> scenario = takenForDistribution(threshold, plan);
+      Optional<String> scenario = scenarioWithoutUnit(threshold, plan);
       if (scenario.isPresent()) {
-        throw wrong(
-            "a time of scenario \"%s\" must have its unit, was \"%s\""
+        throw usageError(
+            "a time limit for scenario \"%s\" must have a unit, was \"%s\""
                 .formatted(scenario.get(), threshold),
             "--threshold \"%s ms\"".formatted(threshold));
       }
@@ -96,7 +96,7 @@ public final class SearchOptions {
     return kept;
   }
 
-  private static Optional<String> takenForDistribution(Threshold threshold, Plan plan) {
+  private static Optional<String> scenarioWithoutUnit(Threshold threshold, Plan plan) {
     return threshold.metric() instanceof Metric.Distribution distribution
         ? plan.workloads().stream()
             .flatMap(workload -> workload.scenarios().stream())
@@ -110,17 +110,17 @@ public final class SearchOptions {
   public CapacitySearch search(Plan plan) throws CliException {
     double planned = SteadyLoad.highest(plan);
     if (planned == 0) {
-      throw wrong(
-          ("a load must have an arrival rate to be searched for, none of plan \"%s\" has one: users"
-                  + " wait for the target, and make no rate of their own")
+      throw usageError(
+          ("plan \"%s\" has no workload with an arrival rate; a fixed number of users has no rate"
+               + " to search for")
               .formatted(plan.name()),
-          "a load with arrivalRate(...)");
+          "a workload with arrivalRate(...)");
     }
     double enough = new TrialLength(hold, thresholds(plan)).minRate(plan);
     double begin = from == null ? Math.min(to, Math.max(planned, enough)) : from;
     if (begin < enough) {
-      throw wrong(
-          "%s/s must give its percentiles enough samples in %s, which takes %s/s"
+      throw usageError(
+          "%s/s yields too few samples for the percentiles in %s; at least %s/s is required"
               .formatted(
                   TerminalText.rate(begin),
                   DurationConverter.text(hold),
@@ -131,7 +131,7 @@ public final class SearchOptions {
       double min = Math.max(enough, begin / MAX_DOWN);
       return new CapacitySearch(begin, min, to, precision, repeats, trials);
     } catch (IllegalArgumentException e) {
-      throw wrong(String.valueOf(e.getMessage()), "orca find --help");
+      throw usageError(String.valueOf(e.getMessage()), "orca find --help");
     }
   }
 
@@ -140,7 +140,7 @@ public final class SearchOptions {
     try {
       return new SteadyLoad(rate, settle, hold);
     } catch (IllegalArgumentException e) {
-      throw wrong(String.valueOf(e.getMessage()), "--settle 5s --hold 30s");
+      throw usageError(String.valueOf(e.getMessage()), "--settle 5s --hold 30s");
     }
   }
 
@@ -152,8 +152,8 @@ public final class SearchOptions {
     }
     return Optional.of(
         Double.isInfinite(overshoot)
-            ? "no threshold is on a time: a target that falls behind is noticed only when it fails"
-            : "in %s a rate %s above what the target can keep may still pass; --hold %s would tell"
+            ? "no latency threshold: an overloaded target is detected only when requests fail"
+            : "in %s a rate %s above the target's capacity may still pass; use --hold %s to detect this"
                 .formatted(
                     DurationConverter.text(hold),
                     TerminalText.percent(overshoot),
@@ -167,7 +167,7 @@ public final class SearchOptions {
     return Flags.of(this, new SearchOptions());
   }
 
-  private static CliException wrong(String rule, String remedy) {
+  private static CliException usageError(String rule, String remedy) {
     return LoadOptions.slip(rule, remedy);
   }
 }

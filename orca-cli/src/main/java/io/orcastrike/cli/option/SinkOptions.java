@@ -31,7 +31,7 @@ public final class SinkOptions {
   @Option(
       names = "--es-namespace",
       paramLabel = "NAME",
-      description = "The last part of the data streams' names; \"default\" by default.")
+      description = "Suffix of the data stream names; \"default\" by default.")
   String namespace = "default";
 
   @Option(
@@ -77,7 +77,7 @@ public final class SinkOptions {
       throws CliException {
     if (!address.startsWith(ELASTICSEARCH)) {
       throw LoadOptions.slip(
-          "--sink must begin with elasticsearch:, was \"%s\"".formatted(address),
+          "--sink must start with elasticsearch:, was \"%s\"".formatted(address),
           "--sink elasticsearch:https://localhost:9200");
     }
     String server = address.substring(ELASTICSEARCH.length());

@@ -53,10 +53,10 @@ public final class TeamOptions {
     } catch (IllegalArgumentException e) {
       throw LoadOptions.slip("--quorum and --max-drones: " + e.getMessage(), "orca lead --help");
     }
-    builder.onLoss(losses).on(patient(swarm));
+    builder.onLoss(losses).on(withQuorumTimeout(swarm));
   }
 
-  private Swarm patient(Swarm swarm) {
+  private Swarm withQuorumTimeout(Swarm swarm) {
     return quorumWithin == null
         ? swarm
         : swarm.timing(swarm.timing().withQuorumWithin(quorumWithin));

@@ -77,7 +77,7 @@ public final class ExitGuard implements AutoCloseable {
                   CliException.of(
                       EXIT,
                       place.map(TestErrorExplainer::text).orElse("a thread of the test"),
-                      "code that was a program of its own",
+                      "code written as a standalone program",
                       "throw an exception instead");
               screen.line("orca: " + problem.getMessage());
               screen.leaving();

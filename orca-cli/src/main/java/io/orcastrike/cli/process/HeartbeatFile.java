@@ -58,9 +58,9 @@ public final class HeartbeatFile implements AutoCloseable {
       Files.delete(started.next);
     } catch (IOException e) {
       throw CliException.of(
-          "--alive: the file cannot be written: " + e,
+          "--alive: cannot write the file: " + e,
           started.file,
-          "no such folder, or its rights",
+          "the folder does not exist or is not writable",
           "mkdir -p " + ShellQuoting.quote(String.valueOf(started.file.getParent())));
     }
     started.thread.start();
@@ -87,7 +87,7 @@ public final class HeartbeatFile implements AutoCloseable {
       return false;
     } catch (IOException e) {
       if (!before) {
-        LOG.warn("{} cannot be written, as if nothing were alive here: {}", file, e.toString());
+        LOG.warn("cannot write {}; health checks will fail: {}", file, e.toString());
       }
       return true;
     }
@@ -111,7 +111,7 @@ public final class HeartbeatFile implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (IOException e) {
-      LOG.warn("{} cannot be removed: {}", file, e.toString());
+      LOG.warn("cannot delete {}: {}", file, e.toString());
     }
   }
 }

@@ -33,9 +33,9 @@ public final class HttpLog extends AppenderBase<ILoggingEvent> implements AutoCl
       return log;
     } catch (IOException e) {
       throw CliException.of(
-          "the file of --http-log cannot be written: " + e,
+          "cannot write the --http-log file: " + e,
           file.toAbsolutePath(),
-          "a folder that does not exist, or its rights",
+          "the folder does not exist or is not writable",
           "--http-log http.log");
     }
   }

@@ -73,11 +73,13 @@ public final class SignalHandler implements AutoCloseable {
   private void received(String name, Verdict verdict) {
     switch (received.incrementAndGet()) {
       case 1 -> {
-        screen.line("stopping: nothing more is started, what runs may finish; again to abort");
+        screen.line("stopping: waiting for running iterations; press Ctrl-C again to abort");
         target.stop(verdict, "stopped by SIG" + name);
       }
       case 2 -> {
-        screen.line("aborting: what runs is interrupted; again to leave at once, without a result");
+        screen.line(
+            "aborting: interrupting running iterations; press Ctrl-C again to exit without a"
+                + " result");
         target.abort(verdict, "aborted by SIG" + name);
       }
       default -> {

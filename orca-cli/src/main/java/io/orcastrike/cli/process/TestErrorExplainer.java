@@ -25,15 +25,15 @@ public final class TestErrorExplainer {
       return problem(
           message,
           test,
-          "mistakes in plan()",
-          "mend them, then orca check " + ShellQuoting.quote(test),
+          "errors in plan()",
+          "fix them, then orca check " + ShellQuoting.quote(test),
           thrown);
     }
     if (thrown instanceof ParameterException) {
       return problem(
           message,
           "the parameters of " + test,
-          "a typo in a --param, an ORCA_ variable or the file of --config",
+          "a typo in a --param, an ORCA_ variable or the --config file",
           "orca run %s --show-config".formatted(ShellQuoting.quote(test)),
           thrown);
     }
@@ -41,22 +41,22 @@ public final class TestErrorExplainer {
       return problem(
           message,
           test,
-          "a mistake in the test or in the files it reads",
-          "mend it, then orca check " + ShellQuoting.quote(test),
+          "an error in the test or in the files it reads",
+          "fix it, then orca check " + ShellQuoting.quote(test),
           thrown);
     }
     if (place(thrown).isEmpty() && thrown instanceof UncheckedIOException) {
       return problem(
-          "the files of the run cannot be written: " + message,
-          "the folder of --out, else orca-out",
-          "another run that still writes there, a file of that name, its rights, or a full disk",
+          "cannot write the run's files: " + message,
+          "the --out folder (orca-out by default)",
+          "the folder is in use by another run, is a file or is not writable, or the disk is full",
           "--out with another folder",
           thrown);
     }
     if (place(thrown).isEmpty()) {
       throw thrown;
     }
-    return threw(thrown);
+    return explainException(thrown);
   }
 
   /** Explains why a test did not start. Rethrows errors from outside the test. */
@@ -64,15 +64,15 @@ public final class TestErrorExplainer {
     if (place(thrown).isEmpty()) {
       throw thrown;
     }
-    return threw(thrown);
+    return explainException(thrown);
   }
 
-  private static CliException threw(Throwable thrown) {
+  private static CliException explainException(Throwable thrown) {
     return problem(
-        "the test threw before there was a run: " + thrown,
+        "the test threw an exception before the run started: " + thrown,
         place(thrown).map(TestErrorExplainer::text).orElse(""),
-        "a mistake in the test",
-        "-v for all frames",
+        "an error in the test",
+        "-v for the full stack trace",
         thrown);
   }
 

@@ -27,7 +27,7 @@ final class Curl {
   static Exchange read(String command) {
     List<String> words = words(command.strip());
     if (words.isEmpty() || !words.getFirst().equals("curl")) {
-      throw new IllegalArgumentException("a command must begin with curl, as browsers copy it");
+      throw new IllegalArgumentException("not a curl command; use the browser's \"Copy as cURL\"");
     }
     Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     List<String> data = new ArrayList<>();
@@ -64,14 +64,14 @@ final class Curl {
             url = word;
           } else if (!word.matches(IGNORED)) {
             throw new IllegalArgumentException(
-                "a curl command must have only options that browsers write, had "
+                "unsupported curl option: "
                     + (word.startsWith("--") ? word : word.replaceFirst("(?s)(-.).*", "$1")));
           }
         }
       }
     }
     if (!url.matches("https?://.+")) {
-      throw new IllegalArgumentException("a curl command must have an http(s) URL, had none");
+      throw new IllegalArgumentException("no http(s) URL in the curl command");
     }
     if (!data.isEmpty()) {
       headers.putIfAbsent("Content-Type", "application/x-www-form-urlencoded");
@@ -145,6 +145,6 @@ final class Curl {
       }
       i += hasEscapes && command.charAt(i) == '\\' ? 1 : 0;
     }
-    throw new IllegalArgumentException("a curl command must close each quote, one is open");
+    throw new IllegalArgumentException("unterminated quote in the curl command");
   }
 }

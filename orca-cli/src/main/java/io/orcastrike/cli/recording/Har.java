@@ -30,7 +30,7 @@ final class Har {
   static List<Exchange> read(Path file) throws IOException {
     JsonNode entries = JSON.readTree(file.toFile()).at("/log/entries");
     if (!entries.isArray()) {
-      throw new IOException("a HAR must have \"log\" with \"entries\", which this file has not");
+      throw new IOException("not a HAR file: \"log.entries\" is missing");
     }
     List<Exchange> exchanges = new ArrayList<>();
     for (JsonNode entry : entries) {
@@ -39,7 +39,7 @@ final class Har {
         try {
           exchanges.add(exchange(entry, url));
         } catch (DateTimeException | IllegalArgumentException e) {
-          throw new IOException("the call of %s is broken: %s".formatted(url, e.getMessage()), e);
+          throw new IOException("invalid entry for %s: %s".formatted(url, e.getMessage()), e);
         }
       }
     }

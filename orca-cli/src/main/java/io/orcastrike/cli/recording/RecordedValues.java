@@ -9,7 +9,7 @@ import java.util.List;
  */
 public final class RecordedValues {
   /** How such a comment begins. */
-  static final String COMMENT = "// as recorded, since no response had it: ";
+  static final String COMMENT = "// recorded value, not found in any response: ";
 
   private RecordedValues() {}
 
@@ -25,7 +25,7 @@ public final class RecordedValues {
       }
     }
     if (!lines.isEmpty()) {
-      lines.addFirst("the same in each iteration, as no response had it");
+      lines.addFirst("hard-coded values (not found in any response)");
     }
     return lines;
   }

@@ -36,7 +36,7 @@ public record TestFromRecording(
       Path har, String type, Collection<String> hosts, boolean withResources) throws IOException {
     Visit visit = Visit.of(Har.read(har), hosts);
     if (visit.exchanges().isEmpty()) {
-      throw new IOException("the recording must have a call of a page or an API, had none");
+      throw new IOException("the recording contains no page or API requests");
     }
     return of(visit, type, withResources);
   }

@@ -109,7 +109,7 @@ final class TestWriter {
 
   private static final String CHECK =
       """
-        /** A login that fails often has status 200, and asks for the password again. */
+        /** A failed login often returns status 200 and asks for the password again. */
         private static final HttpCheck LOGGED_IN =
             HttpCheck.that(
                 "logged in",
@@ -126,7 +126,7 @@ final class TestWriter {
       import io.orcastrike.api.*;
       import io.orcastrike.http.*;
       $IMPORTS
-      /** A visit to $TARGET, made of a recording. */
+      /** A visit to $TARGET, generated from a recording. */
       public final class $TYPE implements LoadTest {
       $FIELDS  private Http http;
 

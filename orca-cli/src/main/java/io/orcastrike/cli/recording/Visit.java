@@ -45,7 +45,7 @@ record Visit(List<Exchange> exchanges, Map<String, Integer> leftOut, boolean isS
       } else if (each.isStream()) {
         leftOut.merge("WebSockets and event streams", 1, Integer::sum);
       } else if (each.isStatic()) {
-        leftOut.merge("pictures, scripts and styles", 1, Integer::sum);
+        leftOut.merge("images, scripts and styles", 1, Integer::sum);
       } else if (!isWanted && !pages.isEmpty()) {
         leftOut.merge("calls to " + each.uri().getHost(), 1, Integer::sum);
       } else if (!each.method().equals("OPTIONS")) { // browsers send these on their own

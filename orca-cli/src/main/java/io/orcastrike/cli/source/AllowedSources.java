@@ -30,7 +30,7 @@ public record AllowedSources(List<Path> paths, List<String> groups) {
         throw CliException.of(
             "--allow must name an existing file or folder, or a group id",
             path,
-            "a misspelt path",
+            "a wrong path",
             "ls " + path.getParent());
       }
     }
@@ -43,7 +43,7 @@ public record AllowedSources(List<Path> paths, List<String> groups) {
     groups.forEach(group -> parts.add("tests of " + group));
     paths.forEach(path -> parts.add("tests from " + path));
     if (inline) {
-      parts.add("whatever a leader hands out");
+      parts.add("any test that a leader sends");
     }
     return parts.isEmpty() ? "nothing: see --allow" : String.join(", ", parts);
   }

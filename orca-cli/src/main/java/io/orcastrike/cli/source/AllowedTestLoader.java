@@ -26,7 +26,8 @@ public record AllowedTestLoader(AllowedSources places, TestLoader files, TestLoa
   public TestBundle find(String test) throws TestNotFoundException {
     if (InlineAddress.parse(test).isPresent()) {
       throw new TestNotFoundException(
-          "this drone takes no test from a leader without --accept-inline; it may run " + may());
+          "this drone does not accept tests sent by a leader without --accept-inline; it may run "
+              + allowedText());
     }
     if (Coordinates.isCoordinates(test)) {
       return maven.find(test);
@@ -35,20 +36,20 @@ public record AllowedTestLoader(AllowedSources places, TestLoader files, TestLoa
     try {
       file = TestAddress.parse(test).file();
     } catch (InvalidPathException e) {
-      throw new TestNotFoundException("this drone loads tests from files, was told " + test, e);
+      throw new TestNotFoundException(
+          "this drone loads tests only from files, but was asked to load " + test, e);
     }
     if (!isAllowed(file)) {
       throw new TestNotFoundException(
-          "this drone may not run %s; it may run %s".formatted(file, may()));
+          "this drone may not run %s; it may run %s".formatted(file, allowedText()));
     }
     if (!Files.isRegularFile(file)) {
-      throw new TestNotFoundException(
-          "this drone runs jars and .java files, and has none at %s".formatted(file));
+      throw new TestNotFoundException("no jar or .java file at %s on this drone".formatted(file));
     }
     return files.find(test);
   }
 
-  private String may() {
+  private String allowedText() {
     return places.describe(false);
   }
 

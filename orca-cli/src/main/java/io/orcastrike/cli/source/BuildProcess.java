@@ -59,7 +59,7 @@ final class BuildProcess {
       }
     }
     throw CliException.of(
-        "this project needs %s, which is not there".formatted(program),
+        "this project requires %s, which was not found".formatted(program),
         "PATH=" + path,
         "it is not installed, or the project has no %sw".formatted(program),
         "install it, or run a jar: orca run <the test's jar>");
@@ -86,9 +86,9 @@ final class BuildProcess {
       }
     } catch (IOException e) {
       throw CliException.of(
-          "%s cannot be run: %s".formatted(program, e.getMessage()),
+          "cannot run %s: %s".formatted(program, e.getMessage()),
           command.get(0),
-          "its rights",
+          "insufficient permissions",
           program + " --version");
     }
   }

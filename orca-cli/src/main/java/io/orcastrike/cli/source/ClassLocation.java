@@ -21,7 +21,7 @@ final class ClassLocation {
       // jar:file:/lib/orca-api.jar!/ or file:/orca-api/target/classes/
       return Path.of(new URI(place.replaceFirst("^jar:", "").replaceFirst("!/$", "")));
     } catch (URISyntaxException e) {
-      throw new IllegalStateException("a file of the class path has an odd name", e);
+      throw new IllegalStateException("invalid class path entry", e);
     }
   }
 }

@@ -43,14 +43,14 @@ final class GradleProject extends TestProject {
   @Override
   public List<Path> classPath() throws CliException, InterruptedException {
     provideOrca();
-    BuildProcess.Output output = ask();
+    BuildProcess.Output output = runGradle();
     Optional<String> answer =
         output.lines().stream().filter(line -> line.startsWith(ANSWER)).findFirst();
     if (output.exitCode() != 0 || answer.isEmpty()) {
       throw CliException.of(
           "Gradle failed%n%s".formatted(output.excerpt(GradleProject::isReason)),
           folder,
-          "a mistake in the sources or the build file, no java plugin, Gradle on a JDK that is too"
+          "an error in the sources or the build file, no java plugin, Gradle on a JDK that is too"
               + " old, or no network",
           "cd %s && gradle classes".formatted(ShellQuoting.quote(folder.toString())));
     }
@@ -61,7 +61,7 @@ final class GradleProject extends TestProject {
         .toList();
   }
 
-  private BuildProcess.Output ask() throws CliException, InterruptedException {
+  private BuildProcess.Output runGradle() throws CliException, InterruptedException {
     BuildProcess gradle = new BuildProcess(console, "gradle");
     try {
       Path script = Files.createTempFile("orca", ".gradle");
@@ -76,9 +76,9 @@ final class GradleProject extends TestProject {
       }
     } catch (IOException e) {
       throw CliException.of(
-          "a file for Gradle cannot be written: " + e.getMessage(),
+          "cannot write the Gradle init script: " + e.getMessage(),
           System.getProperty("java.io.tmpdir"),
-          "its rights, or a full disk",
+          "no write permission, or a full disk",
           "df -h");
     }
   }

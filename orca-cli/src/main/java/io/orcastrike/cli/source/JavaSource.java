@@ -78,9 +78,9 @@ public final class JavaSource {
       return InlineBundle.pack(type, className, classes, files(), libraries);
     } catch (IOException | IllegalArgumentException e) {
       throw CliException.of(
-          "the test cannot be packed: " + e.getMessage(),
+          "cannot package the test: " + e.getMessage(),
           file,
-          "a //FILES line that names no file, or too much of it",
+          "a //FILES entry is missing or too large",
           "ls " + file.toAbsolutePath().getParent());
     }
   }
@@ -103,7 +103,7 @@ public final class JavaSource {
         throw CliException.of(
             "//FILES must name files, was \"%s\"".formatted(named),
             source,
-            "a misspelt path; it counts from the source's own folder",
+            "a wrong path; paths are relative to the source file",
             "//FILES rows.csv, or //FILES rows.csv=data/rows-2026.csv");
       }
       files.put(Path.of(parts[0]).normalize().toString(), source);
@@ -133,15 +133,15 @@ public final class JavaSource {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     if (compiler == null) {
       throw CliException.of(
-          "a .java file cannot be compiled",
+          "cannot compile the .java file",
           System.getProperty("java.home"),
-          "this Java has no compiler",
+          "this Java runtime has no compiler",
           "ORCA_JAVA_HOME=<a JDK> orca run " + file);
     }
     Map<String, byte[]> classes = compile(compiler, libraries);
     if (classes.isEmpty()) {
       throw CliException.of(
-          "there is no class in this source",
+          "the source file declares no class",
           file,
           "an empty file, or one with comments only",
           "declare \"public final class MyTest implements LoadTest\"");
@@ -158,9 +158,9 @@ public final class JavaSource {
           .toList();
     } catch (IOException | UncheckedIOException e) {
       throw CliException.of(
-          "the source cannot be read: " + e.getMessage(),
+          "cannot read the source file: " + e.getMessage(),
           file,
-          "its rights, or its charset is not UTF-8",
+          "no read permission, or the file is not UTF-8",
           "ls -l " + file);
     }
   }
@@ -182,7 +182,7 @@ public final class JavaSource {
               .getTask(null, memory, diagnostics, options, null, disk.getJavaFileObjects(file))
               .call();
       if (!compiled) {
-        throw mistakes(diagnostics);
+        throw compileError(diagnostics);
       }
       return memory.classes();
     } catch (IOException e) {
@@ -190,7 +190,7 @@ public final class JavaSource {
     }
   }
 
-  private CliException mistakes(DiagnosticCollector<JavaFileObject> diagnostics) {
+  private CliException compileError(DiagnosticCollector<JavaFileObject> diagnostics) {
     List<String> errors =
         diagnostics.getDiagnostics().stream()
             .filter(each -> each.getKind() == Diagnostic.Kind.ERROR)
@@ -199,10 +199,10 @@ public final class JavaSource {
     StringBuilder text = new StringBuilder("%s does not compile".formatted(file.getFileName()));
     errors.stream().limit(MAX_MISTAKES).forEach(error -> text.append("\n").append(error));
     if (errors.size() > MAX_MISTAKES) {
-      text.append("\nand %s more mistakes".formatted(errors.size() - MAX_MISTAKES));
+      text.append("\nand %s more errors".formatted(errors.size() - MAX_MISTAKES));
     }
-    text.append("\n  likely cause: a typo, or a library that no //DEPS line at the top names")
-        .append("\n  try: mend it, then orca check ")
+    text.append("\n  likely cause: a typo, or a library missing from the //DEPS lines")
+        .append("\n  try: fix it, then orca check ")
         .append(ShellQuoting.quote(file.toString()));
     return new CliException(text.toString());
   }

@@ -37,13 +37,16 @@ final class MavenModule extends TestProject {
         throw CliException.of(
             "this module has no classes",
             folder,
-            "its sources are not in src/main/java, or it is a folder of modules",
+            "its sources are not in src/main/java, or it is an aggregator module",
             "orca run <the module with the test>");
       }
       return known;
     } catch (IOException | UncheckedIOException e) {
       throw CliException.of(
-          "the module cannot be read: " + e.getMessage(), folder, "its rights", "ls -l " + folder);
+          "cannot read the module: " + e.getMessage(),
+          folder,
+          "insufficient permissions",
+          "ls -l " + folder);
     }
   }
 
@@ -55,7 +58,7 @@ final class MavenModule extends TestProject {
       throw CliException.of(
           "Maven's local repository was not found: " + e.getMessage(),
           folder,
-          "the rights of the folder",
+          "no write permission for the folder",
           "ls -l " + folder);
     }
   }

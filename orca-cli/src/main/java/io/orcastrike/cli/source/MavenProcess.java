@@ -91,7 +91,7 @@ final class MavenProcess {
     }
   }
 
-  void run(Path folder, List<String> arguments, String doing, Path where)
+  void run(Path folder, List<String> arguments, String activity, Path where)
       throws CliException, InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(process.find(folder).toString());
@@ -99,12 +99,13 @@ final class MavenProcess {
     command.addAll(arguments);
     // The JDK that will run the test compiles it, too.
     BuildProcess.Output output =
-        process.run(folder, command, Map.of("JAVA_HOME", System.getProperty("java.home")), doing);
+        process.run(
+            folder, command, Map.of("JAVA_HOME", System.getProperty("java.home")), activity);
     if (output.exitCode() != 0) {
       throw CliException.of(
           "Maven failed%n%s".formatted(errors(output)),
           where,
-          "a misspelt library, a mistake in the sources or the pom, or no network",
+          "a misspelled dependency, an error in the sources or the pom, or no network",
           "cd %s && mvn %s"
               .formatted(ShellQuoting.quote(folder + ""), String.join(" ", arguments)));
     }

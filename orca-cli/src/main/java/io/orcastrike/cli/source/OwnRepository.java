@@ -30,9 +30,9 @@ public record OwnRepository(Path folder) {
       return versions.iterator().next().getFileName().toString();
     } catch (IOException e) {
       throw CliException.of(
-          "Orca's own libraries were not found",
+          "Orca's libraries were not found",
           folder,
-          "this program was started from a build folder, or its own was not copied whole",
+          "Orca was started from a build folder, or its installation is incomplete",
           "<checkout>/orca new NAME");
     }
   }
@@ -49,9 +49,9 @@ public record OwnRepository(Path folder) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         String name = folder.relativize(file).toString();
         Path copy = local.resolve(name);
-        boolean isThere =
+        boolean exists =
             Files.exists(copy) && (!name.contains("-SNAPSHOT") || Files.mismatch(file, copy) == -1);
-        if (!isThere) {
+        if (!exists) {
           replace(file, copy);
         }
       }

@@ -78,14 +78,14 @@ public record SwarmTestArgument(
   }
 
   private static RunInfo read(Path result) throws CliException {
-    String cause = "it names no test with its files";
+    String cause = "it does not list the test's files";
     try {
       RunInfo info = ResultJson.read(result).info();
       if (!info.lock().isEmpty()) {
         return info;
       }
     } catch (NoSuchFileException e) {
-      cause = "there is no such file";
+      cause = "file not found";
     } catch (IOException e) {
       cause = String.valueOf(e.getMessage());
     }
@@ -125,14 +125,14 @@ public record SwarmTestArgument(
     try {
       InlineBundle jar = InlineBundle.of(name, Files.readAllBytes(file));
       if (!jar.address().toString().equals(address)) {
-        throw new IOException("it is another than was run");
+        throw new IOException("it differs from the test that was run");
       }
       return jar;
     } catch (IOException | IllegalArgumentException e) {
       throw CliException.of(
-          "the test that was handed out cannot be read again: " + e.getMessage(),
+          "cannot read the saved copy of the test: " + e.getMessage(),
           file,
-          "it was deleted or changed, or the result was moved away from it",
+          "it was deleted or changed, or the result was moved without it",
           "orca lead <the source>");
     }
   }

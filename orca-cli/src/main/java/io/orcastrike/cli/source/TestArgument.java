@@ -69,9 +69,9 @@ public final class TestArgument {
   private static CliException missing(String test, Path file) {
     Path folder = file.toAbsolutePath().getParent();
     return CliException.of(
-        "there is no test \"%s\"".formatted(test),
+        "test not found: \"%s\"".formatted(test),
         file.toAbsolutePath(),
-        "a misspelt path; TEST is a jar, the folder of a Maven or Gradle project, a .java file or"
+        "a wrong path; TEST is a jar, the folder of a Maven or Gradle project, a .java file or"
             + " group:artifact:version",
         "ls " + folder);
   }

@@ -71,7 +71,7 @@ public abstract class TestProject {
           folder.getFileName().toString(), className, Map.of(), files, libraries);
     } catch (IOException | IllegalArgumentException e) {
       throw CliException.of(
-          "the project cannot be packed: " + e.getMessage(),
+          "cannot package the project: " + e.getMessage(),
           folder,
           "large libraries or data",
           "publish it, then orca lead group:artifact:version");

@@ -83,15 +83,15 @@ public final class CapacityText {
     Capacity capacity = result.capacity();
     if (capacity.low().isEmpty()) {
       return result.outcome() == SearchOutcome.NEVER_KEPT
-          ? "does not keep its thresholds, not even at " + rate(capacity.high())
-          : "no rate is known to keep its thresholds";
+          ? "fails its thresholds even at " + rate(capacity.high())
+          : "no passing rate was found";
     }
-    String upTo = "keeps its thresholds up to " + rate(capacity.low());
+    String upTo = "passes its thresholds up to " + rate(capacity.low());
     return switch (result.outcome()) {
-      case FOUND -> upTo + ", and not at " + rate(capacity.high());
-      case NEVER_BROKEN, NEVER_KEPT -> upTo + ", and maybe more";
-      case OUT_OF_REACH -> upTo + ", and maybe more: the drones reach no more";
-      case UNFINISHED -> upTo + ", as far as it was tried";
+      case FOUND -> upTo + ", and fails at " + rate(capacity.high());
+      case NEVER_BROKEN, NEVER_KEPT -> upTo + ", possibly more";
+      case OUT_OF_REACH -> upTo + ", possibly more (limited by the drones)";
+      case UNFINISHED -> upTo + " (search incomplete)";
     };
   }
 

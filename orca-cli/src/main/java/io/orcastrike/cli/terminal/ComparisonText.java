@@ -29,11 +29,11 @@ public record ComparisonText(
     }
     if (!comparison.smallest().isEmpty()) {
       lines.add("");
-      lines.add("  smallest changes that would have been seen: " + comparison.smallest());
+      lines.add("  smallest detectable changes: " + comparison.smallest());
     }
     if (!comparison.setUp().isEmpty()) {
       lines.add("");
-      lines.add(TextStyle.BOLD.on("what differs in the set-up", capabilities));
+      lines.add(TextStyle.BOLD.on("setup differences", capabilities));
       lines.addAll(setUp());
     }
     return GitHubAnnotations.inert(

@@ -38,9 +38,9 @@ public record Console(
         TerminalCapabilities.of(environment, Terminals.isTerminal(2), errCharset));
   }
 
-  /** Returns a console that does not truncate results, if {@code isSo}. */
-  public Console whole(boolean isSo) {
-    return isSo
+  /** Returns a console that does not truncate results, if {@code whole}. */
+  public Console whole(boolean whole) {
+    return whole
         ? new Console(
             out, screen, environment, directory, outCapabilities.whole(), screenCapabilities)
         : this;

@@ -57,7 +57,7 @@ public final class GitHubAnnotations {
         command(
             "warning",
             "Orca: %s".formatted(plan),
-            "%s more are in the summary of the run".formatted(all.size() - max.size())));
+            "%s more in the run summary".formatted(all.size() - max.size())));
     return max;
   }
 
@@ -86,7 +86,7 @@ public final class GitHubAnnotations {
     ThresholdMark judged = new ThresholdMark(threshold);
     String since =
         threshold.firstBreach().isPresent()
-            ? ", first broken at " + NumberFormatter.clock(threshold.firstBreach().getAsLong())
+            ? ", first failed at " + NumberFormatter.clock(threshold.firstBreach().getAsLong())
             : "";
     String why =
         threshold.explanation().isEmpty() ? "" : " (%s)".formatted(threshold.explanation());

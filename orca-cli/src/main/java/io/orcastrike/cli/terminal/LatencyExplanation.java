@@ -25,14 +25,13 @@ public final class LatencyExplanation {
         return String.format(
             Locale.ROOT,
             """
-            why response and service time part
-              p%.0f of the response time is %s ms, of the service time only %s ms.
-              Both are true. Service time counts from when a shopper was let in, so it
-              says how fast the shop was for those. Response time counts from when the
-              shopper was due. While the shop stood still, as many shoppers as may be
-              inside at once were stuck, and those who arrived meanwhile had to queue:
-              their wait is in the response time only. A tool that starts its clock when
-              it gets to send does not see them, and would have called this a fast shop.
+            why response time and service time differ
+              The p%.0f response time is %s ms, but the service time is only %s ms.
+              Service time is measured from when an iteration actually started, response
+              time from when it was scheduled to start. While the shop was stalled, the
+              in-flight limit was reached and new shoppers had to queue. Only response
+              time includes that wait. A tool that starts timing when it sends a request
+              misses it (coordinated omission) and would report a fast shop.
             """,
             percent,
             TerminalText.millis(responded),

@@ -48,7 +48,7 @@ record LatencyRow(StepSummary summary, Rates rates) {
   }
 
   /** Tells whether service time is close enough to response time to omit its line. */
-  boolean isOnTime() {
+  private boolean isOnTime() {
     return summary.isIteration()
         && !summary.response().isEmpty()
         && DoubleStream.of(PERCENTS)

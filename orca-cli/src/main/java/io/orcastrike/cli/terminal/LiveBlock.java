@@ -66,7 +66,7 @@ public final class LiveBlock {
             .add("  run " + brief(info.runId()))
             .add("  %s / %s".formatted(clock(progress.elapsedOfPlan()), clock(progress.planned())));
     if (progress.state() == Progress.State.FINISHING) {
-      return line.add("  finishing: nothing more is started", TextStyle.DOUBTFUL).toString();
+      return line.add("  finishing: waiting for running iterations", TextStyle.DOUBTFUL).toString();
     }
     int bar = Math.min(Math.max(48, width * 2 / 5), line.left() - 2 - percent.length());
     if (bar >= 8) {
@@ -112,7 +112,7 @@ public final class LiveBlock {
     Distribution response = now.response();
     TerminalLine line = new TerminalLine(capabilities, width).label("latency");
     if (response.isEmpty()) {
-      return line.add("nothing has succeeded yet").toString();
+      return line.add("no successful iterations yet").toString();
     }
     return line.add("p50 " + millis(response, 50))
         .add("   p95 " + millis(response, 95))

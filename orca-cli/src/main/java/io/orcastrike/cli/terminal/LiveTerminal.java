@@ -168,7 +168,7 @@ public final class LiveTerminal implements ResultSink {
 
   /** Handles keys until the block is removed. */
   private void listen(TerminalDisplay canvas, SteeringKeys pressed) {
-    screen.undoOnLeaving(canvas::restoreKeys);
+    screen.onExit(canvas::restoreKeys);
     canvas.takeKeys();
     Thread.ofPlatform()
         .daemon()
@@ -224,9 +224,7 @@ public final class LiveTerminal implements ResultSink {
       List<String> lines = new ArrayList<>(above);
       if (linesLost > 0) {
         lines.add(
-            0,
-            String.format(
-                Locale.ROOT, "... %,d more lines came faster than they can be shown", linesLost));
+            0, String.format(Locale.ROOT, "... %,d lines skipped (output too fast)", linesLost));
         linesLost = 0;
       }
       above.clear();

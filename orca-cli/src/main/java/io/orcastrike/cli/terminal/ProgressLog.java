@@ -64,7 +64,7 @@ public final class ProgressLog implements ResultSink {
             millis(response, 50),
             millis(response, 95),
             millis(response, 99),
-            now.thresholdsKept(),
+            now.thresholdsPassed(),
             progress.thresholds().size(),
             now.working(),
             progress.drones().size(),
@@ -87,13 +87,13 @@ public final class ProgressLog implements ResultSink {
   }
 
   private static String rate(double perSecond) {
-    return TerminalText.rate(perSecond).replace(" ", "");
+    return TerminalText.ungrouped(TerminalText.rate(perSecond));
   }
 
   private static String millis(Distribution distribution, double percent) {
     return distribution.isEmpty()
         ? "-"
-        : TerminalText.millis(distribution.percentile(percent)).replace(" ", "") + "ms";
+        : TerminalText.ungrouped(TerminalText.millis(distribution.percentile(percent))) + "ms";
   }
 
   private static String value(String text) {

@@ -83,7 +83,7 @@ record ProgressSummary(Progress progress) {
     return progress.drones().stream().mapToLong(DroneStatus::lagP99Micros).max().orElse(0);
   }
 
-  long thresholdsKept() {
+  long thresholdsPassed() {
     return progress.thresholds().stream().filter(each -> each.state() == State.PASSED).count();
   }
 

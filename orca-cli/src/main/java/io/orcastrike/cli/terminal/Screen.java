@@ -17,7 +17,7 @@ public final class Screen {
   private final PrintStream stream;
   private final ReentrantLock lock = new ReentrantLock();
   private @Nullable Consumer<String> above;
-  private volatile Runnable undoing = () -> {};
+  private volatile Runnable cleanups = () -> {};
 
   public Screen(PrintStream stream) {
     this.stream = stream;
@@ -58,13 +58,13 @@ public final class Screen {
   }
 
   /** Sets the cleanup to run if the process halts without shutdown hooks. */
-  void undoOnLeaving(Runnable undo) {
-    undoing = undo;
+  void onExit(Runnable undo) {
+    cleanups = undo;
   }
 
   /** Runs the cleanup before a halt. */
   public void leaving() {
-    undoing.run();
+    cleanups.run();
   }
 
   /** Returns a stream whose lines come here. */

@@ -69,7 +69,7 @@ final class SteeringKeys {
       steer(new SteeringCommand.Abort());
     } else {
       sure = true;
-      screen.line("press a again to abort: what runs is interrupted");
+      screen.line("press a again to abort and interrupt running iterations");
     }
   }
 

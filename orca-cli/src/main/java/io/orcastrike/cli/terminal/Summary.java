@@ -50,7 +50,7 @@ public final class Summary {
     SummaryTables tables = new SummaryTables(report, capabilities);
     summary.add("errors", tables.errors());
     summary.add("checks", tables.checks());
-    summary.add("the test's own", tables.own());
+    summary.add("custom metrics", tables.own());
     summary.add("drones", tables.drones());
     summary.addWarnings(warnings);
     if (!lesson.isEmpty()) {
@@ -83,22 +83,41 @@ public final class Summary {
     }
     title("thresholds");
     TextTable table = new TextTable(capabilities, "", "", "", "").left(1, 3);
+    List<ThresholdResult> folded =
+        report.thresholds().stream().filter(Summary::isPassedDefault).toList();
     for (ThresholdResult threshold : report.thresholds()) {
-      ThresholdMark judged = new ThresholdMark(threshold);
+      if (isPassedDefault(threshold)) {
+        continue;
+      }
+      ThresholdMark mark = new ThresholdMark(threshold);
       String breach =
           threshold.firstBreach().isPresent()
-              ? "first broken at " + NumberFormatter.clock(threshold.firstBreach().getAsLong())
+              ? "first failed at " + NumberFormatter.clock(threshold.firstBreach().getAsLong())
               : "";
       boolean isReason =
           report.reasons().stream().anyMatch(reason -> reason.contains(threshold.expression()));
       table.row(
-          report.verdict() == Verdict.INVALID ? TextStyle.DIM : judged.paint(),
-          judged.mark(capabilities),
+          style(mark),
+          mark.mark(capabilities),
           capabilities.brief(threshold.expression(), 72),
-          judged.observed(),
+          mark.observed(),
           joined(threshold.marginText(), breach, isReason ? "" : threshold.explanation()));
     }
+    if (!folded.isEmpty()) {
+      ThresholdMark passed = new ThresholdMark(folded.getFirst());
+      String text = NumberFormatter.plural(folded.size(), "default threshold") + " passed";
+      table.row(style(passed), passed.mark(capabilities), text, "", "");
+    }
     lines.addAll(table.lines());
+  }
+
+  private static boolean isPassedDefault(ThresholdResult threshold) {
+    return threshold.state() == ThresholdResult.State.PASSED
+        && threshold.expression().endsWith(" by default");
+  }
+
+  private TextStyle style(ThresholdMark mark) {
+    return report.verdict() == Verdict.INVALID ? TextStyle.DIM : mark.paint();
   }
 
   private void addLoad() {
@@ -115,8 +134,8 @@ public final class Summary {
     addCount(rest, "failed", totals.failed());
     addCount(rest, "interrupted", totals.interrupted());
     addCount(rest, "dropped at the in-flight limit", totals.dropped().limit());
-    addCount(rest, "dropped by late generators", totals.dropped().generator());
-    addCount(rest, "dropped by late orders", totals.dropped().late());
+    addCount(rest, "dropped by generator lag", totals.dropped().generator());
+    addCount(rest, "dropped by late commands", totals.dropped().late());
     addCount(rest, "not reached", totals.notReached());
     addCount(rest, "undelivered by lost drones", totals.undelivered());
     if (!rest.isEmpty()) {
@@ -148,7 +167,7 @@ public final class Summary {
     if (rows.isEmpty()) {
       return;
     }
-    title("latency in ms, of those that succeeded");
+    title("latency in ms (successful only)");
     TextTable table =
         new TextTable(
                 capabilities,
@@ -167,14 +186,8 @@ public final class Summary {
     List<LatencyRow> shown = LatencyRow.slowest(rows, MAX_ROWS);
     shown.forEach(row -> row.addTo(table, capabilities));
     lines.addAll(table.lines());
-    if (shown.stream().anyMatch(LatencyRow::isOnTime)) {
-      lines.add("  no line for service: within 10% or 1 ms of response");
-    }
-    if (report.series().stream().anyMatch(series -> series.key().isPart())) {
-      lines.add("  parts of steps, such as a connect or a first byte, are in the report");
-    }
     if (rows.size() > MAX_ROWS) {
-      lines.add("  and %s faster ones in result.json".formatted(rows.size() - MAX_ROWS));
+      lines.add("  and %s more in result.json".formatted(rows.size() - MAX_ROWS));
     }
   }
 
@@ -190,7 +203,7 @@ public final class Summary {
 
   private void addDeliveries() {
     if (!report.deliveries().isEmpty()) {
-      title("results elsewhere");
+      title("sinks");
       for (Delivery delivery : report.deliveries()) {
         boolean isReason = report.reasons().stream().anyMatch(r -> r.endsWith(delivery.text()));
         TextStyle paint = delivery.complete() ? TextStyle.PLAIN : TextStyle.DOUBTFUL;

@@ -43,7 +43,8 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
     List<String> lines = new ArrayList<>(table.lines());
     if (report.errors().size() > MAX_ERRORS) {
       lines.add(
-          "  and %s more kinds in result.json".formatted(report.errors().size() - MAX_ERRORS));
+          "  and %s more error types in result.json"
+              .formatted(report.errors().size() - MAX_ERRORS));
     }
     return lines;
   }
@@ -64,7 +65,7 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
     }
     List<String> lines = new ArrayList<>(failed.isEmpty() ? List.of() : table.lines());
     if (failed.size() > MAX_CHECKS) {
-      lines.add("  and %s more that failed in result.json".formatted(failed.size() - MAX_CHECKS));
+      lines.add("  and %s more failed checks in result.json".formatted(failed.size() - MAX_CHECKS));
     }
     long kept = report.checks().stream().filter(check -> check.failed() == 0).count();
     if (kept > 0) {
@@ -104,7 +105,7 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
         new TextTable(
                 capabilities, "", "started", "lag p99 ms", "lag max ms", "cpu max", "gc max", "")
             .left(0, 6);
-    for (DroneResult drone : conspicuous()) {
+    for (DroneResult drone : notableDrones()) {
       table.row(
           drone.state() == DroneResult.State.COMPLETE ? TextStyle.PLAIN : TextStyle.BAD,
           capabilities.brief(drone.name(), MAX_NAME),
@@ -113,7 +114,7 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
           TerminalText.millis(drone.lagMicros(100)),
           TerminalText.percent(drone.health().cpuShare()),
           TerminalText.percent(drone.health().gcShare()),
-          drone.state() == DroneResult.State.COMPLETE ? "" : "its data is not complete");
+          drone.state() == DroneResult.State.COMPLETE ? "" : "incomplete data");
     }
     List<String> lines = new ArrayList<>(table.lines());
     if (report.drones().size() > MAX_DRONES) {
@@ -124,7 +125,7 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
   }
 
   /** Returns the drones to list. If too many, prefers incomplete ones, then the most lagging. */
-  private List<DroneResult> conspicuous() {
+  private List<DroneResult> notableDrones() {
     return report.drones().size() <= MAX_DRONES
         ? report.drones()
         : report.drones().stream()
@@ -144,7 +145,7 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
     return skews.getCount() < 2 || bounds.getMax() == 0
         ? Optional.empty()
         : Optional.of(
-            "  began within %s ms of each other, by clocks known to %s ms"
+            "  started within %s ms of each other (clock accuracy %s ms)"
                 .formatted(
                     TerminalText.millis(skews.getMax() - skews.getMin()),
                     TerminalText.millis(2 * bounds.getMax())));

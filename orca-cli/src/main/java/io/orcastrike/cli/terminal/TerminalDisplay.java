@@ -47,7 +47,7 @@ final class TerminalDisplay implements AutoCloseable {
               .color(capabilities.color())
               .build());
     } catch (IOException e) {
-      throw new UncheckedIOException("the terminal cannot be used", e);
+      throw new UncheckedIOException("cannot use the terminal", e);
     }
   }
 
@@ -114,7 +114,7 @@ final class TerminalDisplay implements AutoCloseable {
     try {
       terminal.close();
     } catch (IOException e) {
-      throw new UncheckedIOException("the terminal cannot be closed", e);
+      throw new UncheckedIOException("cannot close the terminal", e);
     }
   }
 

@@ -24,7 +24,7 @@ public final class TerminalText {
     return plain(NumberFormatter.threeDigits(value));
   }
 
-  /** Returns a whole number with a blank between thousands. */
+  /** Returns a whole number with a comma between thousands. */
   public static String count(long value) {
     return plain(NumberFormatter.count(value));
   }
@@ -39,9 +39,14 @@ public final class TerminalText {
     return plain(NumberFormatter.percent(share));
   }
 
-  /** Replaces thin spaces and dashes, which some terminals lack. */
+  /** Removes the thousands separators from a formatted number, for {@code key=value} logs. */
+  static String ungrouped(String number) {
+    return number.replace(",", "");
+  }
+
+  /** Replaces en dashes, which some terminals lack. */
   private static String plain(String number) {
-    return NumberFormatter.withBlanks(number).replace('\u2013', '-');
+    return number.replace('\u2013', '-');
   }
 
   /** Replaces control characters with "?" and line breaks with spaces. */
@@ -52,7 +57,7 @@ public final class TerminalText {
             character -> {
               if (Character.isWhitespace(character)) {
                 safe.append(' ');
-              } else if (isObeyed(character)) {
+              } else if (isControl(character)) {
                 safe.append('?');
               } else {
                 safe.appendCodePoint(character);
@@ -69,9 +74,9 @@ public final class TerminalText {
     if (columns(safe) <= max) {
       return safe;
     }
-    String begin = fitting(safe, max - 3);
-    int word = safe.lastIndexOf(' ', begin.length());
-    return (word > begin.length() / 2 ? begin.substring(0, word) : begin) + "...";
+    String prefix = fitting(safe, max - 3);
+    int word = safe.lastIndexOf(' ', prefix.length());
+    return (word > prefix.length() / 2 ? prefix.substring(0, word) : prefix) + "...";
   }
 
   /** Sanitizes and word-wraps a text, dropping what does not fit. */
@@ -79,9 +84,9 @@ public final class TerminalText {
     List<String> lines = new ArrayList<>();
     String rest = harmless(text).strip();
     while (lines.size() < maxLines - 1 && columns(rest) > width) {
-      String begin = fitting(rest, width);
-      int end = begin.lastIndexOf(' ');
-      int cut = end > 0 ? end : begin.length();
+      String prefix = fitting(rest, width);
+      int end = prefix.lastIndexOf(' ');
+      int cut = end > 0 ? end : prefix.length();
       lines.add(rest.substring(0, cut));
       rest = rest.substring(cut).strip();
     }
@@ -91,16 +96,16 @@ public final class TerminalText {
 
   /** Returns the longest prefix that fits in {@code max} columns. */
   private static String fitting(String text, int max) {
-    StringBuilder begin = new StringBuilder();
+    StringBuilder prefix = new StringBuilder();
     int left = max;
     for (int character : text.codePoints().toArray()) {
       left -= Math.max(0, WCWidth.wcwidth(character));
       if (left < 0) {
         break;
       }
-      begin.appendCodePoint(character);
+      prefix.appendCodePoint(character);
     }
-    return begin.toString();
+    return prefix.toString();
   }
 
   /** Returns how many columns of a terminal a text takes. */
@@ -108,7 +113,7 @@ public final class TerminalText {
     return text.codePoints().map(character -> Math.max(0, WCWidth.wcwidth(character))).sum();
   }
 
-  private static boolean isObeyed(int character) {
+  private static boolean isControl(int character) {
     int type = Character.getType(character);
     return type == Character.CONTROL || type == Character.FORMAT || type == Character.SURROGATE;
   }

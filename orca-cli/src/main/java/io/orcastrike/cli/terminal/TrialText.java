@@ -23,11 +23,11 @@ public final class TrialText {
                 number,
                 new Rate(trial.rate()),
                 trial.outcome().name().toLowerCase(Locale.ROOT),
-                TerminalText.rate(trial.achieved()).replace(" ", ""),
-                TerminalText.percent(trial.errorRate()).replace(" ", ""),
-                TerminalText.millis(trial.p50Micros()).replace(" ", ""),
-                TerminalText.millis(trial.p95Micros()).replace(" ", ""),
-                TerminalText.millis(trial.p99Micros()).replace(" ", ""));
+                TerminalText.ungrouped(TerminalText.rate(trial.achieved())),
+                TerminalText.percent(trial.errorRate()),
+                TerminalText.ungrouped(TerminalText.millis(trial.p50Micros())),
+                TerminalText.ungrouped(TerminalText.millis(trial.p95Micros())),
+                TerminalText.ungrouped(TerminalText.millis(trial.p99Micros())));
     return trial.reason().isEmpty()
         ? line
         : line + " reason=\"%s\"".formatted(TerminalText.harmless(trial.reason()));

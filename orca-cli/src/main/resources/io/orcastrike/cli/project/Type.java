@@ -21,7 +21,7 @@ import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.concurrent.Executors;
 
-/** Asks a server for a page, 20 times a second. */
+/** Requests a page 20 times per second. */
 public final class $TYPE implements LoadTest {
   private HttpServer ownTarget;
   private Http http;
@@ -39,7 +39,7 @@ public final class $TYPE implements LoadTest {
         .build();
   }
 
-  /** Takes the target given by --param target=http://..., or starts one in this process. */
+  /** Uses the target given by --param target=http://..., or starts one in this process. */
   @Override
   public Map<String, String> setUp(Parameters parameters) throws IOException {
     String given = parameters.text("target", "");

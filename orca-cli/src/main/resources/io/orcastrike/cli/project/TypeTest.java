@@ -5,7 +5,7 @@ import static io.orcastrike.testkit.OrcaAssertions.assertThat;
 import io.orcastrike.junit.OrcaTest;
 import io.orcastrike.result.RunReport;
 
-/** Runs the load test: $BUILD test makes it short and small, $BUILD test -Dorca.smoke=false whole. */
+/** Runs the load test: as a smoke test by default, in full with $BUILD test -Dorca.smoke=false. */
 class $TYPETest {
   @OrcaTest($TYPE.class)
   void servesEveryPage(RunReport report) {

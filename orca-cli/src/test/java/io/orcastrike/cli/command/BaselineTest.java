@@ -32,35 +32,36 @@ class BaselineTest {
   }
 
   @Test
-  void theFirstRunIsKept() throws Exception {
+  void savesFirstRun() throws Exception {
     assertThat(check(run(1))).isZero();
-    assertThat(console.out())
-        .contains("baseline: no run of this plan and load was kept in kept yet");
+    assertThat(console.out()).contains("baseline: no baseline for this plan and load in kept yet");
     assertThat(kept()).singleElement().asString().startsWith("shop--001-").endsWith(".json");
     assertThat(folder.resolve("files/comparison.json")).doesNotExist();
   }
 
   @Test
-  void aRunThatIsNoWorseIsComparedAndKept() throws Exception {
+  void savesRunWithoutRegression() throws Exception {
     check(run(1));
     assertThat(check(run(2))).isZero();
-    assertThat(console.out()).contains("NOISE  shop  run 002-").contains("baseline: kept in kept");
+    assertThat(console.out()).contains("NOISE  shop  run 002-").contains("baseline: saved to kept");
     assertThat(kept()).hasSize(2);
     assertThat(folder.resolve("files/comparison.json")).content().contains("\"NOISE\"");
   }
 
   @Test
-  void aRunThatIsWorseEndsWith99AndIsNotKept() throws Exception {
+  void exitsWith99AndDiscardsRegression() throws Exception {
     check(run(1));
     assertThat(check(run(2).slower(1.3))).isEqualTo(99);
     assertThat(console.out())
         .contains("WORSE  shop  run 002-")
-        .contains("is not kept in kept; to take it as it is, rm kept/shop--*.json and run again");
+        .contains(
+            "run not saved to kept; to accept it as the new baseline, rm kept/shop--*.json and run"
+                + " again");
     assertThat(kept()).hasSize(1);
   }
 
   @Test
-  void aJobOnGitHubShowsThatARunIsWorse() throws Exception {
+  void annotatesRegressionOnGitHub() throws Exception {
     console.with("GITHUB_ACTIONS", "true");
     check(run(1));
     assertThat(console.err()).isEmpty();
@@ -71,7 +72,7 @@ class BaselineTest {
   }
 
   @Test
-  void aRunThatFailedKeepsItsExitCodeAndIsNoMeasure() throws Exception {
+  void discardsFailedRunAndKeepsExitCode() throws Exception {
     check(run(1));
     assertThat(check(run(2).verdict(Verdict.INVALID))).isEqualTo(98);
     assertThat(check(run(3).verdict(Verdict.NOT_COMPLETED))).isEqualTo(5);
@@ -79,7 +80,7 @@ class BaselineTest {
     assertThat(check(run(5).steered(new SteeringEvent(3, "pause", "terminal", true, ""))))
         .isEqualTo(98);
     assertThat(kept()).hasSize(1);
-    assertThat(console.out()).contains("only a run that passed, unsteered, is a measure");
+    assertThat(console.out()).contains("only passed, unsteered runs can be a baseline");
   }
 
   @Test
@@ -91,14 +92,14 @@ class BaselineTest {
   }
 
   @Test
-  void shortRunsAreCompared() throws Exception {
+  void comparesShortRuns() throws Exception {
     check(run(1).lasting(15, 1));
     assertThat(check(run(2).lasting(15, 1))).isZero();
     assertThat(check(run(3).lasting(15, 1).slower(2))).isEqualTo(99);
   }
 
   @Test
-  void onlyRunsOfTheSamePlanAndLoadAreAMeasure() throws Exception {
+  void comparesOnlyRunsWithSamePlanAndLoad() throws Exception {
     check(run(1).slower(0.5));
     for (SimulatedRun other :
         List.of(run(2).plan("other"), run(3).parameter("rate", "9"), run(4).lasting(130, 10))) {
@@ -109,7 +110,7 @@ class BaselineTest {
   }
 
   @Test
-  void plansOfLikeNamesAreNotTakenForEachOther() throws Exception {
+  void distinguishesPlansWithSimilarNames() throws Exception {
     check(run(1).plan("a/b").slower(0.5));
     assertThat(check(run(2).plan("a b"))).isZero();
     assertThat(kept()).hasSize(2).allMatch(name -> name.startsWith("a_b--"));
@@ -118,7 +119,7 @@ class BaselineTest {
   }
 
   @Test
-  void theMiddleOneIsTheMeasureSoThatALuckyRunIsNone() throws Exception {
+  void usesMedianRunAsBaseline() throws Exception {
     for (double level : new double[] {1, 1, 1, 0.8, 1}) {
       assertThat(check(run(++day).slower(level))).isZero();
     }
@@ -126,7 +127,7 @@ class BaselineTest {
   }
 
   @Test
-  void aSlowDriftIsNoticed() throws Exception {
+  void detectsSlowDrift() throws Exception {
     int worse = 0;
     for (int i = 0; i < 14 && worse == 0; i++) {
       worse = check(run(++day).rate(200).slower(Math.pow(1.02, i)));
@@ -136,7 +137,7 @@ class BaselineTest {
 
   @Test
   @Tag("machine")
-  void atMostTwentyAreKeptOfALoad() throws Exception {
+  void keepsAtMostTwentyRunsPerLoad() throws Exception {
     check(run(1).parameter("rate", "9").rate(5));
     for (int i = 2; i < 25; i++) {
       assertThat(check(run(i).rate(5))).isZero();
@@ -147,37 +148,37 @@ class BaselineTest {
   }
 
   @Test
-  void aCorruptFileIsNamedAndLeftOut() throws Exception {
+  void reportsAndSkipsCorruptFile() throws Exception {
     check(run(1));
     Files.writeString(folder.resolve("kept/shop--0001.json"), "{\"schema\":");
     Files.writeString(folder.resolve("kept/shop--0002.json"), "");
     Files.createDirectory(folder.resolve("kept/shop--0003.json"));
     assertThat(check(run(2))).isZero();
     assertThat(console.err())
-        .contains("warning: a kept run is left out: a result must be JSON")
+        .contains("warning: skipping a baseline run: invalid JSON")
         .contains("shop--0001.json")
         .contains("shop--0002.json");
     assertThat(console.out()).contains("NOISE  shop  run 002-");
   }
 
   @Test
-  void aFolderThatCannotBeWrittenIsAWarning() throws Exception {
+  void warnsAboutUnwritableFolder() throws Exception {
     Files.writeString(folder.resolve("kept"), "a file");
     assertThat(check(run(1))).isZero();
-    assertThat(console.err()).contains("warning: this run could not be kept in kept");
+    assertThat(console.err()).contains("warning: cannot save the run to kept");
   }
 
   @Test
-  void theResultStaysOneJsonDocument() throws Exception {
+  void printsSingleJsonDocument() throws Exception {
     output.json = true;
     check(run(1));
     assertThat(check(run(2).slower(1.3))).isEqualTo(99);
     assertThat(console.out()).isEmpty();
-    assertThat(console.err()).contains("WORSE  shop").contains("baseline: this run is not kept");
+    assertThat(console.err()).contains("WORSE  shop").contains("baseline: run not saved");
   }
 
   @Test
-  void quietSaysTheOutcomeOnly() throws Exception {
+  void printsOnlyOutcomeWhenQuiet() throws Exception {
     output.quiet = true;
     check(run(1));
     check(run(2).slower(1.3));
@@ -188,16 +189,16 @@ class BaselineTest {
   }
 
   @Test
-  void aRealRunIsMeasuredToo() throws Exception {
+  void comparesRealRunWithBaseline() throws Exception {
     Files.writeString(folder.resolve("Small.java"), Sources.once("Small"));
     String[] command = {"run", "Small.java", "--baseline", "kept", "--out", "out"};
     assertThat(console.run(command)).isZero();
     assertThat(console.out())
         .contains("orca run Small.java --baseline kept --seed ")
-        .contains("this is the first");
+        .contains("this run is the first");
     assertThat(kept()).singleElement().asString().startsWith("small--");
     assertThat(console.run(command)).isZero();
-    assertThat(console.out()).contains("NOISE  small").contains("kept in kept");
+    assertThat(console.out()).contains("NOISE  small").contains("saved to kept");
     assertThat(folder.resolve("out/comparison.json")).content().contains("\"exitCode\" : 0");
   }
 

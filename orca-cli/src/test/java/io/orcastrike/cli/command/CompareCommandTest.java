@@ -35,7 +35,7 @@ class CompareCommandTest {
   }
 
   @Test
-  void worseEndsWith99AndShowsByHowMuch() {
+  void exitsWith99AndShowsRegression() {
     assertThat(console.run("compare", "a", "slow/result.json")).isEqualTo(99);
     assertThat(console.out())
         .startsWith("WORSE  shop  run 000-")
@@ -44,8 +44,8 @@ class CompareCommandTest {
             "browse ",
             "browse is slower: p",
             "browse / step 0 is slower: p",
-            "smallest changes that would have been seen: errors ",
-            "what differs in the set-up",
+            "smallest detectable changes: errors ",
+            "setup differences",
             "file Shop.java  aaaaaaaaaaaa  bbbbbbbbbbbb")
         .isASCII();
     assertThat(console.out().lines().skip(3).findFirst().orElseThrow())
@@ -54,7 +54,7 @@ class CompareCommandTest {
   }
 
   @Test
-  void noiseAndBetterEndWith0() {
+  void exitsWith0ForNoiseOrImprovement() {
     assertThat(console.run("compare", "a", "same")).isZero();
     assertThat(console.out()).startsWith("NOISE  shop");
     console = console.again();
@@ -65,7 +65,7 @@ class CompareCommandTest {
   }
 
   @Test
-  void whatCannotBeBelievedEndsWith98() {
+  void exitsWith98ForInvalidRun() {
     assertThat(console.run("compare", "a", "bad")).isEqualTo(98);
     assertThat(console.out())
         .startsWith("NOT COMPARABLE  shop")
@@ -74,18 +74,19 @@ class CompareCommandTest {
   }
 
   @Test
-  void optionsSayWhatMatters() {
+  void appliesMinimumChangeOptions() {
     assertThat(console.run("compare", "a", "slow", "--min-change", "50%")).isZero();
     assertThat(console.run("compare", "a", "slow", "--min-difference", "20ms")).isZero();
     assertThat(console.run("compare", "a", "slow", "--min-change", "0.05")).isEqualTo(99);
   }
 
   @Test
-  void refusesWhatIsNoShare() {
+  void rejectsInvalidPercentage() {
     for (String share : new String[] {"5", "-1%", "%", "five"}) {
       console = console.again();
       assertThat(console.run("compare", "a", "slow", "--min-change=" + share)).isEqualTo(2);
-      assertThat(console.err()).contains("must be a share such as 5% or 0.05, was \"" + share);
+      assertThat(console.err())
+          .contains("must be a percentage or fraction such as 5% or 0.05, was \"" + share);
     }
     console = console.again();
     assertThat(console.run("compare", "a", "slow", "--min-difference=-1ms")).isEqualTo(2);
@@ -110,25 +111,25 @@ class CompareCommandTest {
   }
 
   @Test
-  void saysWhichFileIsNoResult() throws Exception {
+  void reportsInvalidResultFile() throws Exception {
     assertThat(console.run("compare", "a", "gone")).isEqualTo(2);
-    assertThat(console.err()).contains("there is no such result").contains("gone");
+    assertThat(console.err()).contains("result not found").contains("gone");
     Files.writeString(folder.resolve("torn.json"), "{");
     console = console.again();
     assertThat(console.run("compare", "torn.json", "a")).isEqualTo(2);
-    assertThat(console.err()).contains("a result must be JSON").contains("torn.json");
+    assertThat(console.err()).contains("invalid JSON").contains("torn.json");
     assertThat(console.out()).isEmpty();
   }
 
   @Test
-  void aNameIsNoCommandToTheRunnerOfAJob() throws Exception {
+  void preventsWorkflowCommandInjection() throws Exception {
     write("told", new SimulatedRun(6).parameter("a", "::error::b").plan("##[error]"));
     assertThat(console.run("compare", "a", "told")).isEqualTo(98);
     assertThat(console.out()).contains("## [error]").doesNotContain("##[error]");
   }
 
   @Test
-  void hostileNamesAreHarmless() throws Exception {
+  void sanitizesHostileNames() throws Exception {
     ResultJson.write(folder.resolve("hostile.json"), SampleReports.hostile());
     assertThat(console.run("compare", "hostile.json", "hostile.json")).isZero();
     assertThat(console.out()).doesNotContain("\u001b").doesNotContain("\u0000");

@@ -39,7 +39,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void aRedisThatIsThereIsAskedForAllThatARunNeeds() throws Exception {
+  void runsAllRedisChecks() throws Exception {
     try (RedisServer redis = RedisServer.start()) {
       String on = "redis://" + redis.hostAndPort();
       assertThat(doctor("--on", on, "--role", "leader")).as(console.out()).isZero();
@@ -48,13 +48,13 @@ class DoctorCommandTest {
           .containsSubsequence("redis", on, "round trip", "rights", "clock", "persistence", "buff");
       assertThat(console.out().lines()).allMatch(line -> line.length() <= 80);
       assertThat(doctor("--on", on, "--json")).isZero();
-      assertThat(check("rights").path("figure").asText()).contains("of a drone");
+      assertThat(check("rights").path("figure").asText()).contains("for a drone");
       assertThat(check("clock").path("level").asText()).isEqualTo("ok");
     }
   }
 
   @Test
-  void aRedisThatIsNotThereIsTroubleAfterSeconds() throws Exception {
+  void reportsUnreachableRedisQuickly() throws Exception {
     int nobody = FreePort.find();
     assertThat(doctor("--on", "redis://127.0.0.1:" + nobody, "--json")).isEqualTo(3);
     assertThat(check("redis").path("level").asText()).isEqualTo("trouble");
@@ -65,7 +65,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void aUserOfAnotherNamespaceLacksItsRights() throws Exception {
+  void reportsMissingPermissionsForOtherNamespace() throws Exception {
     console.with("ORCA_REDIS_PASSWORD", "s3cret");
     console = console.again();
     assertThat(console.run("acl", "--role", "drone", "--namespace", "shop", "--redis-6")).isZero();
@@ -74,7 +74,7 @@ class DoctorCommandTest {
       console.with("ORCA_REDIS_USER", "orca-drone");
       String on = "redis://" + redis.hostAndPort();
       assertThat(doctor("--on", on, "--namespace", "shop")).as(console.out()).isZero();
-      assertThat(console.out()).contains("may not ask");
+      assertThat(console.out()).contains("no permission");
       assertThat(doctor("--on", on, "--namespace", "other", "--json")).isEqualTo(3);
       assertThat(check("rights").path("figure").asText())
           .contains("subscribe orca:{other}:announce");
@@ -85,7 +85,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void keysPlacesRepositoriesAndSinksAreLookedAt() throws Exception {
+  void checksKeysPathsRepositoriesAndSinks() throws Exception {
     console = console.again().in(folder);
     assertThat(console.run("keys", "leader")).isZero();
     String repository = "acme=" + folder.toUri();
@@ -119,7 +119,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void wrongOptionsAreMisuse() {
+  void rejectsInvalidOptions() {
     assertThat(doctor("--on", "redis://x", "--namespace", "a b")).isEqualTo(2);
     assertThat(doctor("--on", "http://x")).isEqualTo(2);
     assertThat(doctor("--allow", "gone/tests")).isEqualTo(2);

@@ -150,7 +150,7 @@ class ImportCommandTest {
   }
 
   @Test
-  void aRecordedLoginIsATestThatPasses() throws Exception {
+  void generatesPassingTestFromRecordedLogin() throws Exception {
     recordVisit();
     TestConsole console = new TestConsole().in(folder).with("ORCA_SECRET_PASSWORD", "secret");
 
@@ -159,7 +159,7 @@ class ImportCommandTest {
         .contains(
             "MyVisitTest.java, 3 calls",
             "1 calls to stats.example",
-            "as no response had it\n  MyVisitTest.java:",
+            "(not found in any response)\n  MyVisitTest.java:",
             "  1234 in POST /orders/1234\n",
             "ORCA_SECRET_PASSWORD=…");
     assertThat(folder.resolve("MyVisitTest.java"))
@@ -174,7 +174,8 @@ class ImportCommandTest {
                         .with("user", it.row(users).text("user"))
                         .with("password", password));
             """)
-        .contains("// as recorded, since no response had it: 1234 in POST /orders/1234\n    user")
+        .contains(
+            "// recorded value, not found in any response: 1234 in POST /orders/1234\n    user")
         .doesNotContain("hunter2", "7777777");
     assertThat(folder.resolve("MyVisitTest.csv")).hasContent("user\nann");
 
@@ -188,7 +189,7 @@ class ImportCommandTest {
 
   /** Chrome leaves cookies and tokens out unless it is asked for them. */
   @Test
-  void aTokenThatWasLeftOutIsSentAgain() throws Exception {
+  void restoresTokenStrippedFromRecording() throws Exception {
     String token = "{\"access_token\": \"eyJhbGciOiJ0123456789\"}";
     saw("GET", url + "/home", "", Map.of(), 200, "text/html", "");
     saw("POST", url + "/token", "", Map.of(), 200, "application/json", token);
@@ -206,7 +207,7 @@ class ImportCommandTest {
   }
 
   @Test
-  void aCommandOfABrowserIsATest() throws Exception {
+  void generatesTestFromCurlCommand() throws Exception {
     TestConsole console = new TestConsole().in(folder);
     String command =
         "curl '%s/home?q=it'\\''s' \\\n  -H 'accept: application/json' -H $'x-a: \\u0021' --data-raw \"a=1&b=\\\"x\\\"\""
@@ -225,7 +226,7 @@ class ImportCommandTest {
   }
 
   @Test
-  void whatIsNoRecordingIsRefused() throws Exception {
+  void rejectsInvalidRecording() throws Exception {
     Files.writeString(folder.resolve("x.har"), "{\"log\": 1}");
     for (String[] wrong :
         new String[][] {

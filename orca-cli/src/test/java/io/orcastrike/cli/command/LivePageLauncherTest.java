@@ -29,7 +29,7 @@ class LivePageLauncherTest {
   private final SteeredRun run = new SteeredRun();
 
   @Test
-  void commandsFromThePageReachTheRun() throws Exception {
+  void forwardsCommandsToRun() throws Exception {
     OutputOptions output = new OutputOptions();
     output.live = true;
     try (LivePageLauncher view = LivePageLauncher.open(console.console(), output).orElseThrow()) {
@@ -59,26 +59,26 @@ class LivePageLauncherTest {
   }
 
   @Test
-  void thereIsNoneUnlessOneIsAskedFor() throws Exception {
+  void isDisabledByDefault() throws Exception {
     assertThat(LivePageLauncher.open(console.console(), new OutputOptions()))
         .isEqualTo(Optional.empty());
     assertThat(console.err()).isEmpty();
   }
 
   @Test
-  void aPortThatIsTakenIsSaidSo(@TempDir Path folder) throws Exception {
+  void reportsPortInUse(@TempDir Path folder) throws Exception {
     Files.writeString(folder.resolve("Small.java"), Sources.once("Small"));
     try (ServerSocket taken = new ServerSocket(0)) {
       String port = Integer.toString(taken.getLocalPort());
       assertThat(console.in(folder).run("run", "Small.java", "--live-port", port)).isEqualTo(2);
       assertThat(console.err())
-          .contains("the live page cannot be opened")
+          .contains("cannot start the live page")
           .contains("where: port " + port);
     }
   }
 
   @Test
-  void aRunThatIsLookedAtEndsAsAnyOther(@TempDir Path folder) throws Exception {
+  void finishesRunNormallyWithLivePage(@TempDir Path folder) throws Exception {
     Files.writeString(folder.resolve("Small.java"), Sources.once("Small"));
     assertThat(console.in(folder).run("run", "Small.java", "--live", "--quiet")).isZero();
     Matcher address = ADDRESS.matcher(console.err());

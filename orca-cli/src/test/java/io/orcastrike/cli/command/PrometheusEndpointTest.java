@@ -62,7 +62,7 @@ class PrometheusEndpointTest {
           """);
 
   @Test
-  void tellsOfARunWhileItGoesOnAndOfItsEnd(@TempDir Path folder) throws Exception {
+  void servesMetricsDuringAndAfterRun(@TempDir Path folder) throws Exception {
     Files.writeString(folder.resolve("Scraped.java"), SCRAPED);
     int port = FreePort.find();
     String url = "http://127.0.0.1:%s/metrics".formatted(port);
@@ -103,7 +103,7 @@ class PrometheusEndpointTest {
   }
 
   @Test
-  void nobodyWaitsForAReaderThatHasReadTheEnd() throws Exception {
+  void closesImmediatelyAfterFinalScrape() throws Exception {
     RunReport report = SampleReports.failed();
     try (PrometheusEndpoint page = PrometheusEndpoint.open(console.console(), anyPort());
         ResultSink sink = page.sink()) {
@@ -120,7 +120,7 @@ class PrometheusEndpointTest {
 
   /** Its page could read along by a name of its own that leads to loopback. */
   @Test
-  void aBrowserOfElsewhereIsRefused() throws Exception {
+  void rejectsForeignHost() throws Exception {
     try (PrometheusEndpoint page = PrometheusEndpoint.open(console.console(), anyPort())) {
       assertThat(get("metrics").statusCode()).isEqualTo(200);
       Matcher address = ADDRESS.matcher(console.err());
@@ -136,19 +136,19 @@ class PrometheusEndpointTest {
   }
 
   @Test
-  void aPortThatIsTakenIsSaidSo(@TempDir Path folder) throws Exception {
+  void reportsPortInUse(@TempDir Path folder) throws Exception {
     Files.writeString(folder.resolve("Small.java"), Sources.once("Small"));
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String port = Integer.toString(taken.getLocalPort());
       assertThat(console.in(folder).run("run", "Small.java", "--prometheus", port)).isEqualTo(2);
       assertThat(console.err())
-          .contains("the page for Prometheus cannot be opened")
+          .contains("cannot start the Prometheus endpoint")
           .contains("where: 127.0.0.1:" + port);
     }
   }
 
   @Test
-  void whatIsNoAddressIsSaidSo() {
+  void rejectsInvalidAddress() {
     for (String wrong : new String[] {"x", "70000", "host:", ":9464"}) {
       assertThat(console.run("run", "Small.java", "--prometheus", wrong)).isEqualTo(2);
       assertThat(console.err()).contains("must be [HOST:]PORT").contains("\"" + wrong + "\"");

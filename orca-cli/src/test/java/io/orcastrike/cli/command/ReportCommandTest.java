@@ -23,7 +23,7 @@ class ReportCommandTest {
   }
 
   @Test
-  void makesTheReportOfAFolderBesideItsResult() {
+  void writesReportNextToResult() {
     assertThat(console.run("report", "orca-out/run")).isZero();
     assertThat(console.out()).isEqualToIgnoringNewLines("orca-out/run/report.html");
     assertThat(folder.resolve("orca-out/run/report.html"))
@@ -33,7 +33,7 @@ class ReportCommandTest {
   }
 
   @Test
-  void makesTheReportOfAFileWhereOneWants() {
+  void writesReportToGivenPath() {
     assertThat(console.run("report", "orca-out/run/result.json", "--out", "new/shop.html"))
         .isZero();
     assertThat(console.out()).isEqualToIgnoringNewLines("new/shop.html");
@@ -42,19 +42,19 @@ class ReportCommandTest {
   }
 
   @Test
-  void saysWhatIsWrongWithAFileThatIsNone() throws Exception {
+  void reportsInvalidResultFile() throws Exception {
     assertThat(console.run("report", "missing")).isEqualTo(2);
-    assertThat(console.err()).contains("there is no such result").contains("where: missing");
+    assertThat(console.err()).contains("result not found").contains("where: missing");
     Files.writeString(folder.resolve("other.json"), "{\"schema\": \"other\"}");
     console = console.again();
     assertThat(console.run("report", "other.json")).isEqualTo(2);
     assertThat(console.err())
-        .contains("\"schema\" must be \"orca.result/1\", was \"other\"")
+        .contains("unsupported schema (expected \"orca.result/1\", found \"other\"")
         .contains("other.json")
-        .contains("try: the folder of a run, orca-out/RUN");
+        .contains("try: a run's output folder, orca-out/RUN");
     console = console.again();
     assertThat(console.run("report", "orca-out/run", "--out", "other.json/page.html")).isEqualTo(2);
-    assertThat(console.err()).contains("the report cannot be written");
+    assertThat(console.err()).contains("cannot write the report");
     assertThat(console.out()).isEmpty();
   }
 }

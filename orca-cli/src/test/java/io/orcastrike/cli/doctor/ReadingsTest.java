@@ -49,86 +49,85 @@ class ReadingsTest {
   }
 
   @Test
-  void java25IsAdvised() throws Exception {
+  void recommendsJava25() throws Exception {
     found(new JavaCheck(25, "25.0.1+8"), Level.OK, "25.0.1");
     found(new JavaCheck(21, "21.0.9+10"), Level.WARNING, "21.0.9");
   }
 
   @Test
-  void aQuotaThatIsLessThanTheProcessorsStopsThreads() throws Exception {
+  void warnsAboutCpuQuota() throws Exception {
     found(new ProcessorsCheck(4, Optional.empty()), Level.OK, "4");
     found(new ProcessorsCheck(4, Optional.of("max 100000")), Level.OK, "4");
-    found(new ProcessorsCheck(2, Optional.of("200000 100000")), Level.OK, "2, a quota of 2.00");
-    found(new ProcessorsCheck(2, Optional.of("150000 100000")), Level.WARNING, "quota of 1.50");
+    found(new ProcessorsCheck(2, Optional.of("200000 100000")), Level.OK, "2, CPU quota 2.00");
+    found(new ProcessorsCheck(2, Optional.of("150000 100000")), Level.WARNING, "quota 1.50");
     found(new ProcessorsCheck(1, Optional.empty()), Level.WARNING, "1");
   }
 
   @Test
-  void theHeapLeavesRoomAndHasSome() throws Exception {
-    found(new MachineChecks(1L << 30, 4L << 30), Level.OK, "4,096 MB, of which the heap may take");
+  void checksHeapSize() throws Exception {
+    found(new MachineChecks(1L << 30, 4L << 30), Level.OK, "4,096 MB, max heap");
     found(new MachineChecks(64L << 20, 256L << 20), Level.WARNING, "64 MB");
     found(new MachineChecks(4L << 30, 4L << 30), Level.WARNING, "4,096 MB");
   }
 
   @Test
-  void openFilesAreEnoughForWhatIsInFlight() throws Exception {
-    found(new OpenFilesCheck(-1), Level.OK, "not known");
+  void checksOpenFileLimit() throws Exception {
+    found(new OpenFilesCheck(-1), Level.OK, "unknown");
     found(new OpenFilesCheck(65_536), Level.OK, "65,536");
     found(new OpenFilesCheck(4_096), Level.WARNING, "4,096");
     found(new OpenFilesCheck(512), Level.TROUBLE, "512");
   }
 
   @Test
-  void portsAreCounted() throws Exception {
+  void countsEphemeralPorts() throws Exception {
     found(new PortsCheck(Optional.of("32768\t60999")), Level.OK, "28,232");
     found(new PortsCheck(Optional.of("60000 60999")), Level.WARNING, "1,000");
-    found(new PortsCheck(Optional.empty()), Level.OK, "not known");
+    found(new PortsCheck(Optional.empty()), Level.OK, "unknown");
   }
 
   @Test
-  void temporaryFilesHaveAPlace() throws Exception {
+  void checksTemporaryFolder() throws Exception {
     assertThat(new TemporaryFolderCheck(folder).run())
         .singleElement()
         .extracting(Finding::level)
         .isNotEqualTo(Level.TROUBLE);
     assertThat(folder).isEmptyDirectory();
-    found(
-        new TemporaryFolderCheck(folder.resolve("gone")), Level.TROUBLE, "nothing can be written");
+    found(new TemporaryFolderCheck(folder.resolve("gone")), Level.TROUBLE, "cannot write");
     assertThat(List.of(400L << 20, 399L << 20, 0L))
         .extracting(free -> new TemporaryFolderCheck(folder).found(free).level())
         .containsExactly(Level.OK, Level.WARNING, Level.TROUBLE);
   }
 
   @Test
-  void aFolderOfTestsThatAllMayWriteToIsNoPolicy() throws Exception {
+  void flagsWorldWritableTestFolder() throws Exception {
     found(new PolicyCheck(folder), Level.OK, folder.toString());
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
-    found(new PolicyCheck(folder), Level.WARNING, "anybody can write to");
-    found(new PolicyCheck(folder.resolve("gone")), Level.TROUBLE, "cannot be looked at");
+    found(new PolicyCheck(folder), Level.WARNING, "world-writable");
+    found(new PolicyCheck(folder.resolve("gone")), Level.TROUBLE, "is not accessible");
   }
 
   @Test
-  void roundTripsAreSeconds() throws Exception {
+  void checksRoundTripTime() throws Exception {
     List<Duration> quick = Collections.nCopies(49, Duration.ofMillis(1));
-    found(new RoundTripCheck(quick), Level.OK, "1.00 ms in the middle, 1.00 ms at most, of 49");
+    found(new RoundTripCheck(quick), Level.OK, "median 1.00 ms, max 1.00 ms, 49");
     found(
         new RoundTripCheck(Collections.nCopies(3, Duration.ofMillis(80))),
         Level.WARNING,
-        "80.00 ms in the middle");
+        "median 80.00 ms");
     found(
         new RoundTripCheck(List.of(Duration.ofMillis(1), Duration.ofMillis(900), Duration.ZERO)),
         Level.WARNING,
-        "900.00 ms at most");
+        "max 900.00 ms");
   }
 
   @Test
-  void aClockIsOffOnlyIfItSurelyIs() throws Exception {
+  void reportsClockSkewOnlyBeyondUncertainty() throws Exception {
     Duration second = Duration.ofSeconds(1);
     found(clock(Duration.ofMillis(-3), Duration.ofMillis(1)), Level.OK, "3.0 ms ahead of");
     found(clock(Duration.ofMillis(1_500), second), Level.OK, "1500.0 ms behind");
     found(clock(Duration.ofSeconds(20), second), Level.WARNING, "20000.0 ms");
     found(clock(Duration.ofSeconds(-40), second), Level.TROUBLE, "40000.0 ms ahead of");
-    found(new ClockCheck(Optional.empty()), Level.OK, "not known");
+    found(new ClockCheck(Optional.empty()), Level.OK, "unknown");
   }
 
   private static Check clock(Duration ahead, Duration within) {
@@ -136,7 +135,7 @@ class ReadingsTest {
   }
 
   @Test
-  void whatWritesToADiskMayStall() throws Exception {
+  void warnsAboutRedisPersistence() throws Exception {
     Optional<List<String>> off = Optional.of(List.of("# Persistence", "aof_enabled:0"));
     found(new PersistenceCheck(off, Optional.of("")), Level.OK, "off");
     found(new PersistenceCheck(off, Optional.empty()), Level.OK, "no append-only file");
@@ -145,16 +144,16 @@ class ReadingsTest {
         new PersistenceCheck(Optional.of(List.of("aof_enabled:1")), Optional.of("")),
         Level.WARNING,
         "append-only");
-    found(new PersistenceCheck(Optional.empty(), Optional.empty()), Level.OK, "not known");
+    found(new PersistenceCheck(Optional.empty(), Optional.empty()), Level.OK, "unknown");
   }
 
   @Test
-  void aSubscriberMayFallBehindSomewhat() throws Exception {
+  void checksSubscriberBufferLimit() throws Exception {
     String limits = "normal 0 0 0 slave 268435456 67108864 60 pubsub %s 8388608 60";
-    found(buffers(limits.formatted(33_554_432)), Level.OK, "32 MB of a subscriber, or 8 MB for 60");
-    found(buffers(limits.formatted(0)), Level.OK, "no end");
+    found(buffers(limits.formatted(33_554_432)), Level.OK, "32 MB per subscriber, or 8 MB for 60");
+    found(buffers(limits.formatted(0)), Level.OK, "unlimited");
     found(buffers(limits.formatted(1 << 20)), Level.WARNING, "1 MB");
-    found(new BufferCheck(Optional.empty()), Level.OK, "not known");
+    found(new BufferCheck(Optional.empty()), Level.OK, "unknown");
   }
 
   private static Check buffers(String limits) {
@@ -162,13 +161,13 @@ class ReadingsTest {
   }
 
   @Test
-  void rightsThatAreMissingAreNamed() throws Exception {
+  void listsMissingPermissions() throws Exception {
     found(new RightsCheck(Role.DRONE, "shop", List.of()), Level.OK, "drone in namespace \"shop\"");
     found(new RightsCheck(Role.LEADER, "shop", List.of("publish a")), Level.TROUBLE, "publish a");
   }
 
   @Test
-  void aRepositoryIsAsked() throws Exception {
+  void checksRepository() throws Exception {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
@@ -181,19 +180,19 @@ class ReadingsTest {
     server.start();
     URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     try {
-      found(new RepositoryCheck("a", url.resolve("/404")), Level.OK, "answers with 404");
-      found(new RepositoryCheck("a", url.resolve("/401")), Level.WARNING, "answers with 401");
-      found(new RepositoryCheck("a", url.resolve("/503")), Level.TROUBLE, "answers with 503");
+      found(new RepositoryCheck("a", url.resolve("/404")), Level.OK, "returned 404");
+      found(new RepositoryCheck("a", url.resolve("/401")), Level.WARNING, "returned 401");
+      found(new RepositoryCheck("a", url.resolve("/503")), Level.TROUBLE, "returned 503");
     } finally {
       server.stop(0);
     }
     found(new RepositoryCheck("a", url), Level.TROUBLE, "cannot be reached");
     found(new RepositoryCheck("a", folder.toUri()), Level.OK, folder.toString());
-    found(new RepositoryCheck("a", folder.resolve("x").toUri()), Level.TROUBLE, "no folder");
+    found(new RepositoryCheck("a", folder.resolve("x").toUri()), Level.TROUBLE, "folder not found");
   }
 
   @Test
-  void whatDoesNotAnswerEndsAllTheSame() throws Exception {
+  void timesOutUnresponsiveCheck() throws Exception {
     CountDownLatch never = new CountDownLatch(1);
     CountDownLatch interrupted = new CountDownLatch(1);
     Check mute =
@@ -208,7 +207,7 @@ class ReadingsTest {
     found(
         new TimeLimitedCheck("mute", Duration.ofMillis(20), mute),
         Level.TROUBLE,
-        "no answer within");
+        "timed out after");
     interrupted.await();
   }
 }

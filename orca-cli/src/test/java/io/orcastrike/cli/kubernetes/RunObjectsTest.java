@@ -22,7 +22,7 @@ class RunObjectsTest {
   }
 
   @Test
-  void haveTheNameAndTheImageOfTheRun() throws Exception {
+  void usesRunNameAndImage() throws Exception {
     RunObjects objects = objects().files(Map.of());
     assertThat(objects.leader().at("/metadata/name").asText()).isEqualTo("orca-1-leader");
     assertThat(objects.leader().at(CONTAINER + "/image").asText()).isEqualTo("registry/orca:2");
@@ -34,14 +34,14 @@ class RunObjectsTest {
   }
 
   @Test
-  void haveAsManyDronesAsTheLeaderWaitsFor() throws Exception {
+  void matchesDroneCountToQuorum() throws Exception {
     RunObjects objects = objects();
     assertThat(objects.drones().at("/spec/completions").asInt()).isEqualTo(8);
     assertThat(arguments(objects.leader())).containsSubsequence("--quorum", "8");
   }
 
   @Test
-  void handOutASource() throws Exception {
+  void sendsSourceFileInline() throws Exception {
     RunObjects objects =
         objects()
             .test("/test/ShopTest.java", List.of("--accept-inline"))
@@ -55,7 +55,7 @@ class RunObjectsTest {
   }
 
   @Test
-  void letDronesFindATestByItsCoordinates() throws Exception {
+  void letsDronesResolveCoordinates() throws Exception {
     RunObjects objects =
         objects()
             .test("com.acme:shop:1", List.of("--allow", "com.acme"))
@@ -69,10 +69,10 @@ class RunObjectsTest {
   }
 
   @Test
-  void sayWhatKeepsAPodFromItsStart() throws Exception {
+  void explainsWhyPodIsPending() throws Exception {
     PodState alone =
         pod("{'conditions': [{'type': 'PodScheduled', 'status': 'False', 'message': 'no cpu'}]}");
-    assertThat(alone.obstacle()).isEqualTo("no machine for it: no cpu");
+    assertThat(alone.obstacle()).isEqualTo("unschedulable: no cpu");
     PodState lost =
         pod(
             "{'containerStatuses': [{'state': {'waiting': {'reason': 'ImagePullBackOff', 'message':"

@@ -32,7 +32,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void takesFlagsBeforeEnvironmentBeforeFileBeforeDefaults() {
+  void prefersFlagsThenEnvironmentThenFile() {
     console
         .with("ORCA_DRONES", "5")
         .with("ORCA_SCALE", "0.7")
@@ -65,7 +65,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void takesTheLimitOfLagFromEverySource() throws Exception {
+  void readsMaxLagFromEverySource() throws Exception {
     for (String command : new String[] {"run x.jar", "demo"}) {
       shows(command, "max-lag", "default");
       Files.writeString(folder.resolve("lag.yaml"), "max-lag: 20ms\n");
@@ -87,40 +87,42 @@ class ConfigurationTest {
   }
 
   @Test
-  void findsTheFileInTheEnvironment() {
+  void readsConfigPathFromEnvironment() {
     console.with("ORCA_CONFIG", "load.yaml");
     assertThat(console.run("run", "x.jar", "--show-config")).isZero();
     assertThat(console.out()).contains("load.yaml");
   }
 
   @Test
-  void refusesAKeyThatIsNone() throws Exception {
+  void rejectsUnknownKey() throws Exception {
     Files.writeString(folder.resolve("bad.yaml"), "dornes: 3\n");
     assertThat(console.run("run", "x.jar", "--config=bad.yaml")).isEqualTo(2);
-    assertThat(console.err()).contains("no key \"dornes\"").contains("one of accept-inline, ");
+    assertThat(console.err())
+        .contains("unknown configuration key \"dornes\"")
+        .contains("one of accept-inline, ");
   }
 
   @Test
-  void saysWhereAFileIsNoYaml() throws Exception {
+  void reportsYamlErrorLocation() throws Exception {
     Files.writeString(folder.resolve("bad.yaml"), "drones: 3\nnote: [3\n");
     assertThat(console.run("run", "x.jar", "--config", "bad.yaml")).isEqualTo(2);
     assertThat(console.err()).contains("the configuration is not a YAML map").contains(", line ");
   }
 
   @Test
-  void takesAnEmptyFile() throws Exception {
+  void acceptsEmptyFile() throws Exception {
     Files.writeString(folder.resolve("empty.yaml"), "# nothing\n");
     assertThat(console.run("run", "x.jar", "--show-config", "--config", "empty.yaml")).isZero();
   }
 
   @Test
-  void refusesAFileThatIsNotThere() {
+  void rejectsMissingFile() {
     assertThat(console.run("run", "x.jar", "--config", "gone.yaml")).isEqualTo(2);
-    assertThat(console.err()).contains("the configuration cannot be read");
+    assertThat(console.err()).contains("cannot read the configuration");
   }
 
   @Test
-  void refusesAWrongValueOfTheEnvironment() {
+  void rejectsInvalidEnvironmentValue() {
     console.with("ORCA_DRONES", "many");
     assertThat(console.run("run", "x.jar")).isEqualTo(2);
     assertThat(console.err()).contains("many");

@@ -10,7 +10,7 @@ import picocli.CommandLine;
 
 class FlagsTest {
   @Test
-  void optionsAreWrittenAsTheyWereTyped() {
+  void writesOptionsAsTyped() {
     assertRepeats(
         new TeamOptions(),
         TeamOptions::flags,
@@ -26,7 +26,7 @@ class FlagsTest {
   }
 
   @Test
-  void defaultsAndLabelsAreNotRepeated() {
+  void omitsDefaultsAndLabels() {
     LoadOptions load = parse(new LoadOptions(), "--scale", "1", "--param", "q=a b", "--note", "x");
 
     assertThat(load.flags()).isEqualTo(" --param 'q=a b'");

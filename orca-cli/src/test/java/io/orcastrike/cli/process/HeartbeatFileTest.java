@@ -41,7 +41,7 @@ class HeartbeatFileTest {
   }
 
   @Test
-  void isWrittenAgainAndAgainAndGoneAtTheEnd() throws Exception {
+  void rewritesPeriodicallyAndDeletesOnClose() throws Exception {
     Path file = folder.resolve("alive");
     try (HeartbeatFile alive = HeartbeatFile.start(file, () -> true, SOON)) {
       Instant first = await(file, time -> true);
@@ -52,7 +52,7 @@ class HeartbeatFileTest {
   }
 
   @Test
-  void isNotWrittenWhileNothingIsAlive() throws Exception {
+  void skipsWriteWhileUnhealthy() throws Exception {
     Path file = folder.resolve("alive");
     CountDownLatch asked = new CountDownLatch(5);
     try (HeartbeatFile alive =
@@ -70,16 +70,16 @@ class HeartbeatFileTest {
   }
 
   @Test
-  void hasAFolder() {
+  void requiresExistingFolder() {
     Path file = folder.resolve("gone/alive");
     assertThatThrownBy(() -> HeartbeatFile.start(file, () -> true, SOON))
         .isInstanceOf(CliException.class)
-        .hasMessageContaining("--alive: the file cannot be written")
+        .hasMessageContaining("--alive: cannot write the file")
         .hasMessageContaining("mkdir -p " + folder.resolve("gone"));
   }
 
   @Test
-  void aDroneWritesItWhileItsRedisIsThere() throws Exception {
+  void isWrittenWhileDroneIsConnected() throws Exception {
     Path file = folder.resolve("alive");
     try (RedisServer redis = RedisServer.start();
         SwarmProcess drone =

@@ -15,7 +15,7 @@ class LivenessMonitorTest {
   private final AtomicBoolean connected = new AtomicBoolean(true);
 
   @Test
-  void beatsWhileConnectedAndAsked() throws Exception {
+  void beatsWhileConnectedAndPolled() throws Exception {
     assertThat(heartbeat.heartbeats()).as("before there is a drone").isFalse();
     try (Transport transport = heartbeat.of(new InProcessTransport(), connected::get)) {
       assertThat(heartbeat.heartbeats()).as("before it hears anything").isFalse();
@@ -36,7 +36,7 @@ class LivenessMonitorTest {
   }
 
   @Test
-  void oneOfManyThatHangsStopsIt() throws Exception {
+  void stopsWhenAnySubscriberHangs() throws Exception {
     try (Transport transport = heartbeat.of(new InProcessTransport(), connected::get);
         Transport.Subscription turning = transport.subscribe("one");
         Transport.Subscription hanging = transport.subscribe("one")) {
@@ -49,7 +49,7 @@ class LivenessMonitorTest {
   }
 
   @Test
-  void messagesPass() throws Exception {
+  void forwardsMessages() throws Exception {
     try (Transport transport = heartbeat.of(new InProcessTransport(), connected::get);
         Transport.Subscription inbox = transport.subscribe("one")) {
       inbox.add("two");

@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Test;
 class LogLayoutTest {
 
   @Test
-  void saysWhenHowBadWhoAndWhat() {
+  void printsTimeLevelLoggerAndMessage() {
     assertThat(line(null)).matches("\\d\\d:\\d\\d:\\d\\d WARN  Leader - drone 3 is late\\R");
   }
 
   @Test
-  void showsWhatWasThrownWithItsCause() {
+  void printsExceptionWithCause() {
     assertThat(line(new IllegalStateException("no bus", new IOException("gone"))))
         .contains("Leader - drone 3 is late")
         .contains("java.lang.IllegalStateException: no bus")
@@ -27,7 +27,7 @@ class LogLayoutTest {
   }
 
   @Test
-  void showsControlsAndLinesOfOthersAsWhatTheyAre() {
+  void escapesControlCharactersAndLineBreaks() {
     Exception thrown =
         new IllegalStateException("a\u001b[31m\n12:00:00 INFO  Leader - all is well");
 

@@ -33,7 +33,7 @@ class TestFromRecordingTest {
   @TempDir Path folder;
 
   @Test
-  void formsAreFilledInAsTheyWere() throws Exception {
+  void fillsFormsAsRecorded() throws Exception {
     String source =
         replay(
             """
@@ -57,7 +57,7 @@ class TestFromRecordingTest {
   }
 
   @Test
-  void boxesAreSentAsTheUserLeftThem() throws Exception {
+  void sendsCheckboxesAsRecorded() throws Exception {
     String source =
         replay(
             """
@@ -74,7 +74,7 @@ class TestFromRecordingTest {
   }
 
   @Test
-  void aBodyMayBeLongerThanAStringLiteral() throws Exception {
+  void supportsBodyLongerThanStringLiteralLimit() throws Exception {
     String text = "an orca: 🐋 ".repeat(8_000);
     replay(
         """
@@ -87,7 +87,7 @@ class TestFromRecordingTest {
   }
 
   @Test
-  void valuesAreFoundWhereverAndHoweverTheyCame() throws Exception {
+  void correlatesValuesInAnyLocationAndEncoding() throws Exception {
     replay(
         """
         GET /
@@ -111,7 +111,7 @@ class TestFromRecordingTest {
   }
 
   @Test
-  void aPasswordIsASecretInAnyBody() throws Exception {
+  void replacesPasswordWithSecretInAnyBody() throws Exception {
     replay(
         """
         POST /a | $JSON | {"email":"ann","password":"$P","otp":null,"a":"","b":"\\"","c":"$S"}
@@ -127,14 +127,14 @@ class TestFromRecordingTest {
   }
 
   @Test
-  void headersOfManyCallsAreWrittenOnce() throws Exception {
+  void writesSharedHeadersOnce() throws Exception {
     String call = "GET /a | Authorization: Bearer $S | Tenant: shop\n200\n";
 
     assertThat(replay("POST /token\n200 | $S\n" + call.repeat(3))).containsOnlyOnce("Tenant");
   }
 
   @Test
-  void aNumberIsNotTakenForTheIdOfSomethingElse() throws Exception {
+  void doesNotCorrelateUnrelatedNumbers() throws Exception {
     record("POST /orders\n201 | $JSON | {\"id\": 1}\nGET /users/1?page=1&f={a}^\n200", "http://a");
 
     assertThat(source(false))
@@ -142,14 +142,14 @@ class TestFromRecordingTest {
   }
 
   @Test
-  void aCsrfCookieThatChromeLeftOutIsRead() throws Exception {
+  void readsCsrfCookieStrippedByChrome() throws Exception {
     record("GET /\n200 | $HTML\nPOST /a | X-XSRF-TOKEN: abcd1234\n200", "http://a");
 
     assertThat(source(false)).contains("user.cookie(\"XSRF-TOKEN\")");
   }
 
   @Test
-  void resourcesAreLoadedIfWantedAndStreamsNever() throws Exception {
+  void loadsResourcesOnRequestAndSkipsStreams() throws Exception {
     record("GET /\n200 | $HTML\nGET /news\n200 | Content-Type: text/event-stream", "http://a");
 
     assertThat(source(true)).contains(".withResources().get(\"/\")").doesNotContain("/news");
@@ -167,7 +167,7 @@ class TestFromRecordingTest {
         "http://a/ -H 'content-type: multipart/form-data; boundary=b' --data-raw $'--b\\r\\n"
             + "Content-Disposition: form-data; name=\"pw\"\\r\\n\\r\\nhunter2\\r\\n--b--\\r\\n'"
       })
-  void credentialsOfACurlCommandAreSecrets(String arguments) {
+  void replacesCurlCredentialsWithSecrets(String arguments) {
     TestFromRecording test = TestFromRecording.ofCurl("curl " + arguments, "ATest");
 
     assertThat(test.secrets()).hasSize(1);
@@ -175,9 +175,9 @@ class TestFromRecordingTest {
   }
 
   @Test
-  void anOptionOfCurlThatWouldBeLostIsRefused() {
+  void rejectsUnsupportedCurlOption() {
     assertThatThrownBy(() -> TestFromRecording.ofCurl("curl -F a=1 http://a/", "ATest"))
-        .hasMessageEndingWith("had -F");
+        .hasMessageEndingWith("unsupported curl option: -F");
   }
 
   private record Message(String head, Map<String, String> headers, String body) {

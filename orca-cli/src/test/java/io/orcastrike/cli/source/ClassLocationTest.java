@@ -14,7 +14,7 @@ class ClassLocationTest {
   @TempDir Path folder;
 
   @Test
-  void isAJarOrAFolder() {
+  void findsJarOrFolder() {
     assertThat(ClassLocation.of(Logger.class))
         .isRegularFile()
         .hasExtension("jar")
@@ -26,7 +26,7 @@ class ClassLocationTest {
   }
 
   @Test
-  void mayHaveABlankAndAPercentSignInItsName() throws Exception {
+  void supportsSpaceAndPercentInPath() throws Exception {
     Path place = Files.createDirectories(folder.resolve("a 100% place!"));
     Path jar = Files.copy(ClassLocation.of(Logger.class), place.resolve("some api.jar"));
     try (var loader = new URLClassLoader(new URL[] {jar.toUri().toURL()}, null)) {

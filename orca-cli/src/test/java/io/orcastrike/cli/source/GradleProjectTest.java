@@ -34,7 +34,7 @@ class GradleProjectTest {
   }
 
   @Test
-  void runsTheClassPathThatGradleTells() throws Exception {
+  void usesClassPathFromGradle() throws Exception {
     Path classes = compile(Sources.once("Shop"));
     wrapper(
         """
@@ -49,7 +49,7 @@ class GradleProjectTest {
   }
 
   @Test
-  void saysWhatGradleSays() throws Exception {
+  void reportsGradleErrors() throws Exception {
     wrapper(
         """
         echo "/load/src/main/java/Shop.java:3: error: ';' expected"

@@ -56,7 +56,7 @@ class JavaSourceTest {
   @TempDir Path folder;
 
   @Test
-  void importsOrcaHttpWithoutNamingIt() throws Exception {
+  void providesOrcaHttpImplicitly() throws Exception {
     Files.writeString(folder.resolve("Calls.java"), CALLS);
     try (StubServer target = StubServer.start(StubScript.after(Duration.ZERO))) {
       run("Calls.java", target);
@@ -67,7 +67,7 @@ class JavaSourceTest {
   }
 
   @Test
-  void mayNameItAsALibrary() throws Exception {
+  void acceptsOrcaHttpAsDependency() throws Exception {
     Files.writeString(
         folder.resolve("Calls.java"),
         "//DEPS io.orcastrike:orca-api:9, io.orcastrike:orca-http:9\n" + CALLS);
@@ -77,7 +77,7 @@ class JavaSourceTest {
   }
 
   @Test
-  void meetsThatOfItsHostWhenItIsHandedOut() throws Exception {
+  void usesHostOrcaHttpWhenSentInline() throws Exception {
     Path source = Files.writeString(folder.resolve("Calls.java"), CALLS);
     InlineBundle packed = packed(source);
 
@@ -91,7 +91,7 @@ class JavaSourceTest {
   }
 
   @Test
-  void isHandedOutWithTheFilesThatItNames() throws Exception {
+  void bundlesDeclaredFiles() throws Exception {
     Files.createDirectories(folder.resolve("data"));
     Files.writeString(folder.resolve("data/rows.csv"), "name\nann\n");
     Files.writeString(folder.resolve("other.csv"), "name\nbob\n");

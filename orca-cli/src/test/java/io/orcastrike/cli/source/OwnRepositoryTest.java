@@ -30,21 +30,21 @@ class OwnRepositoryTest {
   }
 
   @Test
-  void givesAnEmptyRepositoryAllItHas() throws IOException {
+  void populatesEmptyRepository() throws IOException {
     own.copyTo(local);
     assertThat(files()).containsExactlyInAnyOrder(SNAPSHOT, RELEASE);
     assertThat(local.resolve(RELEASE)).hasContent("ours");
   }
 
   @Test
-  void leavesAReleaseAsItWasFetched() throws IOException {
+  void keepsExistingRelease() throws IOException {
     write(local.resolve(RELEASE), "published");
     own.copyTo(local);
     assertThat(local.resolve(RELEASE)).hasContent("published");
   }
 
   @Test
-  void replacesASnapshotOfAnotherBuildUnderWhoeverReadsIt() throws IOException {
+  void replacesStaleSnapshotAtomically() throws IOException {
     write(local.resolve(SNAPSHOT), "of another build");
     try (InputStream reader = Files.newInputStream(local.resolve(SNAPSHOT))) {
       own.copyTo(local);
@@ -55,7 +55,7 @@ class OwnRepositoryTest {
   }
 
   @Test
-  void tellsTheVersionOfItsLibraries() throws Exception {
+  void reportsLibraryVersion() throws Exception {
     OwnRepository one = new OwnRepository(folder.resolve("one"));
     write(one.folder().resolve(SNAPSHOT), "");
     write(one.folder().resolve("io/orcastrike/orca-api/maven-metadata-local.xml"), "");

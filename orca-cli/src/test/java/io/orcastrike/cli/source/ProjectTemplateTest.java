@@ -34,7 +34,7 @@ class ProjectTemplateTest {
    * What Orca itself is built with is there already, so that a project builds without a network.
    */
   @Test
-  void takesEveryPluginOfItsLifeCycleInTheVersionOrcaIsBuiltWith() throws Exception {
+  void pinsPluginsToOrcaBuildVersions() throws Exception {
     List<String> own = plugins(Files.readString(Path.of("..", "pom.xml")));
     List<String> made =
         plugins(ProjectTemplate.files("shop-load", "1", false).getOrDefault("pom.xml", ""));
@@ -56,7 +56,7 @@ class ProjectTemplateTest {
   }
 
   @Test
-  void hasABuildFileOfGradleInsteadOfThePom() {
+  void generatesGradleBuildInsteadOfPom() {
     Map<String, String> files = ProjectTemplate.files("shop-load", "1", true);
     assertThat(files).containsKeys("build.gradle", "settings.gradle").doesNotContainKey("pom.xml");
     assertThat(files.get("build.gradle")).contains("'io.orcastrike:orca-junit:1'");
@@ -66,7 +66,7 @@ class ProjectTemplateTest {
   @Test
   @Tag("machine") // Maven takes its time
   @Timeout(180)
-  void isDeployedAndRunByItsCoordinates(@TempDir Path folder) throws Exception {
+  void deploysAndRunsByCoordinates(@TempDir Path folder) throws Exception {
     Path project = folder.resolve("shop-load");
     for (Map.Entry<String, String> file :
         ProjectTemplate.files("shop-load", "1", false).entrySet()) {

@@ -14,16 +14,16 @@ import org.junit.jupiter.api.Test;
 
 class GitHubAnnotationsTest {
   @Test
-  void showsWhatEachThresholdThatWasNotKeptCameTo() {
+  void showsObservedValueOfEachFailedThreshold() {
     assertThat(GitHubAnnotations.annotations(Examples.report()))
         .containsExactly(
-            "::error title=Orca%3A shop%3A FAILED::p99.9 < 200 ms: 212 ms, first broken at 00:41",
-            "::error title=Orca%3A shop%3A FAILED::errorRate < 1 %25 over 30 s or abort: no data",
+            "::error title=Orca%3A shop%3A FAILED::p99.9 < 200 ms: 212 ms, first failed at 00:41",
+            "::error title=Orca%3A shop%3A FAILED::errorRate < 1%25 over 30 s or abort: no data",
             "::warning title=Orca%3A shop::the clock of d1 was stepped");
   }
 
   @Test
-  void showsWhyARunCannotBeBelievedAndNotWhatItMeasured() {
+  void showsReasonInsteadOfMetricsForInvalidRun() {
     RunReport report =
         Examples.report().withVerdict(Verdict.INVALID, List.of("d1 was late", "d2 was late"));
     assertThat(GitHubAnnotations.annotations(report))
@@ -33,7 +33,7 @@ class GitHubAnnotationsTest {
   }
 
   @Test
-  void showsWhatWasNotDelivered() {
+  void showsFailedDeliveries() {
     RunReport report =
         SampleReports.passed()
             .withWarnings(List.of())
@@ -44,24 +44,24 @@ class GitHubAnnotationsTest {
   }
 
   @Test
-  void saysNothingOfARunThatIsGood() {
+  void printsNothingForPassedRun() {
     assertThat(GitHubAnnotations.annotations(SampleReports.passed().withWarnings(List.of())))
         .isEmpty();
   }
 
   @Test
-  void showsAtMostTenTheWorstFirst() {
+  void showsAtMostTenWorstFirst() {
     RunReport report =
         Examples.report()
             .withWarnings(IntStream.range(0, 40).mapToObj(i -> "warning " + i).toList());
     List<String> lines = GitHubAnnotations.annotations(report);
     assertThat(lines).hasSize(10);
     assertThat(lines.get(0)).startsWith("::error");
-    assertThat(lines.get(9)).endsWith("::33 more are in the summary of the run");
+    assertThat(lines.get(9)).endsWith("::33 more in the run summary");
   }
 
   @Test
-  void hostileNamesGiveNoCommands() {
+  void escapesWorkflowCommandsInNames() {
     RunReport report =
         SampleReports.named("a,title=b::c%\r\n::stop-commands::x\n##[add-mask]y")
             .withVerdict(Verdict.FAILED, List.of("::error::z\n::stop-commands::x"));
@@ -78,7 +78,7 @@ class GitHubAnnotationsTest {
   }
 
   @Test
-  void theSummaryHoldsNoCommands() {
+  void escapesWorkflowCommandsInSummary() {
     assertThat(
             GitHubAnnotations.inert(
                 "a\n  ::error::b\n\u00a0::add-mask::c\nx ##[set-output name=y]z\nd::e\n"))
@@ -86,7 +86,7 @@ class GitHubAnnotationsTest {
   }
 
   @Test
-  void isMeantOnlyWhereGitHubRuns() {
+  void isEnabledOnlyOnGitHubActions() {
     assertThat(GitHubAnnotations.runs(Map.of())).isFalse();
     assertThat(GitHubAnnotations.runs(Map.of("GITHUB_ACTIONS", "true"))).isTrue();
   }

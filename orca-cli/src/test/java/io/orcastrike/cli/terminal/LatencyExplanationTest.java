@@ -7,11 +7,11 @@ import org.junit.jupiter.api.Test;
 
 class LatencyExplanationTest {
   @Test
-  void saysWhyBothTimesPart() {
+  void explainsGapBetweenResponseAndServiceTime() {
     String lesson = LatencyExplanation.text(Examples.report());
     assertThat(lesson)
-        .startsWith("why response and service time part")
-        .contains("p90 of the response time is 577 ms, of the service time only 288 ms");
+        .startsWith("why response time and service time differ")
+        .contains("p90 response time is 577 ms, but the service time is only 288 ms");
     assertThat(lesson.lines()).allMatch(line -> line.length() <= 80);
   }
 }

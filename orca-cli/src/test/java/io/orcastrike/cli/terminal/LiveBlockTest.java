@@ -37,7 +37,7 @@ class LiveBlockTest {
   }
 
   @Test
-  void leavesOutWhatDoesNotFit() {
+  void truncatesOverflow() {
     List<String> lines = LiveBlock.lines(Examples.INFO, Examples.progress(), UNICODE, 80);
     assertThat(lines.get(2))
         .isEqualTo("latency   p50 320   p95 608   p99 634   p99.9 639   max 641 ms");
@@ -45,20 +45,20 @@ class LiveBlockTest {
   }
 
   @Test
-  void hasOnlyAsciiWhereTheCharsetHasNoMore() {
+  void fallsBackToAscii() {
     assertThat(LiveBlock.lines(Examples.INFO, Examples.crowded(), ASCII, 120))
         .allSatisfy(line -> assertThat(line).isASCII());
   }
 
   @Test
-  void saysWhyNumbersCannotBeBelieved() {
+  void showsWhyRunIsInvalid() {
     List<String> lines = LiveBlock.lines(Examples.INFO, Examples.crowded(), UNICODE, 120);
     assertThat(lines).anyMatch(line -> line.endsWith("→ not as planned"));
     assertThat(lines.get(lines.size() - 1)).startsWith("          ").endsWith("   +2 more");
   }
 
   @Test
-  void obeysNoTargetThatSendsEscapeSequences() {
+  void sanitizesEscapeSequencesFromTarget() {
     assertThat(String.join("", LiveBlock.lines(Examples.INFO, Examples.crowded(), UNICODE, 200)))
         .doesNotContain("\u001b");
   }

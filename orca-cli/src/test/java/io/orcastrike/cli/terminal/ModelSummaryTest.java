@@ -23,7 +23,7 @@ class ModelSummaryTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void printsNothingImpossible(long seed) {
+  void printsOnlyConsistentFigures(long seed) {
     ModelRun run = ModelRun.of(seed);
     RunReport report = run.report();
 
@@ -34,7 +34,7 @@ class ModelSummaryTest {
 
   @ParameterizedTest
   @ValueSource(longs = {2, 3, 7, 8, 12, 13, 17, 18})
-  void isBetterOnlyIfTheOtherRunIsWorse(long seed) {
+  void comparesRunsSymmetrically(long seed) {
     ModelRun run = ModelRun.of(seed);
     RunReport broken = run.report();
     RunReport healthy = run.baseline();

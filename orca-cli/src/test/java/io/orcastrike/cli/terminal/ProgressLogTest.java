@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class ProgressLogTest {
   @Test
-  void isOneLineOfKeysAndValues() {
+  void formatsKeyValueLine() {
     assertThat(ProgressLog.line(Examples.progress()))
         .isEqualTo(
             "t=72s target=2000/s started=1998/s err=0.20% p50=320ms p95=608ms p99=634ms"
@@ -31,7 +31,7 @@ class ProgressLogTest {
   }
 
   @Test
-  void doesNotCallALoadValidOfWhichNothingIsHeard() {
+  void reportsUnknownValidityWithoutDroneData() {
     List<Progress.DroneStatus> silent =
         Examples.progress().drones().stream()
             .map(

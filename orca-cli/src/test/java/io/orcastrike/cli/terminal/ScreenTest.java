@@ -13,14 +13,14 @@ class ScreenTest {
   private final Screen screen = console.console().screen();
 
   @Test
-  void passesOnWhatIsPrinted() {
+  void forwardsOutput() {
     screen.printed().print("no line yet");
     screen.line(", a line");
     assertThat(console.err()).isEqualTo("no line yet, a line" + System.lineSeparator());
   }
 
   @Test
-  void handsWholeLinesToWhoeverShowsABlock() {
+  void divertsCompleteLinesToLiveDisplay() {
     List<String> above = new ArrayList<>();
     PrintStream printed = screen.printed();
     screen.divert(above::add);

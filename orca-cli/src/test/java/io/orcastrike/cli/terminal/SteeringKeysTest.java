@@ -23,7 +23,7 @@ class SteeringKeysTest {
   }
 
   @Test
-  void pauseResumeAndStop() throws Exception {
+  void pausesResumesAndStops() throws Exception {
     press("pRs?\n");
     assertThat(run.asked())
         .containsExactly("pause by terminal", "resume by terminal", "stop by terminal");
@@ -33,27 +33,27 @@ class SteeringKeysTest {
   }
 
   @Test
-  void changeTheRateByTenthsOfThePlans() throws Exception {
+  void changesRateInTenPercentSteps() throws Exception {
     press("++-");
     assertThat(run.asked())
         .containsExactly("rate 1.1 by terminal", "rate 1.2 by terminal", "rate 1.1 by terminal");
   }
 
   @Test
-  void neverAskForLessThanATenth() throws Exception {
+  void clampsRateAtTenPercent() throws Exception {
     press("-".repeat(12));
     assertThat(run.asked()).endsWith("rate 0.1 by terminal", "rate 0.1 by terminal");
   }
 
   @Test
-  void goOnFromTheRateThatSomebodyElseChose() throws Exception {
+  void continuesFromExternallySetRate() throws Exception {
     press("+");
     press("+", new Progress.Steering(3, false));
     assertThat(run.asked()).containsExactly("rate 1.1 by terminal", "rate 3.1 by terminal");
   }
 
   @Test
-  void abortOnlyWhenPressedAgain() throws Exception {
+  void abortsOnlyOnSecondPress() throws Exception {
     press("axa");
     assertThat(run.asked()).isEmpty();
     assertThat(console.err()).contains("press a again to abort");

@@ -5,17 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.cli.Examples;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.RunReportBuilder;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.SampleReports;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class SummaryTest {
   private static final TerminalCapabilities UNICODE = new TerminalCapabilities(false, false, true);
 
   @Test
-  void tellsInTheOrderOfWhatMatters() {
+  void ordersSectionsByImportance() {
     assertThat(text(UNICODE))
         .containsSubsequence(
             "FAILED  shop  run 20261122-150000-7f3a  72.1 s, 2 drones",
@@ -25,19 +30,19 @@ class SummaryTest {
             "time   ",
             "thresholds",
             "✗  p99.9 < 200 ms",
-            "212 ms  6% over the limit  first broken at 00:41",
+"212 ms  6% over the limit  first failed at 00:41",
             "load",
-            "planned 144 300  started 144 000  finished 144 000  dropped 300",
-            "planned 2 004/s  started 2 000/s  throughput 1 996/s, over 72.0 s of measured load",
+            "planned 144,300  started 144,000  finished 144,000  dropped 300",
+            "planned 2,004/s  started 2,000/s  throughput 1,996/s, over 72.0 s of measured load",
             "latency in ms",
             "browse",
             "errors",
-            "201      20%  00:03-01:10  pay / card",
+            "201       20%  00:03-01:10  pay / card",
             "checks",
-            "the test's own",
-            "orders  1 234",
+            "custom metrics",
+            "orders  1,234",
             "drones",
-            "its data is not complete",
+            "incomplete data",
             "warnings",
             "the clock of d1 was stepped",
             "a file could not be written",
@@ -53,33 +58,48 @@ class SummaryTest {
   void showsResponseAndServiceTimeOfScenariosAndSteps() {
     assertThat(text(UNICODE).lines().map(line -> line.replaceAll(" +", " ")))
         .contains(
-            " browse response 1 000 13.9 0% 320 577 608 634 639 641",
+            " browse response 1,000 13.9 0% 320 577 608 634 639 641",
             " service 160 288 304 317 320 320",
-            " search service 1 000 13.9 0% 30.5 54.9 58.0 60.4 61.0 61.0")
-        .contains(" pay response 1 000 13.9 100% - - - - - -");
+            " search service 1,000 13.9 0% 30.5 54.9 58.0 60.4 61.0 61.0")
+        .contains(" pay response 1,000 13.9 100% - - - - - -");
   }
 
   @Test
-  void leavesPartsOfStepsToTheReport() {
-    assertThat(text(UNICODE))
-        .doesNotContain("first byte  ")
-        .contains("  parts of steps, such as a connect or a first byte, are in the report");
+  void omitsStepPhases() {
+    assertThat(text(UNICODE)).doesNotContain("first byte  ", "parts of steps");
   }
 
   @Test
-  void obeysNoText() {
+  void foldsPassedDefaultThresholdsIntoOneLine() {
+    RunReport report =
+        RunReportBuilder.builder(Examples.report())
+            .thresholds(
+                List.of(
+                    threshold("p99 < 250 ms", State.PASSED),
+                    threshold("errorRate(pay) < 5% by default", State.PASSED),
+                    threshold("errorRate(browse) < 5% by default", State.FAILED),
+                    threshold("slowdown < 2 by default", State.PASSED)))
+            .build();
+    assertThat(text(report, UNICODE))
+        .containsSubsequence(
+            "✓  p99 < 250 ms", "✗  errorRate(browse) < 5%", "✓  2 default thresholds passed")
+        .doesNotContain("errorRate(pay)", "slowdown");
+  }
+
+  @Test
+  void sanitizesEscapeSequences() {
     assertThat(text(UNICODE))
         .doesNotContain("\u001b")
         .contains("http 503 from GET /items ?[31mred");
   }
 
   @Test
-  void hasOnlyAsciiWhereTheCharsetHasNoMore() {
+  void fallsBackToAscii() {
     assertThat(text(TerminalCapabilities.PLAIN)).isASCII();
   }
 
   @Test
-  void quietMeansVerdictAndFiles() {
+  void printsOnlyVerdictAndFilesWhenQuiet() {
     assertThat(
             Summary.brief(Examples.report(), UNICODE, List.of(Path.of("out/result.json"))).lines())
         .containsExactly(
@@ -89,7 +109,7 @@ class SummaryTest {
   }
 
   @Test
-  void tellsOfADeliveryOnce() {
+  void reportsDeliveryOnce() {
     Delivery delivery = new Delivery("es", false, "9 of 10 arrived");
     RunReport warned = Examples.report().withDeliveries(List.of(delivery));
     assertThat(text(warned, UNICODE)).containsOnlyOnce("9 of 10 arrived");
@@ -101,8 +121,13 @@ class SummaryTest {
   }
 
   @Test
-  void staysShortHoweverLargeTheRunWas() {
+  void staysShortForLargeRun() {
     assertThat(text(SampleReports.big(), UNICODE).lines()).hasSizeLessThan(130);
+  }
+
+  private static ThresholdResult threshold(String expression, State state) {
+    return new ThresholdResult(
+        expression, state, OptionalDouble.of(0.01), 0.05, OptionalLong.empty(), "");
   }
 
   private static String text(TerminalCapabilities capabilities) {

@@ -11,27 +11,27 @@ class TerminalCapabilitiesTest {
   private static final TerminalCapabilities FULL = new TerminalCapabilities(true, true, true);
 
   @Test
-  void aTerminalShowsEverythingAndALogNothing() {
+  void enablesFeaturesOnlyOnTerminal() {
     assertThat(TerminalCapabilities.of(Map.of("TERM", "xterm"), true, UTF_8)).isEqualTo(FULL);
     assertThat(TerminalCapabilities.of(Map.of(), false, UTF_8))
         .isEqualTo(new TerminalCapabilities(false, false, true));
   }
 
   @Test
-  void whereTheCharsetIsSmallThereIsAscii() {
+  void fallsBackToAscii() {
     assertThat(TerminalCapabilities.of(Map.of(), true, US_ASCII))
         .isEqualTo(new TerminalCapabilities(true, true, false));
   }
 
   @Test
-  void aDumbTerminalAndABuildServerAreLogs() {
+  void treatsDumbTerminalAndCiAsNonInteractive() {
     assertThat(TerminalCapabilities.of(Map.of("TERM", "dumb"), true, UTF_8).terminal()).isFalse();
     assertThat(TerminalCapabilities.of(Map.of("CI", "true"), true, UTF_8).terminal()).isFalse();
     assertThat(TerminalCapabilities.of(Map.of("CI", "true"), true, UTF_8).color()).isFalse();
   }
 
   @Test
-  void coloursCanBeRefusedAndForcedAndRefusingWins() {
+  void prefersNoColorOverForcedColor() {
     assertThat(TerminalCapabilities.of(Map.of("NO_COLOR", "1"), true, UTF_8))
         .isEqualTo(new TerminalCapabilities(true, false, true));
     assertThat(TerminalCapabilities.of(Map.of("NO_COLOR", ""), true, UTF_8)).isEqualTo(FULL);

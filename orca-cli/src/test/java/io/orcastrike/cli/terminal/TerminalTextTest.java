@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class TerminalTextTest {
   @Test
-  void breaksBetweenWordsAndLeavesOutWhatDoesNotFit() {
+  void wrapsAtWordsAndTruncatesOverflow() {
     String text = "drone-1 started iterations late: p99 of the lag";
     assertThat(TerminalText.wrapped(text, 24, 3))
         .containsExactly("drone-1 started", "iterations late: p99 of", "the lag");

@@ -43,16 +43,17 @@ public record CapacitySearch(
   public CapacitySearch {
     if (!(min > 0 && min <= from && from <= max) || Double.isInfinite(max)) {
       throw new IllegalArgumentException(
-          "rates must be 0 < min <= from <= max, were %s, %s and %s".formatted(min, from, max));
+          "rates must satisfy 0 < min <= from <= max, were %s, %s and %s"
+              .formatted(min, from, max));
     }
     if (!(precision >= 0.01 && precision <= 1)) {
       throw new IllegalArgumentException("precision must be 1 to 100%, was " + precision * 100);
     }
     if (repeats < 1 || repeats > 20) {
-      throw new IllegalArgumentException("repeats must be 1 to 20, were " + repeats);
+      throw new IllegalArgumentException("repeats must be 1 to 20, was " + repeats);
     }
     if (maxTrials < 1 || maxTrials > 200) {
-      throw new IllegalArgumentException("trials must be 1 to 200, were " + maxTrials);
+      throw new IllegalArgumentException("trials must be 1 to 200, was " + maxTrials);
     }
   }
 

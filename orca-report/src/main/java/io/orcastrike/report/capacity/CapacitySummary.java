@@ -26,16 +26,16 @@ final class CapacitySummary {
   private String text() {
     return switch (ending) {
       case FOUND -> ends() + between();
-      case NEVER_BROKEN -> ends() + ", the highest rate that was to be tried";
-      case NEVER_KEPT -> ends() + ", the lowest rate that was to be tried" + why(Outcome.BROKEN);
+      case NEVER_BROKEN -> ends() + ", the maximum rate of the search";
+      case NEVER_KEPT -> ends() + ", the minimum rate of the search" + why(Outcome.BROKEN);
       case OUT_OF_REACH ->
-          "%s%s the numbers cannot be believed%s: that is the limit of the drones, and not of the target; add drones"
+          "%s%s the results are invalid%s: the drones reached their limit before the target did; add drones"
               .formatted(
                   tried.low().isPresent() ? low() + "; at " : "at ",
                   rate(tried.outOfReach()),
                   why(Outcome.INVALID));
       case UNFINISHED ->
-          "ended after %s trials, before it was sure%s"
+          "inconclusive after %s trials%s"
               .formatted(trials.size(), ends().isEmpty() ? "" : ": " + ends() + between());
     };
   }
@@ -47,21 +47,21 @@ final class CapacitySummary {
     }
     if (tried.high().isPresent()) {
       int times = tried.at(tried.high().getAsDouble()).broken();
-      ends.add("broken at %s, %s of %s times".formatted(rate(tried.high()), times, times));
+      ends.add("failed at %s in %s of %s trials".formatted(rate(tried.high()), times, times));
     }
     return String.join("; ", ends);
   }
 
   private String low() {
     int times = tried.at(tried.low().orElseThrow()).kept();
-    return "kept at %s, %s of %s times".formatted(rate(tried.low()), times, times);
+    return "passed at %s in %s of %s trials".formatted(rate(tried.low()), times, times);
   }
 
   private String between() {
     double low = tried.low().orElse(0);
     double high = tried.high().orElse(Double.POSITIVE_INFINITY);
     boolean both = trials.stream().anyMatch(trial -> trial.rate() > low && trial.rate() < high);
-    return both ? "; between them trials went either way" : "";
+    return both ? "; results in between were mixed" : "";
   }
 
   /** The reason that the last trial of that outcome gave. */

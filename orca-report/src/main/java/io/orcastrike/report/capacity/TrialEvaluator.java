@@ -40,10 +40,7 @@ public record TrialEvaluator(Set<String> arrivals) {
     double atLimit = shareAtLimit(report);
     boolean isFull = atLimit > MAX_AT_LIMIT;
     String full =
-        String.format(
-            Locale.ROOT,
-            "%.2g %% of arrivals met the limit of iterations in flight",
-            atLimit * 100);
+        String.format(Locale.ROOT, "%.2g%% of arrivals hit the in-flight limit", atLimit * 100);
     return switch (report.verdict()) {
       case PASSED ->
           Optional.of(

@@ -4,17 +4,17 @@ import java.util.Locale;
 
 /** A chart on the page. The scripts use the same names. */
 public enum Chart {
-  LOAD("Load", "Iterations a second, and how many are in flight."),
+  LOAD("Load", "Iterations per second and iterations in flight."),
   LATENCY(
       "Percentiles over time, ms",
-      "Response counts from when an iteration was due, service from when it really started: where"
-          + " they part, iterations had to wait."),
-  HEAT("Latency heatmap, ms", "Response of those that succeeded."),
-  CURVE("Percentile curve, ms", "Of those that succeeded."),
+      "Response time is measured from the scheduled start, service time from the actual start. A"
+          + " gap between them means that iterations were queued."),
+  HEAT("Latency heatmap, ms", "Response time of successful iterations."),
+  CURVE("Percentile curve, ms", "Successful iterations only."),
   THROUGHPUT(
-      "Throughput against latency",
-      "Each dot an interval. Dots that rise at the right show where the target has enough."),
-  ERRORS("Errors over time", "Iterations that failed or were dropped, a second.");
+      "Throughput vs. latency",
+      "One dot per interval. Dots that rise on the right show where the target saturates."),
+  ERRORS("Errors over time", "Failed and dropped iterations per second.");
 
   private final String title;
   private final String text;

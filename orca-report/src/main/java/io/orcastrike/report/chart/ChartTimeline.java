@@ -38,7 +38,7 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
               second ->
                   marks.add(
                       new Mark(
-                          second, ChartColor.ORANGE, "first broken: " + threshold.expression())));
+                          second, ChartColor.ORANGE, "first failed: " + threshold.expression())));
     }
     return marks;
   }

@@ -36,7 +36,7 @@ final class EncodedCounts {
       inflater.inflate(plain, HEADER, payload);
       return new EncodedCounts(plain);
     } catch (DataFormatException e) {
-      throw new IllegalStateException("a distribution encodes itself well", e);
+      throw new IllegalStateException("cannot decode the distribution", e);
     } finally {
       inflater.end();
     }

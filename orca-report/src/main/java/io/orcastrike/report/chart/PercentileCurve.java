@@ -26,7 +26,7 @@ public final class PercentileCurve {
     }
     SvgChart plot =
         new SvgChart(
-            "Percentile curve in milliseconds, logarithmic, over 0 to nearly 100 percent",
+            "Percentile curve in milliseconds, logarithmic, from 0 to nearly 100 percent",
             new Axis(0, nines, false, PercentileCurve::percent),
             Axis.latency(high == 0 ? 1 : low, high));
     lines.forEach(line -> draw(plot, line, nines));
@@ -57,7 +57,7 @@ public final class PercentileCurve {
       case 0 -> "0%";
       case 1 -> "90%";
       case 2 -> "99%";
-      default -> "99." + "9".repeat(whole - 2) + " %";
+      default -> "99." + "9".repeat(whole - 2) + "%";
     };
   }
 }

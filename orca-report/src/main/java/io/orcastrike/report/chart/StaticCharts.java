@@ -63,11 +63,11 @@ public final class StaticCharts {
     Axis latency = Axis.latency(low, high).within(low, high);
     SvgChart plot =
         new SvgChart(
-                "Latency heatmap: how many iterations took how long, over time; response in"
-                    + " milliseconds, logarithmic",
+                "Latency heatmap: iterations by response time, over time; in milliseconds,"
+                    + " logarithmic",
                 time,
                 latency)
-            .legend("the darker, the more iterations", ChartColor.BLUE);
+            .legend("darker means more iterations", ChartColor.BLUE);
     for (int shade = 1; shade <= SHADES; shade++) {
       StringBuilder cells = new StringBuilder();
       for (HeatMap.Column column : map.columns()) {
@@ -95,11 +95,11 @@ public final class StaticCharts {
     Axis rate = Axis.upTo(max(rates));
     SvgChart plot =
         new SvgChart(
-                "Throughput against latency: each dot an interval; response p50 and p99 in"
-                    + " milliseconds, logarithmic, by iterations ended per second",
+                "Throughput vs. latency: one dot per interval; response p50 and p99 in"
+                    + " milliseconds, logarithmic, by iterations finished per second",
                 rate,
                 Axis.latency(min(p50), max(p99)))
-            .legend("response p99, by ended /s", ChartColor.RED)
+            .legend("response p99, by finished /s", ChartColor.RED)
             .legend("response p50", ChartColor.BLUE);
     for (int i = 0; i < rates.length; i++) {
       if (Double.isFinite(p99[i])) {

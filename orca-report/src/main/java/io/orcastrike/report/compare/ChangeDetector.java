@@ -69,7 +69,9 @@ final class ChangeDetector {
         addLatencies(step, OF_STEP, deviationsOfSteps);
       }
       all.addAll(
-          fails(changes) ? changes.stream().map(ChangeDetector::unpraised).toList() : changes);
+          fails(changes)
+              ? changes.stream().map(ChangeDetector::withoutImprovement).toList()
+              : changes);
     }
     return all;
   }
@@ -84,7 +86,7 @@ final class ChangeDetector {
    * Downgrades an improvement to noise: failures may be fast, and the remaining successes are not
    * comparable.
    */
-  private static Change unpraised(Change change) {
+  private static Change withoutImprovement(Change change) {
     return change.outcome() == Outcome.BETTER
         ? new Change(
             change.key(),

@@ -1,7 +1,6 @@
 package io.orcastrike.report.compare;
 
 import static io.orcastrike.report.format.NumberFormatter.threeDigits;
-import static io.orcastrike.report.format.NumberFormatter.withBlanks;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
@@ -65,7 +64,7 @@ final class ChangeSummary {
       case ChangeDetector.ERRORS -> name + fails;
       case ChangeDetector.THROUGHPUT ->
           (worse ? "fewer" : "more") + " iterations of " + name + " succeed";
-      case ChangeDetector.GROWTH -> name + " gets slower all the time";
+      case ChangeDetector.GROWTH -> name + " keeps getting slower";
       default ->
           isTime(change)
               ? name + (worse ? " is slower" : " is faster")
@@ -80,7 +79,7 @@ final class ChangeSummary {
               .formatted(change.figure(), time(change.before()), time(change.after()));
       case "%" -> "from %s to %s".formatted(percent(change.before()), percent(change.after()));
       case "/s" ->
-          "from %s to %s a second".formatted(digits(change.before()), digits(change.after()));
+          "from %s to %s per second".formatted(digits(change.before()), digits(change.after()));
       default ->
           "p50 is %s times as long in the last third of the run as in the first"
               .formatted(digits(change.after()));
@@ -89,7 +88,7 @@ final class ChangeSummary {
 
   /** Describes a threshold that passed in the earlier run and is now broken. */
   static String ofBroken(ThresholdResult was, ThresholdResult is) {
-    return "threshold %s is broken: from %s to %s"
+    return "threshold %s now fails: from %s to %s"
         .formatted(is.expression(), was.observedText(), is.observedText());
   }
 
@@ -124,6 +123,6 @@ final class ChangeSummary {
   }
 
   static String digits(double value) {
-    return withBlanks(threeDigits(value));
+    return threeDigits(value);
   }
 }

@@ -18,7 +18,7 @@ public record CompareSettings(double minChange, Duration minDifference) {
   public CompareSettings {
     if (!(minChange >= 0 && minChange <= 1)) {
       throw new IllegalArgumentException(
-          "min-change must be 0% to 100%, was " + minChange * 100 + " %");
+          "min-change must be 0% to 100%, was " + minChange * 100 + "%");
     }
     if (minDifference.isNegative()) {
       throw new IllegalArgumentException("min-difference must be >= 0, was " + minDifference);

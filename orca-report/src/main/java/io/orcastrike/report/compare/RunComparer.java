@@ -36,7 +36,7 @@ public final class RunComparer {
       return comparison(
           Outcome.NOT_COMPARABLE,
           List.of(
-              "the plans must be the same, were \"%s\" and \"%s\""
+              "cannot compare runs of different plans: \"%s\" and \"%s\""
                   .formatted(before.info().plan(), after.info().plan())),
           List.of(),
           before,
@@ -53,9 +53,10 @@ public final class RunComparer {
     boolean worse = !reasons.isEmpty() || any(changes, Outcome.WORSE);
     reasons.addAll(ChangeSummary.of(changes));
     List<String> doubts =
-        new ArrayList<>(Stream.of(before, after).flatMap(RunComparer::doubts).distinct().toList());
+        new ArrayList<>(
+            Stream.of(before, after).flatMap(RunComparer::validityProblems).distinct().toList());
     if (changes.isEmpty()) {
-      doubts.add("the runs have no scenario in common of which anything was measured");
+      doubts.add("the runs have no measured scenario in common");
     }
     if (!SetupDifferences.steering(before).equals(SetupDifferences.steering(after))) {
       doubts.add("the runs were steered differently");
@@ -108,15 +109,13 @@ public final class RunComparer {
   }
 
   /** Returns the reasons to doubt a run's results. */
-  private static Stream<String> doubts(RunReport run) {
+  private static Stream<String> validityProblems(RunReport run) {
     String name = "run " + run.info().runId();
     Verdict verdict = run.verdict();
     if (verdict != Verdict.PASSED && verdict != Verdict.FAILED) {
       String why = run.reasons().isEmpty() ? "" : ": " + run.reasons().getFirst();
       return Stream.of("%s was %s%s".formatted(name, verdict.name().replace('_', ' '), why));
     }
-    return run.complete()
-        ? Stream.of()
-        : Stream.of(name + " is not complete: data of drones is missing");
+    return run.complete() ? Stream.of() : Stream.of(name + " is incomplete: drone data is missing");
   }
 }

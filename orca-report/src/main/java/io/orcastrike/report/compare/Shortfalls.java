@@ -78,7 +78,7 @@ final class Shortfalls {
     OfferedLoad first = new OfferedLoad(before, workload);
     OfferedLoad second = new OfferedLoad(after, workload);
     if (first.hasDueTimes() || second.hasDueTimes()) {
-      return addIfLess(workload, first.arrivals(), second.arrivals(), "iterations a second");
+      return addIfLess(workload, first.arrivals(), second.arrivals(), "iterations per second");
     }
     if (addIfLess(workload, first.users(), second.users(), "users on average")) {
       return true;
@@ -89,7 +89,7 @@ final class Shortfalls {
         && second.started().value() <= (1 - settings.minChange()) * started.value()
         && started.isAbove(second.started(), RunSamples.SURE)) {
       return reasons.add(
-          "workload %s started fewer iterations, with other settings: from %s to %s a second"
+          "workload %s started fewer iterations, with different settings: from %s to %s per second"
               .formatted(workload, digits(started.value()), digits(second.started().value())));
     }
     return false;

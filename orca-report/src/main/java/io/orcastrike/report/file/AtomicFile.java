@@ -16,7 +16,7 @@ final class AtomicFile {
   static void write(Path file, String text) throws IOException {
     Path folder = file.toAbsolutePath().getParent();
     if (folder == null) {
-      throw new IOException("a result must have a file name, was " + file);
+      throw new IOException("result path must have a file name, was " + file);
     }
     Files.createDirectories(folder);
     // Avoid createTempFile: only its owner could read it.

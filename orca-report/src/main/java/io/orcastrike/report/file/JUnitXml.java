@@ -80,13 +80,14 @@ public final class JUnitXml implements ResultSink {
             : "nothing observed";
     String since =
         threshold.firstBreach().isPresent()
-            ? ", first broken at second " + threshold.firstBreach().getAsLong()
+            ? ", first failed at second " + threshold.firstBreach().getAsLong()
             : "";
     String why = threshold.explanation().isEmpty() ? "" : ": " + threshold.explanation();
     return switch (threshold.state()) {
       case PASSED -> "";
       case FAILED -> element("failure", "threshold", observed + since + why);
-      case NO_DATA -> element("failure", "no data", "nothing was measured that it looks at" + why);
+      case NO_DATA ->
+          element("failure", "no data", "no measurements for this threshold's metric" + why);
       case UNDECIDED -> element("error", "undecided", observed + why);
       case INCONCLUSIVE -> element("error", "inconclusive", observed + why);
     };

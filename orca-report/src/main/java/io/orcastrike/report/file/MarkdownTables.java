@@ -28,7 +28,7 @@ record MarkdownTables(RunReport report) {
       return "";
     }
     StringBuilder table =
-        new StringBuilder("\n| | threshold | observed | first broken at |\n|---|---|---:|---:|\n");
+        new StringBuilder("\n| | threshold | observed | first failed at |\n|---|---|---:|---:|\n");
     for (ThresholdResult threshold : report.thresholds()) {
       String mark =
           switch (threshold.state()) {
@@ -108,7 +108,7 @@ record MarkdownTables(RunReport report) {
     }
     if (report.errors().size() > MAX_ERRORS) {
       table.append(
-          "\nand %s more kinds of error in result.json\n"
+          "\nand %s more error types in result.json\n"
               .formatted(report.errors().size() - MAX_ERRORS));
     }
     return table.toString();

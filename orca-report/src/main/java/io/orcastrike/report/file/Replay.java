@@ -37,13 +37,13 @@ public final class Replay {
     if (!Files.exists(result)) {
       throw new IOException(
           recorded
-              ? "the run in %s has no result yet: orca report %s makes one, once its leader ended"
+              ? "the run in %s has no result yet; run orca report %s after its leader has exited"
                   .formatted(folder, folder)
-              : "a run's folder must hold %s, held none: %s".formatted(ResultJson.NAME, folder));
+              : "%s not found in %s".formatted(ResultJson.NAME, folder));
     }
     if (!recorded) {
       throw new IOException(
-          "a run's folder must hold its journal, %s, held none: %s; take the whole folder of the run"
+          "journal %s not found in %s; use the complete run folder"
               .formatted(PrivateFolder.in(Path.of("")).resolve(JournalReader.NAME), folder));
     }
     return new Replay(folder, ResultJson.read(result));
@@ -61,7 +61,7 @@ public final class Replay {
   public Delivery into(IntervalSink sink) throws Exception {
     try (sink;
         JournalReader record = JournalReader.open(PrivateFolder.in(folder))) {
-      if (hasBegun()) {
+      if (hasStarted()) {
         sink.started(report.info());
       }
       for (RecordedInterval next = record.next(); next != null; next = record.next()) {
@@ -74,7 +74,7 @@ public final class Replay {
   }
 
   /** A run whose load never began has no team. */
-  private boolean hasBegun() {
+  private boolean hasStarted() {
     return !report.info().drones().isEmpty();
   }
 }

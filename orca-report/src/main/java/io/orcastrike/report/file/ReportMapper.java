@@ -98,7 +98,7 @@ final class ReportMapper {
     try {
       return JSON.writeValueAsString(document) + "\n";
     } catch (JsonProcessingException e) {
-      throw new UncheckedIOException("a text in memory cannot fail", e);
+      throw new UncheckedIOException("cannot write JSON to memory", e);
     }
   }
 
@@ -203,7 +203,7 @@ final class ReportMapper {
         return Distribution.decode(histogram.binaryValue());
       } catch (IOException | RuntimeException e) {
         throw context.weirdStringException(
-            histogram.asText(), Distribution.class, "must have a histogram, had none");
+            histogram.asText(), Distribution.class, "missing histogram");
       }
     }
   }

@@ -67,7 +67,7 @@ public final class ResultJson implements ResultSink {
       throw new IOException(
           String.format(
               Locale.ROOT,
-              "a result must have 1 to %,d bytes, had %,d: %s; is it one?",
+              "not a result file (expected 1 to %,d bytes, found %,d): %s",
               MAX_BYTES,
               Files.size(file),
               file));
@@ -81,9 +81,9 @@ public final class ResultJson implements ResultSink {
               .map(step -> step.getFieldName() == null ? "[]" : step.getFieldName())
               .collect(Collectors.joining("."));
       throw new IOException(
-          "a result must be as its run wrote it, was not at \"%s\": %s; it was changed, or written"
+          "invalid result at \"%s\": %s; the file was modified or written"
                   .formatted(path, firstLine(e.getOriginalMessage()))
-              + " by another Orca: "
+              + " by another Orca version: "
               + file,
           e);
     }
@@ -95,13 +95,13 @@ public final class ResultJson implements ResultSink {
       document = ReportMapper.JSON.readTree(bytes);
     } catch (JsonProcessingException e) {
       throw new IOException(
-          "a result must be JSON, was not%s: %s; take the file as the run wrote it: %s"
+          "invalid JSON%s: %s; use the unmodified result file: %s"
               .formatted(place(e.getLocation()), firstLine(e.getOriginalMessage()), file),
           e);
     }
     if (!document.path("schema").asText().equals(SCHEMA)) {
       throw new IOException(
-          "\"schema\" must be \"%s\", was %s; it was written by another Orca: %s"
+          "unsupported schema (expected \"%s\", found %s); the file was written by another Orca version: %s"
               .formatted(
                   SCHEMA, document.has("schema") ? document.get("schema") : "missing", file));
     }

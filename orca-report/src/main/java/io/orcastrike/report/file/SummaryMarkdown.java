@@ -53,14 +53,12 @@ public final class SummaryMarkdown implements ResultSink {
     document.append(facts(report)).append("\n");
     addTexts(document, "", report.reasons());
     document.append(tables.thresholds());
-    document.append(whereTheTimeWent(report));
+    document.append(timeBreakdown(report));
     document.append(tables.slowest());
     document.append(tables.errors());
     addTexts(document, "Warnings", report.otherWarnings());
     addTexts(
-        document,
-        "Results elsewhere",
-        report.deliveries().stream().map(SummaryMarkdown::delivery).toList());
+        document, "Sinks", report.deliveries().stream().map(SummaryMarkdown::delivery).toList());
     document.append("\n<details><summary>Load and all series</summary>\n");
     document.append(tables.load()).append(tables.series()).append("\n</details>\n");
     document.append(
@@ -70,7 +68,7 @@ public final class SummaryMarkdown implements ResultSink {
                 MarkdownFormatter.code(report.info().test()),
                 report.info().seed(),
                 plain(report.info().orcaVersion())));
-    return NumberFormatter.withBlanks(document.toString());
+    return document.toString();
   }
 
   private static String title(RunReport report) {
@@ -105,7 +103,7 @@ public final class SummaryMarkdown implements ResultSink {
     int drones = report.info().drones().size();
     return String.join(
         " · ",
-        "**%s of %s thresholds kept**".formatted(kept, report.thresholds().size()),
+        "**%s of %s thresholds passed**".formatted(kept, report.thresholds().size()),
         "**%s** (lag p99 %s ms)".formatted(Validity.of(report), lag),
         "%s iterations, %s failed, %s dropped"
             .formatted(
@@ -116,7 +114,7 @@ public final class SummaryMarkdown implements ResultSink {
         drones + (drones == 1 ? " drone" : " drones"));
   }
 
-  private static String whereTheTimeWent(RunReport report) {
+  private static String timeBreakdown(RunReport report) {
     List<TimeShare> shares = TimeShare.of(report.series());
     if (shares.isEmpty()) {
       return "";

@@ -5,9 +5,6 @@ import java.util.Locale;
 
 /** Formats numbers for display, the same way as scripts/figures.js. */
 public final class NumberFormatter {
-  /** The thin space between thousands and before a unit. */
-  public static final char THIN = '\u2009';
-
   private NumberFormatter() {}
 
   /** Returns microseconds as milliseconds with three digits, without the unit. */
@@ -17,13 +14,6 @@ public final class NumberFormatter {
 
   public static String millis(long micros) {
     return millis((double) micros);
-  }
-
-  /**
-   * Returns the text with ordinary blanks for thin ones, for logs and for files that are searched.
-   */
-  public static String withBlanks(String text) {
-    return text.replace(THIN, ' ');
   }
 
   public static String threeDigits(double value) {
@@ -41,9 +31,9 @@ public final class NumberFormatter {
         Locale.ROOT, size >= 9.995 ? "%.1f" : size >= 0.01 ? "%.2f" : "%.1g", value);
   }
 
-  /** Returns a whole number with a thin space between thousands. */
+  /** Returns a whole number with a comma between thousands. */
   public static String count(long value) {
-    return String.format(Locale.ROOT, "%,d", value).replace(',', THIN);
+    return String.format(Locale.ROOT, "%,d", value);
   }
 
   /** Returns a rate, without the unit. */
@@ -55,7 +45,7 @@ public final class NumberFormatter {
 
   /** Returns a share, 0 to 1, in percent. */
   public static String percent(double share) {
-    return percentNumber(share) + THIN + "%";
+    return percentNumber(share) + "%";
   }
 
   /** Returns a share, 0 to 1, in percent, without the unit. */

@@ -5,15 +5,15 @@ import io.orcastrike.result.ThresholdResult;
 /** Formats a threshold's values in the unit of its expression. */
 public record ThresholdFormatter(ThresholdResult result) {
   public String observed() {
-    return thin(result.observedText());
+    return result.observedText();
   }
 
   String bound() {
-    return thin(result.text(result.bound()));
+    return result.text(result.bound());
   }
 
   public String marginText() {
-    return thin(result.marginText());
+    return result.marginText();
   }
 
   public StatusStyle tone() {
@@ -26,16 +26,11 @@ public record ThresholdFormatter(ThresholdResult result) {
 
   public String state() {
     return switch (result.state()) {
-      case PASSED -> "kept";
-      case FAILED -> "broken";
+      case PASSED -> "passed";
+      case FAILED -> "failed";
       case NO_DATA -> "no data";
       case UNDECIDED -> "undecided";
-      case INCONCLUSIVE -> "cannot be judged";
+      case INCONCLUSIVE -> "inconclusive";
     };
-  }
-
-  /** Puts thin spaces into numbers, as elsewhere on the page. */
-  private static String thin(String text) {
-    return text.replaceAll("(?<=[0-9]) (?=[0-9%])", String.valueOf(NumberFormatter.THIN));
   }
 }

@@ -28,7 +28,7 @@ final class CapacitySection {
             .sorted(Comparator.comparingDouble(Capacity.Trial::rate))
             .toList();
     if (!trials.isEmpty()) {
-      html.begin("figure").element("figcaption", "Latency against the rate, ms");
+      html.begin("figure").element("figcaption", "Latency vs. rate, ms");
       html.add(curve(trials)).end();
       trials(html, capacity.trials());
     }
@@ -37,11 +37,11 @@ final class CapacitySection {
 
   private static String highest(Capacity capacity) {
     if (capacity.low().isEmpty()) {
-      return "No rate kept the thresholds";
+      return "No rate passed the thresholds";
     }
-    String kept = NumberFormatter.rate(capacity.low().getAsDouble()) + "/s kept the thresholds";
+    String kept = NumberFormatter.rate(capacity.low().getAsDouble()) + "/s passed the thresholds";
     return capacity.high().isEmpty()
-        ? kept + "; no higher rate is known to break them"
+        ? kept + "; no higher rate is known to fail"
         : kept + ", " + NumberFormatter.rate(capacity.high().getAsDouble()) + "/s did not";
   }
 
@@ -97,9 +97,9 @@ final class CapacitySection {
       table.share(trial.errorRate());
       String outcome =
           switch (trial.outcome()) {
-            case KEPT -> "kept";
-            case BROKEN -> "broken";
-            case INVALID -> "not to be trusted";
+            case KEPT -> "passed";
+            case BROKEN -> "failed";
+            case INVALID -> "invalid";
           };
       table.cell(outcome).cell(trial.reason()).cell(trial.runId()).endRow();
     }

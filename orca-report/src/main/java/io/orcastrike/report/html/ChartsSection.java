@@ -127,8 +127,7 @@ final class ChartsSection {
       return;
     }
     html.begin("details", "id", "marks", "open", marks.size() <= 8 ? "open" : "");
-    html.element(
-        "summary", "Marked in the charts: " + NumberFormatter.plural(marks.size(), "instant"));
+    html.element("summary", "Chart markers: " + NumberFormatter.plural(marks.size(), "event"));
     html.begin("ul");
     for (ChartTimeline.Mark mark : marks.subList(0, Math.min(200, marks.size()))) {
       html.begin("li", "dir", "auto").element("strong", NumberFormatter.clock(mark.second()));

@@ -17,7 +17,7 @@ final class ComparisonSection {
 
   static void write(HtmlWriter html, RunReport earlier, Comparison comparison) {
     html.begin("section", "id", "comparison");
-    html.element("h2", "Against run " + earlier.info().runId(), "dir", "auto");
+    html.element("h2", "Compared with run " + earlier.info().runId(), "dir", "auto");
     StatusStyle tone = tone(comparison.outcome());
     html.begin("p", "class", "said " + tone.styled());
     tone.write(html, 22);
@@ -27,12 +27,11 @@ final class ComparisonSection {
     comparison.reasons().forEach(reason -> html.element("li", reason, "dir", "auto"));
     html.end();
     if (!comparison.smallest().isEmpty()) {
-      html.element(
-          "p", "Smallest changes that would have been seen: %s.".formatted(comparison.smallest()));
+      html.element("p", "Smallest detectable changes: %s.".formatted(comparison.smallest()));
     }
     changes(html, "step", comparison, key -> !key.isIteration());
     if (!comparison.setUp().isEmpty()) {
-      html.element("h3", "What differs in what was run");
+      html.element("h3", "Setup differences");
       differences(html, comparison);
     }
     html.end();
@@ -52,7 +51,7 @@ final class ComparisonSection {
         HtmlTable.begin(
             html,
             of + "-changes-table",
-            "Changes by %s and figure".formatted(of),
+            "Changes by %s and metric".formatted(of),
             HtmlTable.Column.text("scenario"),
             HtmlTable.Column.text("step"),
             HtmlTable.Column.text("figure"),
@@ -77,7 +76,7 @@ final class ComparisonSection {
         HtmlTable.begin(
             html,
             "set-up-table",
-            "Differences of the set-up",
+            "Setup differences",
             HtmlTable.Column.text("what"),
             HtmlTable.Column.text("before"),
             HtmlTable.Column.text("after"));
@@ -113,7 +112,7 @@ final class ComparisonSection {
     return switch (outcome) {
       case BETTER -> "better";
       case WORSE -> "worse";
-      case NOISE -> "no more than chance";
+      case NOISE -> "not significant";
       case NOT_COMPARABLE -> "not comparable";
     };
   }

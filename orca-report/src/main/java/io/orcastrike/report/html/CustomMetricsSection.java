@@ -18,7 +18,7 @@ final class CustomMetricsSection {
       html.end();
     }
     if (!report.counters().isEmpty() || !report.distributions().isEmpty()) {
-      html.begin("section", "id", "own").element("h2", "The test's own figures");
+      html.begin("section", "id", "own").element("h2", "Custom metrics");
       own(html, report);
       html.end();
     }
@@ -51,7 +51,7 @@ final class CustomMetricsSection {
         HtmlTable.begin(
             html,
             "own-table",
-            "Counters and distributions of the test's own",
+            "Custom counters and distributions",
             HtmlTable.Column.text("name"),
             HtmlTable.Column.number("count"),
             HtmlTable.Column.number("p50"),

@@ -18,7 +18,7 @@ final class DronesSection {
   private DronesSection() {}
 
   static void write(HtmlWriter html, RunReport report) {
-    html.begin("section", "id", "drones").element("h2", "Drones and trust");
+    html.begin("section", "id", "drones").element("h2", "Drones and validity");
     if (report.drones().isEmpty()) {
       html.element("p", "No drone took part.", "class", "quiet");
     } else {
@@ -56,7 +56,7 @@ final class DronesSection {
             HtmlTable.Column.text("data"),
             HtmlTable.Column.number("started"),
             HtmlTable.Column.number("failed"),
-            HtmlTable.Column.number("dropped by itself"),
+            HtmlTable.Column.number("dropped by drone"),
             HtmlTable.Column.number("lag p99 ms"),
             HtmlTable.Column.number("lag max ms"),
             HtmlTable.Column.number("start skew ms"),
@@ -79,7 +79,7 @@ final class DronesSection {
     }
     table.end();
     if (drones.size() > MAX_DRONES) {
-      html.element("p", "%s more are in result.json.".formatted(drones.size() - MAX_DRONES));
+      html.element("p", "%s more in result.json.".formatted(drones.size() - MAX_DRONES));
     }
   }
 }

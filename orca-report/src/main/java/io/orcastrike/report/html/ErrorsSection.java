@@ -29,13 +29,13 @@ final class ErrorsSection {
             "errors-table",
             "Errors by type, status and line",
             HtmlTable.Column.number("count"),
-            HtmlTable.Column.number("of calls %"),
+            HtmlTable.Column.number("% of calls"),
             HtmlTable.Column.text("scenario"),
             HtmlTable.Column.text("step"),
             HtmlTable.Column.text("line"),
             HtmlTable.Column.text("message and response"),
-            HtmlTable.Column.number("first at"),
-            HtmlTable.Column.number("last at"));
+            HtmlTable.Column.number("first seen"),
+            HtmlTable.Column.number("last seen"));
 
     for (ErrorGroup group : errors.stream().limit(MAX_GROUPS).toList()) {
       table.row(

@@ -54,7 +54,7 @@ final class HeaderSection {
   private void verdict() {
     StatusStyle tone = StatusStyle.of(report.verdict());
     html.begin("section", "class", "answer " + tone.styled(), "id", "verdict");
-    html.element("h2", "Was it good?", "class", "asked").begin("p", "class", "said");
+    html.element("h2", "Did it pass?", "class", "asked").begin("p", "class", "said");
     tone.write(html, 26);
     html.element("strong", report.verdict().name().replace('_', ' ')).end();
     html.element("p", words(report.verdict()));
@@ -63,7 +63,7 @@ final class HeaderSection {
   }
 
   private void facts(RunInfo info) {
-    html.begin("details", "class", "facts").element("summary", "What was run");
+    html.begin("details", "class", "facts").element("summary", "Run details");
     html.begin("dl");
     fact("test", List.of(info.test()));
     fact("run", List.of(info.runId()));
@@ -96,17 +96,18 @@ final class HeaderSection {
 
   private static String words(Verdict verdict) {
     return switch (verdict) {
-      case PASSED -> "Every threshold was kept.";
-      case FAILED -> "A threshold was broken, or nothing was measured.";
-      case INVALID -> "The drones did not make the load, or may have changed the answer.";
-      case INCONCLUSIVE -> "Data was lost that could change the answer.";
-      case INTERNAL_ERROR -> "A fault of Orca's own.";
-      case USAGE -> "The command, the plan or a parameter was wrong.";
-      case NO_QUORUM -> "Too few drones were ready, or a server was out of reach.";
+      case PASSED -> "All thresholds passed.";
+      case FAILED -> "A threshold failed, or nothing was measured.";
+      case INVALID ->
+          "The drones did not generate the planned load, or may have distorted the result.";
+      case INCONCLUSIVE -> "Lost data could change the verdict.";
+      case INTERNAL_ERROR -> "Orca had an internal error.";
+      case USAGE -> "The command, the plan or a parameter was invalid.";
+      case NO_QUORUM -> "Too few drones were ready, or a server was unreachable.";
       case NOT_PREPARED -> "The test could not be prepared.";
-      case NOT_COMPLETED -> "The run ended before its time.";
-      case INTERRUPTED -> "Stopped by hand; this is the result up to then.";
-      case TERMINATED -> "Stopped by the system; this is the result up to then.";
+      case NOT_COMPLETED -> "The run ended early.";
+      case INTERRUPTED -> "Stopped by the user; the result is partial.";
+      case TERMINATED -> "Stopped by the system; the result is partial.";
     };
   }
 }

@@ -44,11 +44,11 @@ final class LiveAccess {
   Optional<String> refusedAddress(Headers headers) {
     String host = headers.getFirst("Host");
     if (host == null || !hosts.contains(host)) {
-      return Optional.of("the address must be the one that was printed, was of host " + host);
+      return Optional.of("use the URL that the run printed; unexpected host: " + host);
     }
     @Nullable String origin = headers.getFirst("Origin");
     if (origin != null && hosts.stream().noneMatch(own -> origin.equals("http://" + own))) {
-      return Optional.of("the page must be the live page itself, was of " + origin);
+      return Optional.of("cross-origin request rejected: " + origin);
     }
     return Optional.empty();
   }
@@ -60,7 +60,6 @@ final class LiveAccess {
     return MessageDigest.isEqual(bytes, token.getBytes(StandardCharsets.UTF_8))
         ? Optional.empty()
         : Optional.of(
-            "the token behind the # of the address is not that of this run;"
-                + " take the address that the run printed");
+            "invalid token; use the full URL that the run printed, including the part after #");
   }
 }

@@ -50,7 +50,7 @@ record LiveMessage(long version, String json, boolean isLast) {
       json.writeRawValue(data.isEmpty() ? "null" : data);
       json.writeEndObject();
     } catch (IOException e) {
-      throw new UncheckedIOException("a text in memory cannot fail", e);
+      throw new UncheckedIOException("cannot write JSON to memory", e);
     }
     return new LiveMessage(version, text.toString(), kind == Kind.ENDED);
   }

@@ -27,7 +27,7 @@ final class LiveSections {
 
   /** Writes the placeholder shown before the load begins. */
   static void writeWaiting(HtmlWriter html) {
-    html.begin("header").element("h1", "Waiting for the load to begin").end();
+    html.begin("header").element("h1", "Waiting for the load to start").end();
   }
 
   private void write(List<StepSummary> rows) {
@@ -35,7 +35,7 @@ final class LiveSections {
     String drones = NumberFormatter.plural(info.drones().size(), "drone");
     html.element("p", "Run %s · %s".formatted(info.runId(), drones), "class", "quiet").end();
     html.begin("div", "class", "answers");
-    standing();
+    writeStatus();
     trust().write(html, machines());
     TimeBreakdownSection.write(html, TimeBreakdown.of(rows));
     html.end().end();
@@ -46,23 +46,24 @@ final class LiveSections {
     drones();
   }
 
-  private void standing() {
+  private void writeStatus() {
     long broken = progress.thresholds().stream().filter(LiveSections::isBroken).count();
     StatusStyle tone = broken > 0 ? StatusStyle.BAD : StatusStyle.GOOD;
     html.begin("section", "class", "answer " + tone.styled(), "id", "verdict");
-    html.element("h2", "How does it go?", "class", "asked").begin("p", "class", "said");
+    html.element("h2", "Status", "class", "asked").begin("p", "class", "said");
     tone.write(html, 26);
     html.element("strong", state(), "id", "state").end();
     String at =
         "%s of %s".formatted(NumberFormatter.clock(progress.elapsedOfPlan()), clockOfPlan());
     html.element("p", at, "id", "elapsed");
     if (broken > 0) {
-      html.element("p", NumberFormatter.plural(broken, "threshold") + " broken");
+      html.element("p", NumberFormatter.plural(broken, "threshold") + " failed");
     }
     html.element("p", LoadSection.sums(progress.totals()), "class", "quiet");
     if (progress.steering().factor() != 1) {
       String factor = NumberFormatter.threeDigits(progress.steering().factor());
-      html.element("p", "Steered: %s times the plan's rate".formatted(factor), "id", "steered");
+      html.element(
+          "p", "Rate changed to %s times the planned rate".formatted(factor), "id", "steered");
     }
     html.end();
   }

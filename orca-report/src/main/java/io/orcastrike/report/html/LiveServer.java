@@ -65,7 +65,7 @@ final class LiveServer implements AutoCloseable {
         case "GET /" -> page(exchange);
         case "GET /events" -> ifAllowed(exchange, this::events);
         case "POST /steer" -> ifAllowed(exchange, this::steer);
-        default -> answer(exchange, 404, "there is nothing here");
+        default -> answer(exchange, 404, "not found");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // shutting down
@@ -102,7 +102,7 @@ final class LiveServer implements AutoCloseable {
   /** Streams updates. A slow page skips some, since each message has the full state. */
   private void events(HttpExchange exchange) throws IOException, InterruptedException {
     if (!pages.tryAcquire()) {
-      answer(exchange, 503, "%s pages are open already: close one".formatted(MAX_PAGES));
+      answer(exchange, 503, "too many open pages (limit %s); close one".formatted(MAX_PAGES));
       return;
     }
     try {
@@ -116,7 +116,7 @@ final class LiveServer implements AutoCloseable {
         if (message.isEmpty() && state.isClosed()) {
           return;
         }
-        String event = message.map(next -> "data: " + next.json()).orElse(": still here");
+        String event = message.map(next -> "data: " + next.json()).orElse(": keep-alive");
         out.write((event + "\n\n").getBytes(StandardCharsets.US_ASCII));
         out.flush();
         seen = message.map(LiveMessage::version).orElse(seen);
@@ -130,7 +130,7 @@ final class LiveServer implements AutoCloseable {
   private void steer(HttpExchange exchange) throws IOException, InterruptedException {
     byte[] command = exchange.getRequestBody().readNBytes(MAX_COMMAND + 1);
     if (command.length > MAX_COMMAND) {
-      answer(exchange, 413, "a command must have at most %s bytes".formatted(MAX_COMMAND));
+      answer(exchange, 413, "command too long (limit %s bytes)".formatted(MAX_COMMAND));
       return;
     }
     LivePage.Answer answer = steering.steer(new String(command, StandardCharsets.UTF_8));
@@ -153,8 +153,8 @@ final class LiveServer implements AutoCloseable {
   public void close() throws InterruptedException {
     state.close();
     try {
-      boolean allHaveIt = pages.tryAcquire(MAX_PAGES, HAND_OVER.toMillis(), TimeUnit.MILLISECONDS);
-      if (allHaveIt) {
+      boolean allClosed = pages.tryAcquire(MAX_PAGES, HAND_OVER.toMillis(), TimeUnit.MILLISECONDS);
+      if (allClosed) {
         pages.release(MAX_PAGES);
       }
     } finally {

@@ -19,9 +19,9 @@ final class LoadSection {
     sums.add("succeeded " + NumberFormatter.count(totals.succeeded()));
     sums.add("failed " + NumberFormatter.count(totals.failed()));
     sums.add("dropped " + NumberFormatter.count(totals.dropped().total()));
-    addIfAny(sums, "of these at the in-flight limit", totals.dropped().limit());
-    addIfAny(sums, "by late generators", totals.dropped().generator());
-    addIfAny(sums, "by late orders", totals.dropped().late());
+    addIfAny(sums, "dropped at the in-flight limit", totals.dropped().limit());
+    addIfAny(sums, "dropped by generator lag", totals.dropped().generator());
+    addIfAny(sums, "dropped by late commands", totals.dropped().late());
     addIfAny(sums, "interrupted", totals.interrupted());
     addIfAny(sums, "not reached", totals.notReached());
     addIfAny(sums, "undelivered by lost drones", totals.undelivered());

@@ -101,7 +101,7 @@ final class PageData {
       }
       return data.text.toString();
     } catch (IOException e) {
-      throw new UncheckedIOException("a text in memory cannot fail", e);
+      throw new UncheckedIOException("cannot write JSON to memory", e);
     }
   }
 

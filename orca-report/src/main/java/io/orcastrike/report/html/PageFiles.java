@@ -60,14 +60,14 @@ final class PageFiles {
           MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
       return "'sha256-%s'".formatted(Base64.getEncoder().encodeToString(hash));
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("each JDK has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available", e);
     }
   }
 
   private static String read(String name) {
     try (InputStream in = PageFiles.class.getResourceAsStream(name)) {
       if (in == null) {
-        throw new IllegalStateException("the jar of orca-report must have " + name);
+        throw new IllegalStateException("resource missing from the orca-report jar: " + name);
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r", "");
     } catch (IOException e) {

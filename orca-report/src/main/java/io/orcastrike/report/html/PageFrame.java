@@ -51,7 +51,7 @@ final class PageFrame {
     html.begin("div", "class", "bar toolbar scripted", "hidden", "hidden");
     html.element("span", "Orca", "class", "brand");
     html.element(
-        "span", "Drop another report.html or result.json here to lay it over.", "class", "quiet");
+        "span", "Drop another report.html or result.json here to compare.", "class", "quiet");
     html.begin("label", "class", "button").text("Compare with a file … ");
     html.single(
         "input",
@@ -101,8 +101,8 @@ final class PageFrame {
     button(html, "resume", "Resume", "");
     button(html, "slower", "Slower", "");
     button(html, "faster", "Faster", "");
-    button(html, "stop", "Stop", "Really stop?");
-    button(html, "abort", "Abort", "Really abort?");
+    button(html, "stop", "Stop", "Confirm stop");
+    button(html, "abort", "Abort", "Confirm abort");
     html.element("span", "", "id", "answer", "role", "status");
     html.end().end();
   }

@@ -95,7 +95,7 @@ public final class ReportPage {
   public void writeTo(Path file) throws IOException {
     Path folder = file.toAbsolutePath().getParent();
     if (folder == null) {
-      throw new IOException("a page must have a file name, was " + file);
+      throw new IOException("report path must have a file name, was " + file);
     }
     Files.createDirectories(folder);
     // Avoid createTempFile: only its owner could read it.

@@ -14,9 +14,9 @@ final class RerunSection {
     html.begin("section", "id", "again").element("h2", "Run it again");
     html.element(
         "p",
-        "The same iterations in the same order: the same test, parameters and seed. TEST is what"
-            + " was given to the first run, as a file, a folder or coordinates. On a swarm the same"
-            + " options go to orca lead, with --on ADDRESS and --quorum N.",
+        "The same test, parameters and seed produce the same iterations in the same order. Replace"
+            + " TEST with the file, folder or coordinates of the original run. For a swarm, pass"
+            + " the same options to orca lead, with --on ADDRESS and --quorum N.",
         "class",
         "quiet");
     html.element("pre", "orca run " + command(info), "dir", "ltr");

@@ -33,11 +33,11 @@ final class SlowestSection {
             HtmlTable.Column.number("response ms"),
             HtmlTable.Column.number("service ms"),
             HtmlTable.Column.text("outcome"),
-            HtmlTable.Column.number("began at"),
+            HtmlTable.Column.number("started at"),
             HtmlTable.Column.number("iteration"),
             HtmlTable.Column.number("user"),
             HtmlTable.Column.text("drone"),
-            HtmlTable.Column.text("longest step, with all"),
+            HtmlTable.Column.text("longest step (expand for all)"),
             HtmlTable.Column.text("trace"));
     for (SlowIteration iteration : slowest.subList(0, Math.min(MAX_ROWS, slowest.size()))) {
       table.row().cell(iteration.scenario());
@@ -54,7 +54,7 @@ final class SlowestSection {
     }
     table.end();
     if (slowest.size() > MAX_ROWS) {
-      html.element("p", "%s more are in result.json.".formatted(slowest.size() - MAX_ROWS));
+      html.element("p", "%s more in result.json.".formatted(slowest.size() - MAX_ROWS));
     }
     html.end();
   }

@@ -19,8 +19,8 @@ final class StepsSection {
     html.begin("section", "id", "steps").element("h2", "Scenarios and steps");
     html.element(
         "p",
-        "The whole run, exact to three digits; times of those that succeeded, pauses and warm-up"
-            + " apart.",
+        "Whole run, to three significant digits. Times cover successful calls and exclude pauses"
+            + " and warm-up.",
         "id",
         "covered",
         "class",
@@ -52,7 +52,7 @@ final class StepsSection {
     }
     table.end();
     if (rows.size() > MAX_ROWS) {
-      html.element("p", "%s more are in result.json.".formatted(rows.size() - MAX_ROWS));
+      html.element("p", "%s more in result.json.".formatted(rows.size() - MAX_ROWS));
     }
     html.end();
   }

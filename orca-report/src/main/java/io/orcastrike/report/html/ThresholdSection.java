@@ -17,7 +17,7 @@ final class ThresholdSection {
   static void write(HtmlWriter html, List<ThresholdResult> thresholds) {
     html.begin("section", "id", "thresholds").element("h2", "Thresholds");
     if (thresholds.isEmpty()) {
-      html.element("p", "The plan has none: a run of it cannot fail.", "class", "quiet");
+      html.element("p", "The plan defines no thresholds.", "class", "quiet");
     }
     html.begin("div", "class", "cards");
     thresholds.stream()
@@ -41,7 +41,7 @@ final class ThresholdSection {
     bar(html, judged);
     if (threshold.firstBreach().isPresent()) {
       String at = NumberFormatter.clock(threshold.firstBreach().getAsLong());
-      html.element("p", "first broken at " + at, "class", "quiet");
+      html.element("p", "first failed at " + at, "class", "quiet");
     }
     if (!threshold.explanation().isEmpty()) {
       html.element("p", threshold.explanation(), "class", "quiet", "dir", "auto");

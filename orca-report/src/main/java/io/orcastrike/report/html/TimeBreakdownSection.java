@@ -29,7 +29,7 @@ final class TimeBreakdownSection {
         "role",
         "img",
         "aria-label",
-        spoken(spent),
+        description(spent),
         "font-family",
         "sans-serif",
         "font-size",
@@ -72,7 +72,7 @@ final class TimeBreakdownSection {
             NumberFormatter.percent(part.micros() / spent.sumMicros()));
   }
 
-  private static String spoken(TimeBreakdown spent) {
+  private static String description(TimeBreakdown spent) {
     return String.join("; ", spent.parts().stream().map(part -> describe(part, spent)).toList());
   }
 
@@ -80,7 +80,7 @@ final class TimeBreakdownSection {
     html.begin("section", "class", "answer", "id", "spent");
     html.element("h2", "Where did the time go?", "class", "asked");
     if (scenarios.isEmpty()) {
-      html.element("p", "No iteration ended.").end();
+      html.element("p", "No iteration finished.").end();
       return;
     }
     for (TimeBreakdown spent : scenarios.subList(0, Math.min(MAX_SCENARIOS, scenarios.size()))) {
@@ -93,7 +93,7 @@ final class TimeBreakdownSection {
     }
     if (scenarios.size() > MAX_SCENARIOS) {
       String more = NumberFormatter.plural(scenarios.size() - MAX_SCENARIOS, "more scenario");
-      html.element("p", more + ", with less time in all, in the table below", "class", "quiet");
+      html.element("p", more + " with less total time in the table below", "class", "quiet");
     }
     html.end();
   }

@@ -34,7 +34,7 @@ record ValiditySummary(StatusStyle tone, String headline, List<String> remarks) 
   /** Writes the summary, with the drones' health. */
   void write(HtmlWriter html, String machines) {
     html.begin("section", "class", "answer " + tone.styled(), "id", "trust");
-    html.element("h2", "Can I trust it?", "class", "asked").begin("p", "class", "said");
+    html.element("h2", "Is it valid?", "class", "asked").begin("p", "class", "said");
     tone.write(html, 26);
     html.element("strong", headline).end();
     if (!machines.isEmpty()) {

@@ -17,19 +17,19 @@ class CapacitySearchTest {
   private static final CapacitySearch SEARCH = search(100);
 
   @Test
-  void doublesUntilARateBreaksAndThenHalvesTheRatio() {
+  void doublesUntilFailureThenBisects() {
     assertThat(ratesOf(SimulatedTarget.of(700).trials(SEARCH)))
         .containsExactly(
             100.0, 200.0, 400.0, 800.0, 566.0, 673.0, 734.0, 703.0, 673.0, 673.0, 703.0, 703.0);
   }
 
   @Test
-  void halvesFromARateThatBreaksAtOnce() {
+  void halvesWhenFirstRateFails() {
     assertThat(ratesOf(SimulatedTarget.of(30).trials(SEARCH))).startsWith(100.0, 50.0, 25.0, 35.4);
   }
 
   @Test
-  void repeatsBothEndsUntilTheyAreSure() {
+  void repeatsBothBoundsUntilConfirmed() {
     List<Trial> trials = SimulatedTarget.of(700).trials(SEARCH);
     assertThat(trials.stream().filter(trial -> trial.rate() == 673)).hasSize(3);
     assertThat(trials.stream().filter(trial -> trial.rate() == 703)).hasSize(3);
@@ -37,7 +37,7 @@ class CapacitySearchTest {
     assertThat(found.low()).hasValue(673);
     assertThat(found.high()).hasValue(703);
     assertThat(found.conclusion())
-        .isEqualTo("kept at 673/s, 3 of 3 times; broken at 703/s, 3 of 3 times");
+        .isEqualTo("passed at 673/s in 3 of 3 trials; failed at 703/s in 3 of 3 trials");
     assertThat(SEARCH.ending(trials)).isEqualTo(SearchOutcome.FOUND);
   }
 
@@ -61,7 +61,7 @@ class CapacitySearchTest {
 
   /** The shares stand in docs/capacity.md. */
   @Test
-  void theTruthIsInTheRangeOfANoisyTarget() {
+  void bracketsCapacityOfNoisyTarget() {
     assertThat(shareInRange(0.01, 0)).isBetween(0.97, 0.995);
     assertThat(shareInRange(0.02, 0)).isBetween(0.94, 0.98);
     assertThat(shareInRange(0.05, 0)).isBetween(0.88, 0.94);
@@ -89,14 +89,14 @@ class CapacitySearchTest {
   }
 
   @Test
-  void oneContraryTrialAtAnEndWidensTheRangeByTheGapOnly() {
+  void widensRangeByOneGapAfterContradictingTrial() {
     List<Trial> trials = SimulatedTarget.of(700).trials(SEARCH);
     trials.set(indexOfSecond(trials, 673), SimulatedTarget.trial(673, BROKEN));
     List<Trial> more = continued(trials, 700);
     Capacity found = SEARCH.conclude(List.of(), more);
     assertThat(found.low().getAsDouble()).isBetween(640.0, 672.0);
     assertThat(found.high()).hasValue(703);
-    assertThat(found.conclusion()).endsWith("; between them trials went either way");
+    assertThat(found.conclusion()).endsWith("; results in between were mixed");
     assertThat(SEARCH.ending(more)).isEqualTo(SearchOutcome.FOUND);
   }
 
@@ -115,21 +115,21 @@ class CapacitySearchTest {
   }
 
   @Test
-  void neverCallsTheLimitOfTheDronesTheCapacity() {
+  void neverReportsDroneLimitAsCapacity() {
     List<Trial> trials = SimulatedTarget.of(700).reachedUpTo(300).trials(SEARCH);
     Capacity found = SEARCH.conclude(List.of(), trials);
     assertThat(SEARCH.ending(trials)).isEqualTo(SearchOutcome.OUT_OF_REACH);
     assertThat(found.low().getAsDouble()).isBetween(283.0, 300.0);
     assertThat(found.high()).isEmpty();
     assertThat(found.conclusion())
-        .contains("the numbers cannot be believed (INVALID it was)")
-        .endsWith("that is the limit of the drones, and not of the target; add drones");
+        .contains("the results are invalid (INVALID it was)")
+        .endsWith("the drones reached their limit before the target did; add drones");
     assertThat(trials.stream().filter(trial -> trial.rate() == 400)).hasSize(2);
     assertThat(ratesOf(trials)).allMatch(rate -> rate <= 400);
   }
 
   @Test
-  void findsTheCapacityBelowWhatTheDronesDoNotReach() {
+  void findsCapacityBelowDroneLimit() {
     List<Trial> trials = SimulatedTarget.of(250).reachedUpTo(300).trials(SEARCH);
     Capacity found = SEARCH.conclude(List.of(), trials);
     assertThat(SEARCH.ending(trials)).isEqualTo(SearchOutcome.FOUND);
@@ -138,7 +138,7 @@ class CapacitySearchTest {
   }
 
   @Test
-  void oneTrialThatCannotBeBelievedIsRepeated() {
+  void repeatsInvalidTrial() {
     assertThat(next(INVALID)).isEqualTo(100);
     assertThat(next(INVALID, KEPT)).isEqualTo(200);
     assertThat(next(INVALID, INVALID)).isEqualTo(50);
@@ -153,14 +153,14 @@ class CapacitySearchTest {
   }
 
   @Test
-  void saysThatNoRateWasKept() {
+  void reportsThatNoRatePassed() {
     List<Trial> trials = SimulatedTarget.of(1).trials(SEARCH);
     Capacity found = SEARCH.conclude(List.of(), trials);
     assertThat(SEARCH.ending(trials)).isEqualTo(SearchOutcome.NEVER_KEPT);
     assertThat(found.low()).isEmpty();
     assertThat(found.conclusion())
         .isEqualTo(
-            "broken at 1.56/s, 3 of 3 times, the lowest rate that was to be tried (BROKEN it was)");
+            "failed at 1.56/s in 3 of 3 trials, the minimum rate of the search (BROKEN it was)");
   }
 
   @Test
@@ -170,23 +170,23 @@ class CapacitySearchTest {
     assertThat(ratesOf(trials)).containsExactly(100.0, 200.0, 400.0, 500.0, 500.0);
     assertThat(search.ending(trials)).isEqualTo(SearchOutcome.NEVER_BROKEN);
     assertThat(search.conclude(List.of(), trials).conclusion())
-        .isEqualTo("kept at 500/s, 2 of 2 times, the highest rate that was to be tried");
+        .isEqualTo("passed at 500/s in 2 of 2 trials, the maximum rate of the search");
   }
 
   @Test
-  void endsAfterTheMostTrialsAndSaysSo() {
+  void stopsAfterMaxTrials() {
     CapacitySearch search = new CapacitySearch(100, 1, 1e7, 0.05, 3, 6);
     List<Trial> trials = SimulatedTarget.of(700).trials(search);
     assertThat(trials).hasSize(6);
     assertThat(search.ending(trials)).isEqualTo(SearchOutcome.UNFINISHED);
     assertThat(search.conclude(List.of(), trials).conclusion())
         .isEqualTo(
-            "ended after 6 trials, before it was sure: kept at 673/s, 1 of 1 times; broken at"
-                + " 800/s, 1 of 1 times");
+            "inconclusive after 6 trials: passed at 673/s in 1 of 1 trials; failed at 800/s in 1 of"
+                + " 1 trials");
   }
 
   @Test
-  void endsWhateverHappens() {
+  void alwaysTerminates() {
     Random random = new Random(3);
     Outcome[] outcomes = Outcome.values();
     for (int i = 0; i < 2_000; i++) {
@@ -209,15 +209,15 @@ class CapacitySearchTest {
   }
 
   @Test
-  void refusesWhatCannotBeSearched() {
+  void rejectsInvalidSettings() {
     assertThatThrownBy(() -> new CapacitySearch(100, 200, 300, 0.05, 2, 9))
-        .hasMessage("rates must be 0 < min <= from <= max, were 200.0, 100.0 and 300.0");
+        .hasMessage("rates must satisfy 0 < min <= from <= max, were 200.0, 100.0 and 300.0");
     assertThatThrownBy(() -> new CapacitySearch(100, 1, 300, 0.001, 2, 9))
         .hasMessageStartingWith("precision must be 1 to 100%, was 0.1");
     assertThatThrownBy(() -> new CapacitySearch(100, 1, 300, 0.05, 0, 9))
-        .hasMessage("repeats must be 1 to 20, were 0");
+        .hasMessage("repeats must be 1 to 20, was 0");
     assertThatThrownBy(() -> new CapacitySearch(100, 1, 300, 0.05, 2, 0))
-        .hasMessage("trials must be 1 to 200, were 0");
+        .hasMessage("trials must be 1 to 200, was 0");
   }
 
   private static CapacitySearch search(double from) {

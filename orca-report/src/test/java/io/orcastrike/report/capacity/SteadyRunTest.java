@@ -48,7 +48,7 @@ class SteadyRunTest {
   private static final Threshold EASY = Metric.errorRate().below(0.5);
 
   @Test
-  void threeDronesKeepARateAndAreJudgedByOtherThresholds() throws Exception {
+  void holdsRateOnThreeDronesWithOverriddenThresholds() throws Exception {
     RunReport report = steady(PLANNED, it -> {}, 150, EASY).drones(3).start().await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(report.info().planned()).isEqualTo(SETTLE.plus(HOLD));
@@ -78,7 +78,7 @@ class SteadyRunTest {
   }
 
   @Test
-  void aThresholdThatFailsBreaksTheTrial() throws Exception {
+  void failsTrialWhenThresholdFails() throws Exception {
     RunReport report =
         steady(
                 PLANNED,
@@ -98,7 +98,7 @@ class SteadyRunTest {
   }
 
   @Test
-  void aRateThatMeetsTheLimitInFlightIsNotKept() throws Exception {
+  void failsTrialAtInFlightLimit() throws Exception {
     RunReport report =
         steady(
                 PLANNED.maxInFlight(1, WhenFull.DROP),
@@ -110,12 +110,12 @@ class SteadyRunTest {
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     Trial trial = READING.of(100, report).orElseThrow();
     assertThat(trial.outcome()).isEqualTo(Capacity.Outcome.BROKEN);
-    assertThat(trial.reason()).contains("% of arrivals met the limit of iterations in flight");
+    assertThat(trial.reason()).contains("% of arrivals hit the in-flight limit");
     assertThat(trial.achieved()).isLessThan(20);
   }
 
   @Test
-  void aGeneratorAtItsOwnLimitMakesTheTrialUntrusted() throws Exception {
+  void invalidatesTrialWhenGeneratorSaturates() throws Exception {
     RunReport report =
         steady(
                 PLANNED,
@@ -132,7 +132,7 @@ class SteadyRunTest {
   }
 
   @Test
-  void aRunThatDidNotTakePlaceIsNoTrial() throws Exception {
+  void yieldsNoTrialWhenRunNeverStarted() throws Exception {
     Script script =
         new Script()
             .load(PLANNED, it -> {})
@@ -146,7 +146,7 @@ class SteadyRunTest {
   }
 
   @Test
-  void refusesThresholdsAndPlansThatDoNotFit() {
+  void rejectsIncompatibleThresholdsAndPlans() {
     assertThatThrownBy(
             () -> steady(PLANNED, it -> {}, 9, Metric.p95("gone").below(HOLD)).start().await())
         .isInstanceOf(InvalidPlanException.class)
@@ -162,7 +162,7 @@ class SteadyRunTest {
   }
 
   @Test
-  void anAnnouncementSaysAllOfTheShape() throws Exception {
+  void includesAllOverridesInAnnouncement() throws Exception {
     for (PlanOverrides shape :
         List.of(
             new PlanOverrides(7, 0.5, Optional.of(HOLD)),

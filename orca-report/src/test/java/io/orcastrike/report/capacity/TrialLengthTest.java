@@ -28,7 +28,7 @@ class TrialLengthTest {
           .build();
 
   @Test
-  void aPercentileNeedsItsSamples() {
+  void requiresEnoughSamplesForPercentile() {
     Threshold p99 = Metric.p99().below(ofSeconds(1));
     Threshold ofShare = Metric.percentile(99.9, "checkout").below(ofSeconds(1));
     assertThat(minRate(p99)).isCloseTo(10, within(1e-6));
@@ -37,7 +37,7 @@ class TrialLengthTest {
   }
 
   @Test
-  void othersNeedNone() {
+  void requiresNoSamplesForOtherMetrics() {
     assertThat(minRate(Metric.mean().below(ofSeconds(1)))).isZero();
     assertThat(minRate(Metric.percentile(100).below(ofSeconds(1)))).isZero();
     assertThat(minRate(Metric.errorRate().below(0.01))).isZero();
@@ -45,7 +45,7 @@ class TrialLengthTest {
   }
 
   @Test
-  void aQueueThatGrowsSlowlyIsNoticedOnlyInTime() {
+  void requiresLongerHoldToDetectSlowQueueGrowth() {
     assertThat(overshoot(ofSeconds(30), Metric.p95().below(ofMillis(855)))).isEqualTo(0.03);
     assertThat(overshoot(ofSeconds(30), Metric.max().below(ofSeconds(3)))).isEqualTo(0.1);
     assertThat(overshoot(ofSeconds(30), Metric.mean().below(ofSeconds(3)))).isEqualTo(0.2);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class BucketsTest {
   @Test
-  void eachValueLiesInItsBucketWhichIsNarrow() {
+  void mapsEachValueToNarrowBucket() {
     for (BucketScale scale : new BucketScale[] {BucketScale.FINE, BucketScale.COARSE}) {
       SplittableRandom random = new SplittableRandom(1);
       for (int i = 0; i < 10_000; i++) {
@@ -24,7 +24,7 @@ class BucketsTest {
   }
 
   @Test
-  void holdsWhatTheDistributionHolds() {
+  void matchesSourceDistribution() {
     for (int seed = 0; seed < 50; seed++) {
       Distribution distribution = random(seed);
       TreeMap<Integer, Long> expected = new TreeMap<>();
@@ -37,7 +37,7 @@ class BucketsTest {
   }
 
   @Test
-  void theSumIsThatOfTheDistributions() {
+  void sumsLikeDistributions() {
     for (int seed = 0; seed < 50; seed++) {
       Distribution one = random(seed);
       Distribution other = random(1_000 + seed);

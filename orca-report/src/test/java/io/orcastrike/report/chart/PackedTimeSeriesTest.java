@@ -14,7 +14,7 @@ class PackedTimeSeriesTest {
   private static final List<StepSummary> ROWS = StepSummary.of(REPORT.series());
 
   @Test
-  void aShortRunKeepsItsBlocks() {
+  void keepsBlocksOfShortRun() {
     PackedTimeSeries timeSeries = PackedTimeSeries.of(REPORT, ROWS);
     assertThat(timeSeries.grid())
         .hasSize(60)
@@ -24,7 +24,7 @@ class PackedTimeSeriesTest {
   }
 
   @Test
-  void neighboursAreJoinedUntilTheyFit() {
+  void mergesAdjacentBlocksToFit() {
     int max = 10_000;
     PackedTimeSeries timeSeries = PackedTimeSeries.of(REPORT.timeSeries(), ROWS, max);
     assertThat(timeSeries.series().stream().mapToInt(series -> series.blocks().length()).sum())
@@ -39,7 +39,7 @@ class PackedTimeSeriesTest {
   }
 
   @Test
-  void howeverLittleRoomThereIsTheWholeRunIsThere() {
+  void coversWholeRunAtAnySizeLimit() {
     PackedTimeSeries timeSeries = PackedTimeSeries.of(REPORT.timeSeries(), ROWS, 0);
     assertThat(timeSeries.grid()).containsExactly(new Piece(0, 60));
     assertThat(timeSeries).isEqualTo(PackedTimeSeries.of(REPORT.timeSeries(), ROWS, 1));

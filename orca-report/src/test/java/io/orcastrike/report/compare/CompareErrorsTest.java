@@ -16,24 +16,24 @@ import org.junit.jupiter.api.Test;
 class CompareErrorsTest {
 
   @Test
-  void atMostFiveOfAHundredEqualPairsRaiseAnAlarm() {
+  void keepsFalsePositivesWithinFivePercent() {
     assertFewAlarms(seed -> new SimulatedRun(seed).waves(0.03, 0).rate(4).lasting(10, 1));
     assertFewAlarms(seed -> new SimulatedRun(seed).waves(0.03, 0.7).rate(20).lasting(15, 1));
     assertFewAlarms(seed -> new SimulatedRun(seed).waves(0.03, 0.7).rate(50).lasting(60, 1));
   }
 
   @Test
-  void manyStepsRaiseNoMoreAlarms() {
+  void keepsFalsePositivesLowWithManySteps() {
     assertFewAlarms(seed -> new SimulatedRun(seed).steps(20).rate(10).lasting(20, 10));
   }
 
   @Test
-  void aRampRaisesNone() {
+  void raisesNoAlarmForRamp() {
     assertFewAlarms(seed -> new SimulatedRun(seed).waves(0.03, 0).ramp().rate(20));
   }
 
   @Test
-  void errorsThatCameBeforeRaiseFewAlarms() {
+  void raisesFewAlarmsForExistingErrors() {
     assertFewAlarms(seed -> new SimulatedRun(seed).rate(5).lasting(60, 10).errors(0.02));
   }
 
@@ -44,7 +44,7 @@ class CompareErrorsTest {
   }
 
   @Test
-  void aFactorOfTwoIsFoundInTwoHundredValues() {
+  void detectsDoublingInTwoHundredSamples() {
     LongFunction<SimulatedRun> usual =
         seed -> new SimulatedRun(seed).waves(0.03, 0.7).rate(5).lasting(40, 1);
     assertThat(outcomes(usual, seed -> usual.apply(seed).slower(2))).containsOnly(Outcome.WORSE);

@@ -15,17 +15,17 @@ class LatencySampleTest {
   private static final int VALUES = 50;
 
   @Test
-  void aShortPauseIsChance() {
+  void treatsShortPauseAsNoise() {
     assertThat(areLonger(second -> second == 30 ? 40 : 0)).isFalse();
   }
 
   @Test
-  void aLongPauseIsNot() {
+  void detectsLongPause() {
     assertThat(areLonger(second -> second >= 30 && second < 33 ? VALUES : 0)).isTrue();
   }
 
   @Test
-  void asManySlowOnesAllOverTheRunAreNot() {
+  void detectsSlowCallsSpreadOverRun() {
     assertThat(areLonger(second -> second % 3 < 2 ? 1 : 0)).isTrue();
   }
 

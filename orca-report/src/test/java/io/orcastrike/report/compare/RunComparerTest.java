@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class RunComparerTest {
 
   @Test
-  void aRunIsLikeItself() {
+  void findsNoChangeInIdenticalRuns() {
     RunReport run = new SimulatedRun(1).steps(2).report();
     Comparison comparison = compare(run, run);
     assertThat(comparison.outcome()).isEqualTo(Outcome.NOISE);
@@ -42,7 +42,7 @@ class RunComparerTest {
   }
 
   @Test
-  void allFiguresAreThoseOfTheReport() {
+  void usesFiguresFromReport() {
     RunReport before = new SimulatedRun(1).report();
     RunReport after = new SimulatedRun(2).slower(1.5).report();
     Change p95 = change(compare(before, after), "p95");
@@ -51,7 +51,7 @@ class RunComparerTest {
   }
 
   @Test
-  void whatIsSlowerIsWorseAndWhatIsFasterIsBetter() {
+  void ratesSlowerAsWorseAndFasterAsBetter() {
     RunReport usual = new SimulatedRun(1).report();
     RunReport slow = new SimulatedRun(2).slower(1.2).report();
     Comparison worse = compare(usual, slow);
@@ -66,18 +66,18 @@ class RunComparerTest {
   }
 
   @Test
-  void aTargetThatDoesNotTakeTheLoadIsWorse() {
+  void ratesOverloadedTargetAsWorse() {
     Comparison comparison =
         compare(new SimulatedRun(1).report(), new SimulatedRun(2).capacity(0.5).report());
     assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
     assertThat(comparison.reasons().get(0))
-        .isEqualTo("fewer iterations of browse succeed: from 50.0 to 25.0 a second");
-    assertThat(comparison.reasons().get(1)).startsWith("browse gets slower all the time: p50 is ");
+        .isEqualTo("fewer iterations of browse succeed: from 50.0 to 25.0 per second");
+    assertThat(comparison.reasons().get(1)).startsWith("browse keeps getting slower: p50 is ");
     assertThat(comparison.reasons().get(2)).startsWith("browse is slower: ");
   }
 
   @Test
-  void latencyThatGrowsIsWorseThoughItIsStillShorterThanBefore() {
+  void ratesGrowingLatencyAsWorseEvenIfLower() {
     RunReport before = new SimulatedRun(1).slower(4).report();
     Comparison comparison = compare(before, new SimulatedRun(2).leak(0.01).report());
     assertThat(change(comparison, "p50").outcome()).isEqualTo(Outcome.NOISE);
@@ -89,7 +89,7 @@ class RunComparerTest {
   }
 
   @Test
-  void aFastFailureImprovesNothing() {
+  void doesNotCountFastFailuresAsImprovement() {
     Comparison comparison =
         compare(
             new SimulatedRun(1).report(), new SimulatedRun(2).slower(0.5).errors(0.05).report());
@@ -101,7 +101,7 @@ class RunComparerTest {
   }
 
   @Test
-  void failuresThatAreGoneDoNotMakeWhatIsLeftSlower() {
+  void doesNotReportSlowdownWhenFailuresDisappear() {
     RunReport half = new SimulatedRun(1).errors(0.5).report();
     assertThat(compare(half, new SimulatedRun(2).slower(1.5).report()).outcome())
         .isEqualTo(Outcome.BETTER);
@@ -111,7 +111,7 @@ class RunComparerTest {
   }
 
   @Test
-  void fiveFailuresOfFortyAreEnough() {
+  void detectsFiveFailuresInForty() {
     RunReport before = new SimulatedRun(1).rate(4).lasting(10, 10).report();
     assertThat(
             compare(before, new SimulatedRun(2).rate(4).lasting(10, 10).errors(0.13).report())
@@ -124,7 +124,7 @@ class RunComparerTest {
   }
 
   @Test
-  void allFailingIsWorseThoughThereIsNoLatency() {
+  void ratesTotalFailureAsWorse() {
     Comparison comparison =
         compare(new SimulatedRun(1).report(), new SimulatedRun(2).errors(1).report());
     assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
@@ -134,7 +134,7 @@ class RunComparerTest {
   }
 
   @Test
-  void checksThatFailAreWorseThoughEverythingIsFaster() {
+  void ratesFailedChecksAsWorseEvenIfFaster() {
     Comparison comparison =
         compare(
             new SimulatedRun(1).report(), new SimulatedRun(2).slower(0.1).failedChecks(1).report());
@@ -144,19 +144,19 @@ class RunComparerTest {
   }
 
   @Test
-  void aThresholdThatWasKeptAndIsBrokenIsWorse() {
+  void ratesNewlyFailedThresholdAsWorse() {
     RunReport kept = new SimulatedRun(1).report();
     RunReport broken = new SimulatedRun(2).breaksThreshold().report();
     Comparison comparison = compare(kept, broken);
     assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
     assertThat(comparison.reasons())
-        .containsExactly("threshold p95(browse) < 80 ms is broken: from 45 ms to 81 ms");
+        .containsExactly("threshold p95(browse) < 80 ms now fails: from 45 ms to 81 ms");
     assertThat(compare(broken, broken).outcome()).isEqualTo(Outcome.NOISE);
     assertThat(compare(broken, kept).outcome()).isEqualTo(Outcome.NOISE);
   }
 
   @Test
-  void aChangeThatIsSureMustAlsoMatter() {
+  void ignoresSignificantChangeBelowMinimum() {
     RunReport before = new SimulatedRun(1).spread(0).report();
     RunReport after = new SimulatedRun(2).spread(0).slower(1.04).report();
     assertThat(compare(before, after).outcome()).isEqualTo(Outcome.NOISE);
@@ -167,7 +167,7 @@ class RunComparerTest {
   }
 
   @Test
-  void whatMayBeTheGeneratorsDelayIsNoChange() {
+  void ignoresChangeWithinGeneratorLag() {
     RunReport before = new SimulatedRun(1).report();
     assertThat(compare(before, new SimulatedRun(2).lateGenerator(30).report()).outcome())
         .isEqualTo(Outcome.NOISE);
@@ -176,10 +176,10 @@ class RunComparerTest {
   }
 
   @Test
-  void saysHowSmallAChangeWouldHaveBeenSeen() {
+  void reportsSmallestDetectableChange() {
     RunReport run = new SimulatedRun(1).rate(5).report();
     assertThat(compare(run, run).smallest())
-        .matches("errors 0\\.\\d+ %, check .*, throughput 1\\d\\.\\d %, p50 .*, p95 .*, p99 .*");
+        .matches("errors 0\\.\\d+%, check .*, throughput 1\\d\\.\\d%, p50 .*, p95 .*, p99 .*");
     Change p50 = change(compare(run, run), "p50");
     double more = 1 + p50.smallest();
     assertThat(compare(run, new SimulatedRun(1).rate(5).slower(1.05 * more).report()).outcome())
@@ -187,7 +187,7 @@ class RunComparerTest {
   }
 
   @Test
-  void throughputUnderAnotherLoadIsNotJudged() {
+  void ignoresThroughputUnderDifferentLoad() {
     Comparison comparison =
         compare(
             new SimulatedRun(1).parameter("rate", "50").report(),
@@ -202,7 +202,7 @@ class RunComparerTest {
   }
 
   @Test
-  void warmUpIsLeftOut() {
+  void excludesWarmUp() {
     RunReport before = new SimulatedRun(1).warmUp(20).report();
     RunReport after = new SimulatedRun(2).warmUp(20).slower(1.5).report();
     Change p50 = change(compare(before, after), "p50");
@@ -219,7 +219,7 @@ class RunComparerTest {
   }
 
   @Test
-  void badNewsHoldsWhateverElseIsWrongWithARunAndGoodNewsDoesNot() {
+  void reportsRegressionButNotImprovementForFlawedRun() {
     RunReport good = new SimulatedRun(1).report();
     for (Verdict verdict :
         new Verdict[] {
@@ -245,19 +245,22 @@ class RunComparerTest {
   }
 
   @Test
-  void whatHasNothingInCommonIsNotComparable() {
+  void ratesUnrelatedRunsAsNotComparable() {
     RunReport run = new SimulatedRun(1).report();
     Comparison plans = compare(run, new SimulatedRun(2).plan("other").report());
     assertThat(plans.outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
     assertThat(plans.reasons())
-        .containsExactly("the plans must be the same, were \"shop\" and \"other\"");
+        .containsExactly("cannot compare runs of different plans: \"shop\" and \"other\"");
     Comparison nothing = compare(run, new SimulatedRun(2).lasting(0, 10).report());
     assertThat(nothing.outcome()).isEqualTo(Outcome.NOT_COMPARABLE);
-    assertThat(nothing.reasons()).singleElement().asString().contains("no scenario in common");
+    assertThat(nothing.reasons())
+        .singleElement()
+        .asString()
+        .contains("no measured scenario in common");
   }
 
   @Test
-  void saysWhichFilesDiffer() {
+  void listsChangedFiles() {
     assertThat(
             compare(new SimulatedRun(1).report(), new SimulatedRun(2).file("bb").report()).setUp())
         .containsExactly(new Difference("file Shop.java", "a".repeat(12), "b".repeat(12)));

@@ -62,7 +62,7 @@ class ShortfallsTest {
     assertNotComparable(
         new ModelledRun(1).arrivals("a", 10, 15),
         new ModelledRun(2).arrivals("a", 8, 15),
-        "less load in workload a: from 10.0 to 8.00 iterations a second");
+        "less load in workload a: from 10.0 to 8.00 iterations per second");
     assertNotComparable(
         new ModelledRun(1).poisson("a", 20, 15),
         new ModelledRun(2).poisson("a", 5, 60),
@@ -119,7 +119,7 @@ class ShortfallsTest {
   }
 
   @Test
-  void slowerTargetOfTheSameUsersIsWorseAndNotLessLoad() {
+  void ratesSlowerTargetWithSameUsersAsWorse() {
     RunReport fast = new ModelledRun(1).users("a", 10, 20).report();
     RunReport slow =
         new ModelledRun(2).with(run -> run.stepSeconds = 3).users("a", 10, 20).report();
@@ -131,14 +131,14 @@ class ShortfallsTest {
   }
 
   @Test
-  void regressionAtLessLoadIsWorse() {
+  void ratesRegressionAtLowerLoadAsWorse() {
     ModelledRun slow = new ModelledRun(2).with(run -> run.stepSeconds *= 2).arrivals("a", 10, 20);
     assertThat(compare(shop(1, run -> {}).report(), slow.report()).outcome())
         .isEqualTo(Outcome.WORSE);
   }
 
   @Test
-  void runsOfAnotherLengthAreComparable() {
+  void comparesRunsOfDifferentLength() {
     assertComparable(run -> run.arrivals("a", 5, 40), run -> run.arrivals("a", 5, 10));
     assertComparable(run -> run.arrivals("a", 0.3, 40), run -> run.arrivals("a", 0.3, 15));
     assertComparable(run -> run.poisson("a", 5, 30), run -> run.poisson("a", 5, 10));
@@ -152,7 +152,7 @@ class ShortfallsTest {
   }
 
   @Test
-  void rareStepsAndScenariosMayBeAbsentByChance() {
+  void toleratesAbsenceOfRareStepsAndScenarios() {
     for (int purchases : new int[] {1, 15}) {
       Consumer<ModelledRun> rare =
           run -> {
@@ -167,7 +167,7 @@ class ShortfallsTest {
   }
 
   @Test
-  void ifOneRunIsBetterTheOtherIsWorse() {
+  void comparesRunsSymmetrically() {
     List<RunReport> runs = IntStream.range(0, 14).mapToObj(ShortfallsTest::drawn).toList();
     int better = 0;
     for (int a = 0; a < runs.size(); a++) {

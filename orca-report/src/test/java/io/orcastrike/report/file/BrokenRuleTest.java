@@ -11,13 +11,13 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 class BrokenRuleTest {
 
   @Test
-  void whatComesAgainArrivesOnce() {
+  void detectsDuplicateDelivery() {
     assertThat(failed(FolderRecordContractTest.Doubling.class))
         .contains("ignoresDuplicateIntervals()");
   }
 
   @Test
-  void whatCannotArriveIsSaidBefore() {
+  void detectsMissingPreflightCheck() {
     assertThat(failed(FolderRecordContractTest.Promising.class))
         .containsExactly("checkThrowsWithReasonForBrokenSink()");
   }

@@ -25,7 +25,7 @@ class CapacityJsonTest {
   @TempDir Path folder;
 
   @Test
-  void saysWhatWasFound() throws IOException {
+  void writesSearchResult() throws IOException {
     JsonNode json = document();
     assertThat(json.get("schema").asText()).isEqualTo("orca.capacity/1");
     assertThat(json.get("outcome").asText()).isEqualTo("OUT_OF_REACH");
@@ -37,7 +37,7 @@ class CapacityJsonTest {
   }
 
   @Test
-  void isThereWhole() throws IOException {
+  void writesCompleteFile() throws IOException {
     CapacityJson.write(folder.resolve("a"), result());
     assertThat(Files.readString(folder.resolve("a/capacity.json")))
         .isEqualTo(CapacityJson.text(result()))

@@ -31,13 +31,13 @@ class JUnitXmlTest {
   }
 
   @Test
-  void saysWhatWasObservedAndSinceWhen() throws Exception {
+  void reportsObservedValueAndFirstFailure() throws Exception {
     Element failure = (Element) document().getElementsByTagName("failure").item(0);
-    assertThat(failure.getAttribute("message")).isEqualTo("observed 9.0, first broken at second 3");
+    assertThat(failure.getAttribute("message")).isEqualTo("observed 9.0, first failed at second 3");
   }
 
   @Test
-  void showsWhatXmlCannotHold() throws Exception {
+  void escapesInvalidXmlCharacters() throws Exception {
     Element hostile = (Element) document().getElementsByTagName("testcase").item(2);
     assertThat(hostile.getAttribute("name"))
         .isEqualTo("<script>&\"|`\\u001b[31m\\u0000\\ud800 \u20ac");
@@ -45,7 +45,7 @@ class JUnitXmlTest {
 
   /** What those of Surefire and of Jenkins have in common. */
   @Test
-  void isWhatServersRead() throws Exception {
+  void conformsToJUnitSchema() throws Exception {
     new JUnitXml(folder).ended(Reports.full());
     SchemaFactory.newInstance(XMLConstants.W3C_XML_SCHEMA_NS_URI)
         .newSchema(JUnitXmlTest.class.getResource("junit.xsd"))
@@ -54,7 +54,7 @@ class JUnitXmlTest {
   }
 
   @Test
-  void theTimesOfTheCasesAddUpToThatOfTheRun() throws Exception {
+  void sumsCaseTimesToRunDuration() throws Exception {
     Document document = document();
     var cases = document.getElementsByTagName("testcase");
     double sum = 0;

@@ -45,7 +45,7 @@ class ReplayTest {
   }
 
   @Test
-  void theSameIsToldAgain() throws Exception {
+  void replaysSameEvents() throws Exception {
     NotedRecordSink live = new NotedRecordSink();
     RunReport report = run(live);
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
@@ -65,7 +65,7 @@ class ReplayTest {
   }
 
   @Test
-  void aRunThatNeverBeganHasAnEndOnly() throws Exception {
+  void replaysOnlyEndOfRunThatNeverStarted() throws Exception {
     Script script =
         new Script()
             .setUp(
@@ -80,7 +80,7 @@ class ReplayTest {
   }
 
   @Test
-  void aSinkThatFailsIsClosedAndItsFailureThrown() throws Exception {
+  void closesFailedSinkAndRethrows() throws Exception {
     run(new NotedRecordSink());
     for (String failing : List.of("started", "recorded", "ended", "closed")) {
       NotedRecordSink sink =
@@ -99,31 +99,30 @@ class ReplayTest {
   }
 
   @Test
-  void aRunThatHasNotEndedIsToBeTakenUpFirst() throws Exception {
+  void rejectsUnfinishedRun() throws Exception {
     run(new NotedRecordSink());
     Files.delete(folder.resolve("result.json"));
     assertThatThrownBy(() -> Replay.of(folder))
         .isInstanceOf(IOException.class)
         .hasMessage(
-            "the run in %s has no result yet: orca report %s makes one, once its leader ended",
+            "the run in %s has no result yet; run orca report %s after its leader has exited",
             folder, folder);
   }
 
   @Test
-  void aFolderWithoutARunOrARecordIsRefused() throws Exception {
+  void rejectsFolderWithoutResultOrJournal() throws Exception {
     assertThatThrownBy(() -> Replay.of(temp))
         .isInstanceOf(IOException.class)
-        .hasMessage("a run's folder must hold result.json, held none: %s", temp);
+        .hasMessage("result.json not found in %s", temp);
     run(new NotedRecordSink());
     Files.delete(PrivateFolder.in(folder).resolve(JournalReader.NAME));
     assertThatThrownBy(() -> Replay.of(folder))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining(
-            "a run's folder must hold its journal, private/journal-intervals, held none");
+        .hasMessageContaining("journal private/journal-intervals not found in");
   }
 
   @Test
-  void aDamagedRecordIsNotTakenForTheWhole() throws Exception {
+  void rejectsCorruptJournal() throws Exception {
     run(new NotedRecordSink());
     Path file = PrivateFolder.in(folder).resolve(JournalReader.NAME);
     byte[] content = Files.readAllBytes(file);

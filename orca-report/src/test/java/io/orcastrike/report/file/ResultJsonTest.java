@@ -32,7 +32,7 @@ class ResultJsonTest {
   }
 
   @Test
-  void isTheReportThatWasWritten() throws IOException {
+  void roundTripsReport() throws IOException {
     List<RunReport> reports =
         new ArrayList<>(List.of(RandomReports.neverBegan(), RandomReports.big(), Reports.full()));
     for (int seed = 0; seed < 12; seed++) {
@@ -46,7 +46,7 @@ class ResultJsonTest {
   }
 
   @Test
-  void saysFirstWhatScriptsAskFor() throws IOException {
+  void writesKeyFieldsFirst() throws IOException {
     JsonNode json = document();
     assertThat(json.get("schema").asText()).isEqualTo("orca.result/1");
     assertThat(json.get("verdict").asText()).isEqualTo("FAILED");
@@ -56,7 +56,7 @@ class ResultJsonTest {
   }
 
   @Test
-  void givesTimesInMilliseconds() throws IOException {
+  void writesTimesInMilliseconds() throws IOException {
     JsonNode series = document().at("/series/0");
     assertThat(series.at("/responseMs/p50").asDouble()).isBetween(7.0, 7.01);
     assertThat(series.at("/responseMs/max").asDouble()).isBetween(9.0, 9.01);
@@ -73,7 +73,7 @@ class ResultJsonTest {
   }
 
   @Test
-  void leavesOneWholeFile() throws Exception {
+  void writesFileAtomically() throws Exception {
     Path made = folder.resolve("a/b");
     try (ResultJson sink = new ResultJson(made)) {
       sink.ended(Reports.full());
@@ -89,12 +89,12 @@ class ResultJsonTest {
     mistake.accept(document);
     assertThatThrownBy(() -> read(document.toString()))
         .isInstanceOf(IOException.class)
-        .hasMessageStartingWith("a result must be as its run wrote it, was not at \"" + where)
+        .hasMessageStartingWith("invalid result at \"" + where)
         .hasMessageEndingWith(folder.resolve("result.json").toString());
   }
 
   @Test
-  void whatIsWrongIsNamedWithItsPlace() throws IOException {
+  void reportsPathOfInvalidField() throws IOException {
     assertRefused(json -> json.remove("totals"), "totals");
     assertRefused(json -> json.put("verdict", "GREAT"), "verdict");
     assertRefused(json -> ((ObjectNode) json.at("/totals")).put("planned", "x"), "totals.planned");
@@ -104,34 +104,35 @@ class ResultJsonTest {
         "series.[].serviceMs");
     ObjectNode later = document().put("schema", "orca.result/2");
     assertThatThrownBy(() -> read(later.toString()))
-        .hasMessageStartingWith("\"schema\" must be \"orca.result/1\", was \"orca.result/2\"");
+        .hasMessageStartingWith(
+            "unsupported schema (expected \"orca.result/1\", found \"orca.result/2\"");
   }
 
   @Test
-  void whatIsNoJsonIsRefusedWithItsPlace() {
+  void reportsLocationOfJsonSyntaxError() {
     assertThatThrownBy(() -> read("{\n  \"schema\": oops}"))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("a result must be JSON, was not at line 2, column ")
+        .hasMessageContaining("invalid JSON at line 2, column ")
         .hasMessageEndingWith(folder.resolve("result.json").toString());
     for (String text : List.of("{}{}", "{\"schema\": 1, \"schema\": 2}", "[".repeat(5_000))) {
-      assertThatThrownBy(() -> read(text)).hasMessageStartingWith("a result must be JSON");
+      assertThatThrownBy(() -> read(text)).hasMessageStartingWith("invalid JSON");
     }
   }
 
   @Test
-  void aFileThatIsEmptyOrTooLargeIsNotRead() throws IOException {
-    assertThatThrownBy(() -> read("")).hasMessageContaining("must have 1 to 268,435,456 bytes");
+  void rejectsEmptyOrOversizedFile() throws IOException {
+    assertThatThrownBy(() -> read("")).hasMessageContaining("expected 1 to 268,435,456 bytes");
     Path file = folder.resolve("result.json");
     try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
       sparse.setLength(ResultJson.MAX_BYTES + 1);
     }
     assertThatThrownBy(() -> ResultJson.read(file))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("had 268,435,457: " + file);
+        .hasMessageContaining("found 268,435,457): " + file);
   }
 
   @Test
-  void aFileThatIsNotThereIsSaidToBeMissing() {
+  void reportsMissingFile() {
     Path file = folder.resolve("result.json");
     assertThatThrownBy(() -> ResultJson.read(file))
         .isInstanceOf(NoSuchFileException.class)

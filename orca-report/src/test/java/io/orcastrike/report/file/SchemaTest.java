@@ -46,7 +46,7 @@ class SchemaTest {
   }
 
   @Test
-  void ofResults() throws IOException {
+  void matchesResultSchema() throws IOException {
     check(
         "result.schema.json",
         SchemaOfRecords.of(
@@ -61,7 +61,7 @@ class SchemaTest {
   }
 
   @Test
-  void ofSearches() throws IOException {
+  void matchesCapacitySchema() throws IOException {
     check(
         "capacity.schema.json",
         SchemaOfRecords.of(
@@ -74,7 +74,7 @@ class SchemaTest {
   }
 
   @Test
-  void ofComparisons() throws IOException {
+  void matchesComparisonSchema() throws IOException {
     Map<String, Class<?>> others = new LinkedHashMap<>();
     others.put("exitCode", int.class);
     others.put("before", RunInfo.class);

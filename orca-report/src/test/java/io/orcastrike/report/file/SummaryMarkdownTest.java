@@ -12,21 +12,21 @@ class SummaryMarkdownTest {
   @TempDir Path folder;
 
   @Test
-  void saysWhatMattersFirst() throws Exception {
+  void startsWithVerdictAndThresholds() throws Exception {
     new SummaryMarkdown(folder).ended(Reports.full());
     assertThat(Files.readString(folder.resolve("summary.md")))
         .startsWith(
             """
             ## ❌ Orca: shop: FAILED
 
-            **1 of 4 thresholds kept** · **load generated as planned** (lag p99 0.08 ms) · 8 iterations, 25% failed, 1 dropped · 20.0 s · 3 drones
+**1 of 4 thresholds passed** · **load generated as planned** (lag p99 0.08 ms) · 8 iterations, 25% failed, 1 dropped · 20.0 s · 3 drones
             """)
         .containsSubsequence(
             "| ❌ **FAILED** | p95(pay) &lt; 5 ms | 9.00 ms | 3 s |",
             "Where the time went: pay, outside of steps 86% · pay / card 14%",
             "| errors |",
             "- nothing to worry about",
-            "Results elsewhere",
+            "Sinks",
             "<details>",
             "| 10 | 8 | 6 | 2 | 0 | 1 | 1 | 0 |",
             "| pay |  | succeeded | 3 | 7.00 |",
@@ -35,14 +35,14 @@ class SummaryMarkdownTest {
   }
 
   @Test
-  void namesTheSlowestAndHowOftenTheyFailed() {
+  void listsSlowestStepsWithErrorRates() {
     assertThat(SummaryMarkdown.text(Reports.full()))
         .contains("| slowest scenarios | count |")
         .contains("| pay | 3 | 0% | 7.00 | 9.01 | 9.01 | 9.01 |");
   }
 
   @Test
-  void hostileTextsStayText() {
+  void escapesHostileText() {
     String text = SummaryMarkdown.text(Reports.full());
     assertThat(text).doesNotContain("<script>").contains("&lt;script>&amp;\"\\|\\`");
     assertThat(text.lines().filter(line -> line.contains("script") && line.startsWith("|")))
@@ -50,7 +50,7 @@ class SummaryMarkdownTest {
   }
 
   @Test
-  void tellsNobodyAndLinksNothing() {
+  void createsNoMentionsOrLinks() {
     assertThat(MarkdownFormatter.plain("@all #1 ~~x~~ ![](http://x)"))
         .isEqualTo("&#64;all \\#1 \\~\\~x\\~\\~ !\\[\\](http://x)");
   }

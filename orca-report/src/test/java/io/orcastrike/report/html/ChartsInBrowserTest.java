@@ -51,7 +51,7 @@ class ChartsInBrowserTest {
   }
 
   @Test
-  void drawsEachChartInsteadOfItsStaticOne() {
+  void replacesStaticChartsWithInteractiveOnes() {
     for (String chart : CHARTS) {
       browser.await("document.querySelector('#chart-%s canvas')".formatted(chart));
       assertThat((long) browser.run(COLORED, chart))
@@ -63,7 +63,7 @@ class ChartsInBrowserTest {
   }
 
   @Test
-  void asksForNothingButItself() {
+  void makesNoExternalRequests() {
     browser.click("#theme");
     List<String> requests = browser.requests();
     assertThat(requests).isNotEmpty();
@@ -73,7 +73,7 @@ class ChartsInBrowserTest {
   }
 
   @Test
-  void draggingOverAChartShowsThatPartEverywhere() {
+  void zoomsAllChartsOnDrag() {
     var over = browser.driver().findElement(By.cssSelector("#chart-latency .u-over"));
     int width = over.getSize().getWidth();
     browser.run("arguments[0].scrollIntoView({block: 'center'})", over);
@@ -84,7 +84,7 @@ class ChartsInBrowserTest {
         .release()
         .perform();
     assertThat(browser.text("#range")).isEqualTo("00:15 to 00:30");
-    assertThat(browser.text("#covered")).startsWith("Only 00:15 to 00:30, from blocks of 1 s");
+    assertThat(browser.text("#covered")).startsWith("Showing 00:15 to 00:30, in blocks of 1 s");
     assertThat(browser.isShown("html.zoomed")).isTrue();
     browser.run(
         "document.dispatchEvent(new KeyboardEvent('keydown', {key: 'Escape', bubbles: true}))");
@@ -92,11 +92,11 @@ class ChartsInBrowserTest {
   }
 
   @Test
-  void zoomingComputesTheFiguresOfThePart() {
+  void recomputesFiguresOnZoom() {
     String exact = browser.text("#steps-table tbody tr:nth-child(1) td:nth-child(10)");
     type("from", 10);
     type("to", 33);
-    assertThat(browser.text("#covered")).startsWith("Only 00:10 to 00:33, from blocks of 1 s");
+    assertThat(browser.text("#covered")).startsWith("Showing 00:10 to 00:33, in blocks of 1 s");
     TimeSeries browse = REPORT.timeSeries().get(0);
     assertThat(browse.key().isIteration()).isTrue();
     Distribution response = Distribution.EMPTY;
@@ -139,7 +139,7 @@ class ChartsInBrowserTest {
   }
 
   @Test
-  void keysMoveTheShownPart() {
+  void pansWithKeyboard() {
     type("from", 20);
     type("to", 40);
     browser.run(
@@ -149,7 +149,7 @@ class ChartsInBrowserTest {
   }
 
   @Test
-  void theCurveIsOfWhatIsChosen() {
+  void drawsCurveOfSelectedSeries() {
     assertThat(browser.text("#chart-curve .u-legend")).contains("response");
     browser.run(
         "const of = document.getElementById('curve-of'); of.value = '1';"
@@ -181,7 +181,7 @@ class ChartsInBrowserTest {
   }
 
   @Test
-  void isDarkWhenTheSystemIsOrTheButtonSays() {
+  void followsSystemThemeAndToggle() {
     String paper = "return getComputedStyle(document.body).backgroundColor";
     assertThat(browser.run(paper)).isEqualTo("rgb(255, 255, 255)");
     browser.click("#theme");
@@ -225,7 +225,7 @@ class ChartsInBrowserTest {
   }
 
   @Test
-  void nothingIsWiderThanTheScreen() {
+  void fitsScreenWidth() {
     for (int width : new int[] {400, 800, 1_400}) {
       browser.ask(
           "Emulation.setDeviceMetricsOverride",

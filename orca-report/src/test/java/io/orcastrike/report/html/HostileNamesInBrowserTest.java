@@ -23,7 +23,7 @@ class HostileNamesInBrowserTest {
   }
 
   @Test
-  void areTextAndNothingElse() throws Exception {
+  void rendersNamesAsPlainText() throws Exception {
     Path page = folder.resolve("report.html");
     ReportPage.of(REPORT).writeTo(page);
     browser.open(page);
@@ -42,7 +42,7 @@ class HostileNamesInBrowserTest {
   }
 
   @Test
-  void stayTextWhenTheyAreUsed() throws Exception {
+  void keepsNamesEscapedAfterInteraction() throws Exception {
     Path page = folder.resolve("report.html");
     ReportPage.of(REPORT).writeTo(page);
     browser.open(page);

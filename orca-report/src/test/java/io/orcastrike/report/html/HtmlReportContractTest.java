@@ -33,7 +33,7 @@ class HtmlReportContractTest extends ResultSinkContract {
   }
 
   @Test
-  void aBigRunIsAPageThatBrowsersTake() {
+  void limitsPageSizeForLargeRun() {
     String page = ReportPage.of(SampleReports.big()).html();
     assertThat(page.getBytes(StandardCharsets.UTF_8)).hasSizeLessThan(1_500_000);
   }

@@ -48,7 +48,7 @@ class LivePageInBrowserTest {
 
   @Test
   void followsTheRunAndBecomesItsReport() throws Exception {
-    assertThat(browser.text("h1")).isEqualTo("Waiting for the load to begin");
+    assertThat(browser.text("h1")).isEqualTo("Waiting for the load to start");
     tell(5);
     assertThat(browser.text("#line")).isEqualTo("live");
     assertThat(browser.text("#state")).isEqualTo("RUNNING");
@@ -69,12 +69,12 @@ class LivePageInBrowserTest {
   }
 
   @Test
-  void survivesACutAndHasAllOfTheHistory() {
+  void reconnectsWithFullHistory() {
     tell(3);
     offline(true);
     browser.run("window.stop()");
     try {
-      browser.await("document.getElementById('line').textContent.startsWith('Cut off since')");
+      browser.await("document.getElementById('line').textContent.startsWith('Disconnected since')");
       page.progressed(progress(30));
     } finally {
       offline(false);
@@ -92,23 +92,23 @@ class LivePageInBrowserTest {
   }
 
   @Test
-  void aWrongTokenIsRefusedAndSaidSo() {
+  void reportsInvalidToken() {
     browser.openAddress(page.address().replaceAll("#.*", "#wrong"));
     browser.await("document.getElementById('line').textContent.startsWith('Refused')");
-    assertThat(browser.text("#line")).contains("take the address that the run printed");
+    assertThat(browser.text("#line")).contains("use the full URL that the run printed");
     assertThat(browser.isShown("#steering")).isFalse();
     assertThat(browser.text("main")).isEmpty();
   }
 
   @Test
-  void buttonsSteerAndTellWhatCameOfIt() {
+  void sendsCommandsAndShowsResponses() {
     tell(5);
     press("pause", "pause at 00:47");
     press("resume", "Refused: resume at 00:47");
     press("faster", "rate 1.1 at 00:47");
     press("slower", "rate 0.9 at 00:47");
     browser.click("[data-command=abort]");
-    assertThat(browser.text("[data-command=abort]")).isEqualTo("Really abort?");
+    assertThat(browser.text("[data-command=abort]")).isEqualTo("Confirm abort");
     press("abort", "abort at 00:47");
     assertThat(commands).containsExactly("pause", "resume", "rate 1.1", "rate 0.9", "abort");
   }
@@ -119,7 +119,7 @@ class LivePageInBrowserTest {
   }
 
   @Test
-  void whatAReaderHasDoneStays() {
+  void preservesViewStateAcrossUpdates() {
     tell(20);
     browser.click("#steps-table th:nth-child(9) button");
     browser.run(

@@ -50,7 +50,7 @@ class LivePageTest {
   }
 
   @Test
-  void isServedToThisMachineAlone() throws Exception {
+  void bindsToLoopbackOnly() throws Exception {
     assertThat(address.getHost()).isEqualTo("127.0.0.1");
     assertThat(address.getFragment()).hasSizeGreaterThanOrEqualTo(22);
     try (Socket other = new Socket()) {
@@ -61,7 +61,7 @@ class LivePageTest {
   }
 
   @Test
-  void thePageItselfTellsNothingOfTheRun() throws Exception {
+  void servesPageWithoutRunData() throws Exception {
     page.started(REPORT.info());
     assertThat(ask("GET / HTTP/1.1", "", ""))
         .startsWith("HTTP/1.1 200")
@@ -71,7 +71,7 @@ class LivePageTest {
   }
 
   @Test
-  void whoKnowsTheTokenIsToldHowTheRunGoes() throws Exception {
+  void streamsProgressWithValidToken() throws Exception {
     try (Listener listener = new Listener(address)) {
       assertThat(listener.next()).contains("\"kind\":\"waiting\"");
       page.started(REPORT.info());
@@ -87,32 +87,32 @@ class LivePageTest {
   }
 
   @Test
-  void whoDoesNotIsRefused() throws Exception {
+  void rejectsUnauthorizedRequests() throws Exception {
     for (String token : List.of("", "wrong", address.getFragment() + "x")) {
       String header = token.isEmpty() ? "" : "X-Orca-Token: " + token + "\r\n";
       assertThat(ask("GET /events HTTP/1.1", header, ""))
           .startsWith("HTTP/1.1 403")
-          .contains("the token behind the # of the address is not that of this run");
+          .contains("invalid token");
       assertThat(ask("POST /steer HTTP/1.1", header, "abort")).startsWith("HTTP/1.1 403");
     }
     assertThat(commands).isEmpty();
   }
 
   @Test
-  void whoComesByAnotherNameOrPageIsRefused() throws Exception {
+  void rejectsForeignHostOrOrigin() throws Exception {
     assertThat(raw("GET / HTTP/1.1\r\nHost: evil.example:" + address.getPort() + "\r\n\r\n"))
         .startsWith("HTTP/1.1 403")
-        .contains("was of host evil.example");
+        .contains("unexpected host: evil.example");
     assertThat(ask("POST /steer HTTP/1.1", token() + "Origin: http://evil.example\r\n", "abort"))
         .startsWith("HTTP/1.1 403")
-        .contains("was of http://evil.example");
+        .contains("cross-origin request rejected: http://evil.example");
     assertThat(ask("POST /steer HTTP/1.1", token() + "Origin: null\r\n", "abort"))
         .startsWith("HTTP/1.1 403");
     assertThat(commands).isEmpty();
   }
 
   @Test
-  void commandsReachTheRunAndItsAnswerComesBack() throws Exception {
+  void forwardsCommandsAndReturnsResponse() throws Exception {
     String own = "Origin: http://127.0.0.1:%s\r\n".formatted(address.getPort());
     assertThat(ask("POST /steer HTTP/1.1", token() + own, "pause"))
         .startsWith("HTTP/1.1 200")
@@ -127,7 +127,7 @@ class LivePageTest {
   }
 
   @Test
-  void noMorePagesThanItCanServe() throws Exception {
+  void limitsOpenPages() throws Exception {
     List<Listener> listeners = new ArrayList<>();
     try {
       for (int i = 0; i < 20; i++) {
@@ -136,7 +136,7 @@ class LivePageTest {
       }
       assertThat(ask("GET /events HTTP/1.1", token(), ""))
           .startsWith("HTTP/1.1 503")
-          .endsWith("20 pages are open already: close one");
+          .endsWith("too many open pages (limit 20); close one");
     } finally {
       for (Listener listener : listeners) {
         listener.close();
@@ -145,7 +145,7 @@ class LivePageTest {
   }
 
   @Test
-  void aPageThatReadsNothingHoldsNobodyUp() throws Exception {
+  void doesNotBlockOnStalledClient() throws Exception {
     RunReport large = MadeUpRun.of(60, Hostile.NAMES, 1, 2, 1);
     LiveState state = new LiveState(1);
     try (LiveServer server = new LiveServer(0, state, command -> new LivePage.Answer(true, ""));
@@ -166,7 +166,7 @@ class LivePageTest {
   }
 
   @Test
-  void afterItsRunItIsGone() throws Exception {
+  void shutsDownAfterRun() throws Exception {
     page.ended(REPORT);
     page.close();
     assertThatThrownBy(() -> new Socket("127.0.0.1", address.getPort()).close())

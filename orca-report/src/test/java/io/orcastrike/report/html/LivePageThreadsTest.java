@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 class LivePageThreadsTest {
 
   @Test
-  void keepNoJvmAliveWhoeverOpensThePage() throws Exception {
+  void usesOnlyDaemonThreads() throws Exception {
     assertThat(Thread.currentThread().isDaemon()).as("who opens it").isFalse();
     LivePage page = LivePage.open(0, command -> new LivePage.Answer(false, "no"));
     try {

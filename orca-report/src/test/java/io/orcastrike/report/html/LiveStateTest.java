@@ -23,12 +23,12 @@ class LiveStateTest {
   private final LiveState state = new LiveState(1);
 
   @Test
-  void whoComesFirstIsToldToWait() throws Exception {
+  void sendsWaitingStateBeforeStart() throws Exception {
     assertThat(next(-1).path("kind").asText()).isEqualTo("waiting");
   }
 
   @Test
-  void whoIsSlowGetsTheNewestAndLacksNothing() throws Exception {
+  void sendsLatestCompleteStateToSlowClient() throws Exception {
     state.started(REPORT.info());
     for (int second = 1; second <= 5; second++) {
       state.progressed(SampleReports.progress(REPORT, second));
@@ -48,7 +48,7 @@ class LiveStateTest {
   }
 
   @Test
-  void theHistoryOutlivesWhatProgressTells() throws Exception {
+  void keepsHistoryBeyondProgressWindow() throws Exception {
     state.started(REPORT.info());
     state.progressed(SampleReports.progress(REPORT, 2));
     state.progressed(SampleReports.progress(REPORT, 2)); // the same intervals once more
@@ -58,7 +58,7 @@ class LiveStateTest {
   }
 
   @Test
-  void theLastMessageIsTheReport() throws Exception {
+  void sendsReportLast() throws Exception {
     state.started(REPORT.info());
     state.ended(REPORT);
     LiveMessage last = state.next(1, SOON).orElseThrow();
@@ -71,7 +71,7 @@ class LiveStateTest {
   }
 
   @Test
-  void aRunWithoutAnEndLetsGoOfItsPages() throws Exception {
+  void releasesClientsWhenClosedWithoutResult() throws Exception {
     state.started(REPORT.info());
     state.close();
     assertThat(state.next(1, SOON)).isEmpty();
@@ -79,7 +79,7 @@ class LiveStateTest {
   }
 
   @Test
-  void neighboursAreJoinedWhenThereAreTooMany() {
+  void mergesAdjacentIntervalsOverLimit() {
     LiveHistory history = new LiveHistory(10);
     List<Interval> intervals = MadeUpRun.of(25).timeline();
     history.add(intervals);
@@ -96,7 +96,7 @@ class LiveStateTest {
   }
 
   @Test
-  void aRunAtWhichSomebodyLooksPaysNoMoreThanItsShare() throws Exception {
+  void limitsRenderingOverhead() throws Exception {
     LiveState slow = new LiveState(1e-9);
     slow.started(REPORT.info());
     assertThat(slow.next(-1, SOON)).isPresent();

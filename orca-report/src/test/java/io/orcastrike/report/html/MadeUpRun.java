@@ -218,7 +218,7 @@ public final class MadeUpRun {
             OptionalDouble.empty(),
             1_000,
             OptionalLong.empty(),
-            "nothing was measured that it looks at"));
+            "no measurements for this threshold's metric"));
   }
 
   private ErrorGroup error(String name) {

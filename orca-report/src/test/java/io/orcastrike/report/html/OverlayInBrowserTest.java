@@ -35,7 +35,7 @@ class OverlayInBrowserTest {
   }
 
   @Test
-  void aReportIsLaidOver() throws Exception {
+  void overlaysHtmlReport() throws Exception {
     Path other = folder.resolve("other.html");
     ReportPage.of(SLOWER).writeTo(other);
     choose(other);
@@ -46,7 +46,7 @@ class OverlayInBrowserTest {
   }
 
   @Test
-  void aResultIsLaidOver() throws Exception {
+  void overlaysJsonResult() throws Exception {
     choose(Files.writeString(folder.resolve("result.json"), ResultJson.text(SLOWER)));
     assertBesideSlower();
   }
@@ -69,19 +69,17 @@ class OverlayInBrowserTest {
   }
 
   @Test
-  void aFileThatIsNoneIsRefused() throws Exception {
+  void rejectsInvalidFile() throws Exception {
     choose(Files.writeString(folder.resolve("notes.html"), "<p>none</p>"));
     browser.await("document.querySelector('#overlay-trouble')");
     assertThat(browser.text("#overlay-trouble"))
-        .isEqualTo(
-            "notes.html cannot be laid over this run:"
-                + " it is neither a report.html nor a result.json");
+        .isEqualTo("Cannot compare with notes.html: it is neither a report.html nor a result.json");
     choose(Files.writeString(folder.resolve("other.json"), "{\"schema\": \"other\"}"));
     browser.await("document.querySelector('#overlay-trouble')?.textContent.includes('no result')");
   }
 
   @Test
-  void anEarlierRunIsThereFromTheStart() throws Exception {
+  void showsEmbeddedBaselineOnLoad() throws Exception {
     Path page = folder.resolve("compared.html");
     var change =
         new Comparison.Change(
@@ -100,7 +98,7 @@ class OverlayInBrowserTest {
         .contains("better")
         .contains("browse is faster: p95 from 20.0 ms to 10.0 ms")
         .contains("-50")
-        .contains("would have been seen: p95 20%")
+        .contains("detectable changes: p95 20%")
         .contains("parameter rate");
   }
 

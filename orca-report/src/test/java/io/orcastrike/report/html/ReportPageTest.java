@@ -34,15 +34,14 @@ class ReportPageTest {
   private static final RunReport REPORT = MadeUpRun.of(60);
 
   @Test
-  void saysFirstWhetherItWasGoodToBeTrustedAndWhereTheTimeWent() throws Exception {
+  void startsWithVerdictValidityAndTimeBreakdown() throws Exception {
     NodeList sections = body(REPORT).getElementsByTagName("section");
     assertThat(sections.item(0).getTextContent())
-        .startsWith("Was it good?")
+        .startsWith("Did it pass?")
         .contains("FAILED")
         .contains("threshold p99(browse) < 100 ms failed");
     assertThat(sections.item(1).getTextContent())
-        .startsWith("Can I trust it?")
-        .contains("Load generated with some lag")
+.startsWith("Is it valid?") .contains("Load generated with some lag")
         .contains("Worst of 2 drones: lag p99");
     assertThat(sections.item(2).getTextContent())
         .startsWith("Where did the time go?")
@@ -50,7 +49,7 @@ class ReportPageTest {
   }
 
   @Test
-  void theFiguresOfTheTableAreExact() throws Exception {
+  void showsExactFiguresInTable() throws Exception {
     NodeList cells = first(body(REPORT), "steps-table").getElementsByTagName("td");
     var response = REPORT.series().get(0).response();
     assertThat(cells.item(0).getTextContent()).isEqualTo("browse");
@@ -63,7 +62,7 @@ class ReportPageTest {
   }
 
   @Test
-  void isWellFormedWhateverTheNames() throws Exception {
+  void isWellFormedWithHostileNames() throws Exception {
     RunReport report = MadeUpRun.of(30, Hostile.NAMES, 1, 5, 1);
     Document body = body(report);
     assertThat(body.getElementsByTagName("script").getLength()).isZero();
@@ -79,7 +78,7 @@ class ReportPageTest {
   }
 
   @Test
-  void hasNothingThatLeadsOutOfIt() {
+  void hasNoExternalReferences() {
     String html = ReportPage.of(REPORT).html();
     String own = html.substring(html.indexOf("<body>"), html.indexOf("<script>"));
     assertThat(own).doesNotContain(" style=").doesNotContain(" src=").doesNotContain(" href=");
@@ -89,7 +88,7 @@ class ReportPageTest {
   }
 
   @Test
-  void onlyItsOwnScriptMayRun() {
+  void allowsOnlyItsOwnScript() {
     String html = ReportPage.of(REPORT).html();
     String script = between(html, "<script>", "</script>");
     assertThat(html).contains("script-src " + escaped(PageFiles.hash(script)));
@@ -102,7 +101,7 @@ class ReportPageTest {
   }
 
   @Test
-  void staysSmallHoweverLongTheRun() {
+  void staysSmallForLongRun() {
     assertThat(kilobytes(REPORT)).isLessThan(300);
     assertThat(kilobytes(MadeUpRun.of(3_600))).isLessThan(450);
     assertThat(kilobytes(MadeUpRun.of(86_400))).isLessThan(450);
@@ -110,13 +109,13 @@ class ReportPageTest {
 
   @Tag("machine")
   @Test
-  void staysBelowItsLimitHoweverManyTheSteps() {
+  void staysBelowSizeLimitWithManySteps() {
     List<String> names = IntStream.range(0, 50).mapToObj(i -> "scenario " + i).toList();
     assertThat(kilobytes(MadeUpRun.of(7_200, names, 3, 8, 1))).isLessThan(1_200);
   }
 
   @Test
-  void aRunThatNeverBeganHasAPageToo() throws Exception {
+  void rendersRunThatNeverStarted() throws Exception {
     assertThat(body(SampleReports.neverBegan()).getDocumentElement().getTextContent())
         .contains("NO QUORUM")
         .contains("0 of 3 drones joined")
@@ -125,7 +124,7 @@ class ReportPageTest {
   }
 
   @Test
-  void showsTheRatesOfTheMeasuredLoadHoweverLongTheRunTook() {
+  void computesRatesOverMeasuredLoadOnly() {
     RunReportBuilder paused =
         RunReportBuilder.builder(SampleReports.passed())
             .elapsed(Duration.ofSeconds(100))
@@ -138,7 +137,7 @@ class ReportPageTest {
   }
 
   @Test
-  void anInternalErrorInMidRunDoesNotDenyTheLoad() throws Exception {
+  void showsLoadDespiteInternalError() throws Exception {
     RunReport broken = SampleReports.passed().withVerdict(Verdict.INTERNAL_ERROR, List.of("a bug"));
     assertThat(body(broken).getDocumentElement().getTextContent())
         .contains("a bug")
@@ -146,7 +145,7 @@ class ReportPageTest {
   }
 
   @Test
-  void tellsTheHighestRateAndTheTrialsThatFoundIt() {
+  void showsCapacityAndTrials() {
     Capacity capacity =
         new Capacity(
             List.of("p95 < 100 ms"),
@@ -158,7 +157,7 @@ class ReportPageTest {
             "The target keeps 800/s.");
     String html = ReportPage.of(REPORT).capacity(capacity).html();
     assertThat(between(html, "<section id=\"capacity\">", "</section>"))
-        .contains("800/s kept the thresholds, 900/s did not")
+        .contains("800/s passed the thresholds, 900/s did not")
         .contains("The target keeps 800/s.")
         .contains("<svg class=\"static\"")
         .contains("p95 was &lt;140&gt; ms");
@@ -180,7 +179,7 @@ class ReportPageTest {
   }
 
   @Test
-  void aResultWithoutCoursesIsShownAsOneBlock() throws Exception {
+  void showsResultWithoutTimeSeriesAsOneBlock() throws Exception {
     assertThat(SampleReports.neverBegan().timeSeries()).isEmpty();
     JsonNode grid = data(SampleReports.neverBegan()).path("grid");
     assertThat(grid.path("from")).isEmpty();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class TimeBreakdownTest {
   @Test
-  void thePartsAreWaitingTheStepsAndTheRest() {
+  void splitsTimeIntoWaitingStepsAndRest() {
     TimeBreakdown spent =
         TimeBreakdown.of(List.of(row("", 1_000, 600), row("slow", 0, 400), row("fast", 0, 150)))
             .get(0);
@@ -25,7 +25,7 @@ class TimeBreakdownTest {
   }
 
   @Test
-  void waitingForTheLimitIsNotCountedTwice() {
+  void countsWaitForLimitOnce() {
     TimeBreakdown spent =
         TimeBreakdown.of(
                 List.of(row("", 1_000, 600), row(SeriesKey.WAITING, 0, 400), row("it", 0, 600)))
@@ -34,7 +34,7 @@ class TimeBreakdownTest {
   }
 
   @Test
-  void aPartOfAStepIsNotCountedTwice() {
+  void countsStepPhaseOnce() {
     TimeBreakdown spent =
         TimeBreakdown.of(
                 List.of(row("", 600, 600), row("it", 0, 600), row("it > first byte", 0, 500)))
@@ -43,7 +43,7 @@ class TimeBreakdownTest {
   }
 
   @Test
-  void theScenarioThatTookTheMostComesFirst() {
+  void ordersScenariosByTotalTime() {
     List<StepSummary> rows =
         List.of(
             StepSummaryBuilder.builder()

@@ -23,7 +23,7 @@ class WithoutScriptsInBrowserTest {
   }
 
   @Test
-  void theStaticChartsAndTheFiguresAreShown() throws Exception {
+  void showsStaticChartsAndFigures() throws Exception {
     byte[] page = ReportPage.of(MadeUpRun.of(60)).html().getBytes(StandardCharsets.UTF_8);
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -18,8 +18,8 @@ function draw(page, name, options, data) {
   box.classList.add('live');
   const plot = new uPlot({ width: box.clientWidth, height: HEIGHT, ...options }, data, box);
   plot.root.setAttribute('role', 'img');
-  const told = box.querySelector('svg.static') || figure.querySelector('h3');
-  plot.root.setAttribute('aria-label', told.getAttribute('aria-label') || told.textContent);
+  const title = box.querySelector('svg.static') || figure.querySelector('h3');
+  plot.root.setAttribute('aria-label', title.getAttribute('aria-label') || title.textContent);
   return plot;
 }
 
@@ -68,9 +68,9 @@ const latencyScale = () => ({
 
 const countScale = () => ({ range: (_, low, high) => [0, Math.max(high * 1.08 || 1, 0.5)] });
 
-function series(label, color, told, more) {
+function series(label, color, format, more) {
   const points = { size: 4, width: 0, fill: ink(color) };
-  return { label, stroke: ink(color), width: 1.6, points, value: (_, value) => told(value), ...more };
+  return { label, stroke: ink(color), width: 1.6, points, value: (_, value) => format(value), ...more };
 }
 
 /** The options of a chart whose x is the second of the run. */
@@ -125,12 +125,12 @@ function middles(time) {
 
 function drawLoad(page) {
   const time = page.data.time;
-  const told = (value) => value === null ? '–' : threeDigits(value);
+  const format = (value) => value === null ? '–' : threeDigits(value);
   return draw(page, 'load', overTime(page, countScale(), [
-    series('in flight', 'grey', told),
-    series('target /s', 'orange', told, { dash: [6, 4] }),
-    series('started /s', 'blue', told),
-    series('dropped /s', 'red', told),
+    series('in flight', 'grey', format),
+    series('target /s', 'orange', format, { dash: [6, 4] }),
+    series('started /s', 'blue', format),
+    series('dropped /s', 'red', format),
   ]), [
     middles(time), time.inFlight, perSecond(time, time.target), perSecond(time, time.started),
     perSecond(time, time.dropped).map((value) => value || null),
@@ -153,10 +153,10 @@ function drawLatency(page) {
 
 function drawErrors(page) {
   const time = page.data.time;
-  const told = (value) => value === null ? '–' : threeDigits(value);
+  const format = (value) => value === null ? '–' : threeDigits(value);
   const bars = { paths: uPlot.paths.bars({ size: [1, 100] }), fill: ink('red'), width: 0 };
   return draw(page, 'errors', overTime(page, countScale(), [
-    series('failed /s', 'red', told, bars), series('dropped /s', 'purple', told),
+    series('failed /s', 'red', format, bars), series('dropped /s', 'purple', format),
   ]), [middles(time), perSecond(time, time.failed), perSecond(time, time.dropped)]);
 }
 

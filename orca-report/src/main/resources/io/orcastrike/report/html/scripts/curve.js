@@ -48,10 +48,10 @@ function drawCurve(page) {
     axes: [axis({
       size: 26,
       splits: () => Array.from({ length: page.nines + 1 }, (_, i) => i),
-      values: (_, at) => at.map((nine) => Number(percent(nine).toFixed(nine)) + ' %'),
+      values: (_, at) => at.map((nine) => Number(percent(nine).toFixed(nine)) + '%'),
     }), latencyAxis()],
     series: [
-      { label: 'percentile', value: (_, nine) => nine === null ? '–' : Number(percent(nine).toFixed(Math.ceil(nine) + 1)) + ' %' },
+      { label: 'percentile', value: (_, nine) => nine === null ? '–' : Number(percent(nine).toFixed(Math.ceil(nine) + 1)) + '%' },
       ...lines.map(([name, color, _, dash]) => series(name, color, threeDigits, { dash })),
     ],
     cursor: { drag: { x: false, y: false } },
@@ -66,7 +66,7 @@ function startCurve(page) {
   const select = document.createElement('select');
   select.id = 'curve-of';
   select.className = 'scripted';
-  select.setAttribute('aria-label', 'Of what the percentile curve is');
+  select.setAttribute('aria-label', 'Series shown in the percentile curve');
   const option = (value, text) => {
     const one = document.createElement('option');
     one.value = value;

@@ -1,9 +1,7 @@
-// Numbers as people read them: the same as Figures in Java.
-
-const THIN = '\u2009';
+// Formats numbers the same way as NumberFormatter in Java.
 
 function count(value) {
-  return String(Math.round(value)).replace(/\B(?=(\d{3})+$)/g, THIN);
+  return String(Math.round(value)).replace(/\B(?=(\d{3})+$)/g, ',');
 }
 
 function threeDigits(value) {

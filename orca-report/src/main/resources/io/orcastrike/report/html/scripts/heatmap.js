@@ -12,7 +12,7 @@ function drawHeat(page) {
   const at = heat.from.map((from, i) => (from + heat.to[i]) / 2);
   const most = heat.read.map((pairs) => largest(pairs));
   const options = overTime(page, { distr: 3, range: edges }, [
-    { label: 'most within ms', stroke: 'transparent', points: { show: false }, value: (_, __, ___, i) => told(page.data.heat, i) },
+    { label: 'most frequent, ms', stroke: 'transparent', points: { show: false }, value: (_, __, ___, i) => busiestRange(page.data.heat, i) },
   ]);
   options.hooks.draw.unshift((plot) => drawCells(page.data.heat, plot));
   return draw(page, 'heat', options, [at, most.map(() => low)]);
@@ -25,7 +25,7 @@ function largest(pairs) {
   return best < 0 ? null : pairs[best];
 }
 
-function told(heat, i) {
+function busiestRange(heat, i) {
   const bucket = i === null || i === undefined ? null : largest(heat.read[i]);
   if (bucket === null) return '–';
   return millis(bucketLower(bucket, COARSE)) + ' to ' + millis(bucketLower(bucket + 1, COARSE));

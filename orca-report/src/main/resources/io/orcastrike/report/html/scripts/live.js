@@ -4,7 +4,7 @@ const TOKEN = location.hash.slice(1);
 const AGAIN_AFTER = 1000;
 
 /** Tells how the page stands with its server. */
-function tellLine(text, isGood) {
+function showStatus(text, isGood) {
   const line = document.getElementById('line');
   line.textContent = text;
   line.className = isGood ? 'better' : 'worse';
@@ -15,17 +15,17 @@ async function listen(take) {
     try {
       const response = await fetch('/events', { headers: { 'X-Orca-Token': TOKEN }, cache: 'no-store' });
       if (response.status === 403) {
-        tellLine('Refused: ' + await response.text(), false);
+        showStatus('Refused: ' + await response.text(), false);
         return;
       }
       if (!response.ok) throw new Error(await response.text());
       cut = null;
       if (await read(response.body.getReader(), take)) return;
     } catch (error) {
-      // told below, and tried again
+      // reported below, then retried
     }
     cut = cut || new Date();
-    tellLine(`Cut off since ${cut.toLocaleTimeString()}: what is shown is old. Trying again …`, false);
+    showStatus(`Disconnected since ${cut.toLocaleTimeString()}; the data is stale. Reconnecting …`, false);
     await new Promise((done) => setTimeout(done, AGAIN_AFTER));
   }
 }
@@ -99,7 +99,7 @@ function startLive() {
   const steering = startSteering(TOKEN);
   listen((message) => {
     steering.know(message);
-    tellLine(message.kind === 'ended' ? 'The run has ended: this is its report.' : 'live', true);
+    showStatus(message.kind === 'ended' ? 'The run has ended. This is the final report.' : 'live', true);
     if (message.kind === 'ended' && page) {
       endWith(page, message);
       return;
@@ -113,6 +113,6 @@ function startLive() {
     page.take(message.data);
     page.draw();
     startCurve(page);
-    tellCovered(page);
+    showRange(page);
   });
 }

@@ -32,7 +32,7 @@ async function take(page, file) {
   try {
     lay(page, await readRun(file));
   } catch (error) {
-    tell(page, `${file.name} cannot be laid over this run: ${error.message}`);
+    showError(page, `Cannot compare with ${file.name}: ${error.message}`);
   }
 }
 
@@ -53,7 +53,7 @@ async function readRun(file) {
   } catch (error) {
     throw new Error('it is neither a report.html nor a result.json');
   }
-  if (!result || result.schema !== 'orca.result/1') throw new Error('it is no result of a run');
+  if (!result || result.schema !== 'orca.result/1') throw new Error('it is not a run result');
   return ofResult(result);
 }
 
@@ -84,7 +84,7 @@ function element(tag, text, attributes = {}) {
   return made;
 }
 
-function tell(page, text) {
+function showError(page, text) {
   place(page).append(element('p', text, { class: 'worse', id: 'overlay-trouble' }));
 }
 
@@ -92,10 +92,10 @@ function tell(page, text) {
 function showOverlay(page) {
   const section = place(page);
   const other = page.other;
-  section.append(element('h2', `Beside run ${other.data.run} of ${other.data.plan} (${other.data.verdict})`, { dir: 'auto' }));
-  section.append(element('p', 'The other run is before, this one after; of those that succeeded, within 1 %. '
-    + 'Whether a change is more than chance is told by: orca compare.', { class: 'quiet' }));
-  const remove = element('button', 'Take it away', { type: 'button', id: 'overlay-remove' });
+  section.append(element('h2', `Compared with run ${other.data.run} of ${other.data.plan} (${other.data.verdict})`, { dir: 'auto' }));
+  section.append(element('p', '"Before" is the other run, "after" is this one. Successful calls only, accurate to 1%. '
+    + 'Use orca compare to test whether a change is significant.', { class: 'quiet' }));
+  const remove = element('button', 'Remove', { type: 'button', id: 'overlay-remove' });
   remove.addEventListener('click', () => {
     page.other = null;
     section.remove();

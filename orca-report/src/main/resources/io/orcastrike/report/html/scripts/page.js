@@ -49,7 +49,7 @@ class Page {
     }
     this.redraw(['curve', 'throughput']);
     fillSteps(this);
-    tellCovered(this);
+    showRange(this);
   }
 
   redraw(names = Object.keys(DRAWN)) {
@@ -98,5 +98,5 @@ function startMain(page) {
   startTables(document.querySelector('main'));
   startCurve(page);
   startZoom(page);
-  if (document.getElementById('range')) tellCovered(page);
+  if (document.getElementById('range')) showRange(page);
 }

@@ -5,21 +5,21 @@ const SURE_WITHIN = 5000;
 
 function startSteering(token) {
   const bar = document.getElementById('steering');
-  const told = document.getElementById('answer');
+  const status = document.getElementById('answer');
   let factor = 1;
 
   async function send(command) {
-    told.textContent = command + ' …';
+    status.textContent = command + ' …';
     try {
       const response = await fetch('/steer', {
         method: 'POST', headers: { 'X-Orca-Token': token }, body: command,
       });
       const text = await response.text();
-      told.textContent = response.ok ? text : 'Refused: ' + text;
-      told.className = response.ok ? 'better' : 'worse';
+      status.textContent = response.ok ? text : 'Refused: ' + text;
+      status.className = response.ok ? 'better' : 'worse';
     } catch (error) {
-      told.textContent = command + ' did not arrive: the page is cut off';
-      told.className = 'worse';
+      status.textContent = command + ' failed: connection lost';
+      status.className = 'worse';
     }
   }
 

@@ -94,15 +94,15 @@ function fillSteps(page) {
 }
 
 /** Says of what part of the run the tables are, and how exact. */
-function tellCovered(page) {
-  const told = document.getElementById('covered');
-  if (told.dataset.whole === undefined) told.dataset.whole = told.textContent;
-  told.classList.toggle('part', !page.isWhole());
+function showRange(page) {
+  const label = document.getElementById('covered');
+  if (label.dataset.whole === undefined) label.dataset.whole = label.textContent;
+  label.classList.toggle('part', !page.isWhole());
   const { from, to } = page.covered;
-  told.textContent = page.isWhole() ? told.dataset.whole
-    : page.isTableWhole() ? 'The whole run: there are no blocks from which to compute a part of it.'
-      : `Only ${clock(from)} to ${clock(to)}, from blocks of ${page.courses.grain()} s, within 1 %; `
-        + 'errors of other times are grey. Esc shows the whole run.';
+  label.textContent = page.isWhole() ? label.dataset.whole
+    : page.isTableWhole() ? 'Whole run: this result has no time series to zoom into.'
+      : `Showing ${clock(from)} to ${clock(to)}, in blocks of ${page.courses.grain()} s, accurate to 1%; `
+        + 'errors outside this range are grey. Esc shows the whole run.';
   document.getElementById('range').textContent = page.isWhole()
     ? `Whole run, ${clock(page.full.from)} to ${clock(page.full.to)}`
     : `${clock(page.range.from)} to ${clock(page.range.to)}`;

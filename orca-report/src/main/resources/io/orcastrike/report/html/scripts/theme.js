@@ -13,7 +13,7 @@ function startTheme(changed) {
   const button = document.getElementById('theme');
   const show = () => {
     button.textContent = isDark() ? 'Light' : 'Dark';
-    button.setAttribute('aria-label', isDark() ? 'Show it light' : 'Show it dark');
+    button.setAttribute('aria-label', isDark() ? 'Switch to light theme' : 'Switch to dark theme');
     changed();
   };
   button.removeAttribute('aria-pressed');
