@@ -53,15 +53,14 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Where the project lives; it has no public address yet, and -Prelease refuses this one. -->
     <project.home>https://orca.invalid/orca</project.home>
-    <java.program>${java.home}/bin/java</java.program>
-    <!-- check, apply or skip -->
-    <format>check</format>
     <!-- Parallel test JVMs per module. Each costs seconds, so only large modules use more. -->
     <forks>1</forks>
     <!-- Test locale and time zone: non-ASCII digits and a 45-minute offset. -->
     <tests.place>-Duser.language=ar -Duser.country=EG -Duser.timezone=Asia/Kathmandu</tests.place>
     <!-- Reduces the CPU time of short-lived JVMs. -->
-    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.jvm>
+    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=128m</tests.jvm>
+    <!-- The JaCoCo agent, set by -Pcoverage. -->
+    <tests.agent></tests.agent>
     <maven.compiler.release>21</maven.compiler.release>
     <!--
       The baseline for the API compatibility check when publishing. After the first release, set it
@@ -85,7 +84,8 @@
     <elasticsearch-server.skip>true</elasticsearch-server.skip>
     <embedded-redis.version>1.4.4</embedded-redis.version>
     <errorprone.version>2.50.0</errorprone.version>
-    <google-java-format.version>1.37.0</google-java-format.version>
+    <!-- Spotless 3.12.0 fails with 1.37.0. -->
+    <google-java-format.version>1.35.0</google-java-format.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <!-- The Elasticsearch client's dependencies conflict on this. -->
     <jakarta-json.version>2.1.3</jakarta-json.version>
@@ -480,7 +480,7 @@
           <!-- Whole-module tests take longest and are in the module's first package. -->
           <runOrder>alphabetical</runOrder>
           <!-- Native access is for JNA, which Testcontainers uses to find Docker. -->
-          <argLine>${tests.place} ${tests.jvm} -Dtests.cases=${tests.cases} -Xmx1g --enable-native-access=ALL-UNNAMED</argLine>
+          <argLine>@{tests.agent} ${tests.place} ${tests.jvm} -Dtests.cases=${tests.cases} -Xmx1g --enable-native-access=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <!-- JDK 21's HttpServer sends head and body separately, and then waits 40 ms for a delayed ACK. -->
             <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
@@ -513,19 +513,14 @@
   </build>
 
   <profiles>
-    <!-- If mvn runs on an old JDK, compile and test with the newest one found. A new JDK is faster: javac stays warm. -->
+    <!-- If mvn runs on an old JDK, compile and test with the newest one found. -->
     <profile>
       <id>old-jdk</id>
       <activation>
         <jdk>(,21)</jdk>
       </activation>
-      <properties>
-        <!-- The name to look up in the toolchain. -->
-        <java.program>java</java.program>
-      </properties>
       <build>
         <plugins>
-          <!-- Not marked as thread-safe: .mvn/jvm.config turns off the banner that Maven prints for each module. -->
           <plugin>
             <artifactId>maven-toolchains-plugin</artifactId>
             <version>3.3.0</version>
@@ -540,19 +535,6 @@
                 </configuration>
               </execution>
             </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <!-- As for mvn itself: fast startup, and javac internals for Error Prone. -->
-                <arg>-J-XX:VMOptionsFile=${maven.multiModuleProjectDirectory}/.mvn/jvm.config</arg>
-                <!-- The first javac archives its classes for later ones. -->
-                <arg>-J-XX:+AutoCreateSharedArchive</arg>
-                <arg>-J-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/.mvn/javac.jsa</arg>
-                <arg>-J-Xlog:disable</arg>
-              </compilerArgs>
-            </configuration>
           </plugin>
         </plugins>
       </build>
@@ -593,6 +575,10 @@
                     <requireMavenVersion>
                       <version>[3.8,)</version>
                     </requireMavenVersion>
+                    <requireJavaVersion>
+                      <version>[21,)</version>
+                      <message>-Pchecks requires Maven to run on JDK 21 or newer: set JAVA_HOME.</message>
+                    </requireJavaVersion>
                     <banDuplicatePomDependencyVersions/>
                     <dependencyConvergence/>
                     <requireUpperBoundDeps/>
@@ -605,7 +591,7 @@
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <!-- Compiler plugins are found on this path, too. -->
+              <!-- Compiler plugins are found on this path, too. Error Prone needs the exports in .mvn/jvm.config. -->
               <annotationProcessorPaths combine.children="append">
                 <path>
                   <groupId>com.google.errorprone</groupId>
@@ -644,57 +630,66 @@
             </executions>
           </plugin>
 
-          <!--
-            Checks source formatting; fix it with mvn -N verify -Pchecks -Dformat=apply. Not a plugin, since the
-            formatter uses the parser of the JDK it runs on, and mvn's JDK may be too old.
-          -->
+          <!-- Runs once, for all sources. To format them: mvn -N -Pchecks spotless:apply -->
           <plugin>
-            <artifactId>maven-dependency-plugin</artifactId>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <version>3.12.0</version>
             <inherited>false</inherited>
+            <configuration>
+              <java>
+                <includes>
+                  <include>**/src/*/java/**/*.java</include>
+                </includes>
+                <excludes>
+                  <exclude>**/target/**</exclude>
+                </excludes>
+                <googleJavaFormat>
+                  <version>${google-java-format.version}</version>
+                  <reflowLongStrings>true</reflowLongStrings>
+                  <reorderImports>true</reorderImports>
+                </googleJavaFormat>
+              </java>
+            </configuration>
             <executions>
               <execution>
-                <id>formatter</id>
-                <phase>verify</phase>
                 <goals>
-                  <goal>copy</goal>
+                  <goal>check</goal>
                 </goals>
-                <configuration>
-                  <artifactItems>
-                    <artifactItem>
-                      <groupId>com.google.googlejavaformat</groupId>
-                      <artifactId>google-java-format</artifactId>
-                      <version>${google-java-format.version}</version>
-                      <classifier>all-deps</classifier>
-                      <destFileName>google-java-format.jar</destFileName>
-                    </artifactItem>
-                  </artifactItems>
-                  <outputDirectory>${project.build.directory}</outputDirectory>
-                </configuration>
               </execution>
             </executions>
           </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- Writes each module's test coverage to its target/site/jacoco. -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
           <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <version>3.6.4</version>
-            <inherited>false</inherited>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.16</version>
             <executions>
               <execution>
-                <id>format</id>
-                <phase>verify</phase>
+                <id>agent</id>
                 <goals>
-                  <goal>exec</goal>
+                  <goal>prepare-agent</goal>
                 </goals>
                 <configuration>
-                  <executable>${java.program}</executable>
-                  <arguments>
-                    <argument>@.mvn/jvm.config</argument>
-                    <argument>-cp</argument>
-                    <argument>${project.build.directory}/google-java-format.jar</argument>
-                    <argument>.ci/Format.java</argument>
-                    <argument>${format}</argument>
-                  </arguments>
+                  <propertyName>tests.agent</propertyName>
+                  <includes>
+                    <include>io.orcastrike.*</include>
+                  </includes>
                 </configuration>
+              </execution>
+              <execution>
+                <id>report</id>
+                <goals>
+                  <goal>report</goal>
+                </goals>
               </execution>
             </executions>
           </plugin>

@@ -19,7 +19,7 @@
     <module.name>io.orcastrike.report</module.name>
     <forks>2</forks>
     <!-- Statistics tests run long enough to benefit from the full JIT. -->
-    <tests.jvm>-XX:+UseSerialGC -XX:MetaspaceSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.jvm>
+    <tests.jvm>-XX:+UseSerialGC -XX:MetaspaceSize=128m</tests.jvm>
   </properties>
 
   <dependencies>

@@ -7,6 +7,7 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
+import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
@@ -90,7 +91,7 @@ public final class ColdStart {
   }
 
   private static Distribution orca(LoadTest test) throws Exception {
-    RunReport report = Orca.test(() -> test).start().await();
+    RunReport report = Orca.test(() -> test).jvmWarmUp(JvmWarmUp.CODE_AND_HEAP).start().await();
     SeriesKey key = new SeriesKey("load", "scenario", "", Outcome.SUCCEEDED, false);
     return report.find(key).map(SeriesStats::response).orElse(Distribution.EMPTY);
   }

@@ -150,7 +150,6 @@ class InstallationTest {
     assertThat(open).content().contains("orca-http", "elasticsearch-java", "lettuce-core");
   }
 
-  /** The launcher puts picocli's jar on the boot class path, which class loaders search first. */
   @Test
   void aTestKeepsItsOwnPicocliAndManifest() throws Exception {
     Path source =

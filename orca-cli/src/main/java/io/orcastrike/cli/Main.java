@@ -1,6 +1,5 @@
 package io.orcastrike.cli;
 
-import io.orcastrike.cli.process.StartupProperties;
 import io.orcastrike.cli.process.TimeSlice;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.internal.protocol.CodecWarmUp;
@@ -21,7 +20,6 @@ public final class Main {
   /** Runs a command, and ends the process with its exit code. */
   public static void main(String[] arguments) {
     Locale.setDefault(Locale.ENGLISH); // a test formats the same on every drone, wherever it is
-    StartupProperties.answer();
     String command = arguments.length > 0 ? arguments[0] : "";
     if (WITH_RUN.contains(command)) {
       Thread.ofPlatform().daemon().name("orca-warm-up").start(() -> warmUp(command));
@@ -39,16 +37,6 @@ public final class Main {
     CodecWarmUp.run();
     if (WITH_LOAD.contains(command)) {
       TimeSlice.shorten();
-      openAllJars();
     }
-  }
-
-  /**
-   * Classes from the JVM's archive leave the jars closed. The first other class opens them, which
-   * would stop a user for a tenth of a second during the load. A search that finds nothing opens
-   * them now.
-   */
-  private static void openAllJars() {
-    ClassLoader.getSystemResource("no-such-resource");
   }
 }

@@ -13,8 +13,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What only a process of its own can show. */
 @Timeout(60)
@@ -42,10 +40,7 @@ class ProcessTest {
     assertThat(Files.readString(folder.resolve("err"))).contains("printed by the test");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"System.exit(0);", "Runtime.getRuntime().halt(0);"})
-  void reportsNotCompletedWhenTestExits(String body) throws Exception {
-    Process process = start("Exits", Sources.body("Exits", body));
+@Test void reportsNotCompletedWhenTestExits() throws Exception { Process process = start("Exits", Sources.body("Exits", "System.exit(0);"));
     assertThat(out(process)).startsWith("NOT COMPLETED").contains("System.exit");
     assertThat(process.waitFor()).isEqualTo(5);
   }

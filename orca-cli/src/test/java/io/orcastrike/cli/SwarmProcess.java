@@ -65,8 +65,6 @@ public final class SwarmProcess implements AutoCloseable {
                 "-XX:+UseSerialGC",
                 "-XX:MetaspaceSize=128m",
                 "-XX:TieredStopAtLevel=1",
-                "-XX:+UnlockDiagnosticVMOptions",
-                "-XX:-BytecodeVerificationRemote", // a fifth of such a short life
                 "-cp",
                 classPath(),
                 Main.class.getName()));

@@ -1,6 +1,7 @@
 package io.orcastrike.core;
 
 import io.orcastrike.core.config.DroneLimits;
+import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.drone.Drone;
 import io.orcastrike.core.internal.drone.DroneSettings;
@@ -30,6 +31,7 @@ public final class DroneBuilder {
   private Optional<Path> folder = Optional.empty();
   private DroneLimits limits = DroneLimits.NONE;
   private Clock clock = Clock.system();
+  private JvmWarmUp jvmWarmUp = JvmWarmUp.CODE;
   private int maxRuns;
   private boolean acceptsInline;
 
@@ -77,6 +79,12 @@ public final class DroneBuilder {
     return this;
   }
 
+  /** Sets how the drone warms up before each run; {@link JvmWarmUp#CODE} by default. */
+  public DroneBuilder jvmWarmUp(JvmWarmUp mode) {
+    jvmWarmUp = mode;
+    return this;
+  }
+
   /** Replaces the system clock. */
   public DroneBuilder clock(Clock other) {
     clock = other;
@@ -98,7 +106,7 @@ public final class DroneBuilder {
             .clock(clock)
             .timing(swarm.timing())
             .secrets(secrets)
-            .warmUp(new DroneWarmUp(clock))
+            .warmUp(new DroneWarmUp(clock, jvmWarmUp))
             .unsent(new UnsentBatches(folder))
             .acceptsInline(acceptsInline)
             .limits(limits)

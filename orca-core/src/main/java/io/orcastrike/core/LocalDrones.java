@@ -35,7 +35,7 @@ final class LocalDrones implements AutoCloseable {
   /** Returns the drones that a run asks for, not started. */
   static LocalDrones of(Orca.Builder asked) throws IOException {
     LocalDrones local = new LocalDrones();
-    DroneWarmUp warmUp = new DroneWarmUp(asked.clock);
+    DroneWarmUp warmUp = new DroneWarmUp(asked.clock, asked.jvmWarmUp);
     for (int i = 1; i <= asked.drones; i++) {
       DroneSettings settings = local.settings(asked, i, warmUp);
       local.drones.add(new Drone(settings, UUID.randomUUID().toString()));

@@ -3,6 +3,7 @@ package io.orcastrike.core;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Rate;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.SteadyLoad;
 import io.orcastrike.core.config.Swarm;
@@ -106,6 +107,7 @@ public final class Orca {
     OptionalLong seed = OptionalLong.empty();
     Duration maxLag = Duration.ZERO;
     Clock clock = Clock.system();
+    JvmWarmUp jvmWarmUp = JvmWarmUp.CODE;
     String note = "";
     double scale = 1;
     int drones = 1;
@@ -267,6 +269,15 @@ public final class Orca {
     /** Hands results to a sink, which the run closes. */
     public Builder sink(ResultSink sink) {
       sinks.add(sink);
+      return this;
+    }
+
+    /**
+     * Sets how in-process drones warm up; {@link JvmWarmUp#CODE} by default. The drones of a swarm
+     * use their own setting.
+     */
+    public Builder jvmWarmUp(JvmWarmUp mode) {
+      jvmWarmUp = mode;
       return this;
     }
 

@@ -31,8 +31,6 @@ public final class ElasticsearchNode implements AutoCloseable {
       -XX:TieredStopAtLevel=1
       -XX:ReservedCodeCacheSize=128m
       -XX:MetaspaceSize=256m
-      -XX:+UnlockDiagnosticVMOptions
-      -XX:-BytecodeVerificationRemote
       -Djava.io.tmpdir=\
       """;
   private static final String LOGS =

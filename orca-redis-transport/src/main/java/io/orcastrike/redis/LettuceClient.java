@@ -53,7 +53,7 @@ final class LettuceClient implements AutoCloseable {
       builder.addressResolverGroup(resolver(dns));
     }
     this.resources = builder.build();
-    this.lettuce = new AsyncRedisClient(resources);
+    this.lettuce = RedisClient.create(resources);
     lettuce.setOptions(options());
   }
 

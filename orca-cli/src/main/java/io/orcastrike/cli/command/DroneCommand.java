@@ -20,6 +20,7 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.SwarmDrone;
 import io.orcastrike.core.TestEnvironment;
 import io.orcastrike.core.config.DroneLimits;
+import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.maven.MavenLoader;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
@@ -146,6 +147,7 @@ public final class DroneCommand implements Callable<Integer> {
           Orca.drone(tests(places), found.swarm(transport))
               .secrets(new TestEnvironment(console.environment()))
               .limits(limits)
+              .jvmWarmUp(JvmWarmUp.CODE_AND_HEAP)
               .folder(console.directory().resolve(unsent));
       if (name != null) {
         builder.name(name);

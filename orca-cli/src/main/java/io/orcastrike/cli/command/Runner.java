@@ -15,6 +15,7 @@ import io.orcastrike.cli.terminal.Summary;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.TestEnvironment;
+import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.RunReport;
@@ -109,7 +110,7 @@ final class Runner {
   /** Starts a run, or throws with the reason. */
   static Run start(Orca.Builder builder, String test) throws CliException {
     try {
-      return builder.start();
+      return builder.jvmWarmUp(JvmWarmUp.CODE_AND_HEAP).start();
     } catch (TestNotFoundException e) {
       throw TestErrorExplainer.of(e);
     } catch (RuntimeException e) {

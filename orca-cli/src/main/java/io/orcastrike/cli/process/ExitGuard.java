@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExitGuard implements AutoCloseable {
   private static final long TIMEOUT_SECONDS = 30;
-  private static final String EXIT = "the test called System.exit or Runtime.halt";
+  private static final String EXIT = "the test called System.exit";
 
   private final Screen screen;
   private final CountDownLatch reported = new CountDownLatch(1);

@@ -9,11 +9,7 @@ import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
 
-/**
- * Configures logging in code, since reading a file would dominate startup. Warnings go to standard
- * error. The program installs it through {@link LogbackProvider}; elsewhere, as in tests, logback
- * finds it through META-INF/services.
- */
+/** Sends warnings to standard error. Logback finds this class through META-INF/services. */
 public final class LogbackSetup extends ContextAwareBase implements Configurator {
   private static final String LEVEL = "orca.log";
 

@@ -29,16 +29,11 @@ public final class BundleLock {
    */
   public static void check(TestBundle found, List<LockedFile> lock, String whose)
       throws TestNotFoundException {
-    if (!lines(found.lock()).equals(lines(lock))) {
+    if (!found.lock().equals(lock)) {
       throw new TestNotFoundException(
           "the files of %s do not match %s: %s"
               .formatted(found.address(), whose, text(found, lock)));
     }
-  }
-
-  /** Converts to strings, which avoids the JVM's bootstrap cost on the first record comparison. */
-  private static List<String> lines(List<LockedFile> files) {
-    return files.stream().map(file -> file.name() + " " + file.sha256()).toList();
   }
 
   private static String text(TestBundle found, List<LockedFile> lock) {

@@ -1,12 +1,9 @@
 package io.orcastrike.core.internal.bundle;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 
 /**
  * The constant pool of a class file.
@@ -17,13 +14,11 @@ import java.util.Arrays;
  *     format</a>
  */
 final class ConstantPool {
-  static final int TEXT = 1;
-  static final int CLASS = 7;
-  static final int METHOD = 10;
-  static final int NAME_AND_TYPE = 12;
+  private static final int TEXT = 1;
+  private static final int CLASS = 7;
 
   /** The offset of the constant count. The first constant follows it. */
-  static final int COUNT_AT = 8;
+  private static final int COUNT_AT = 8;
 
   private static final int MAGIC = 0xCAFEBABE;
 
@@ -66,15 +61,10 @@ final class ConstantPool {
       case TEXT -> 2 + Short.toUnsignedInt(file.getShort(at));
       case CLASS, 8, 16, 19, 20 -> 2;
       case 15 -> 3;
-      case 3, 4, 9, METHOD, 11, NAME_AND_TYPE, 17, 18 -> 4;
+      case 3, 4, 9, 10, 11, 12, 17, 18 -> 4;
       case 5, 6 -> 8;
       default -> throw new IOException("invalid class file: unknown constant pool tag " + kind);
     };
-  }
-
-  /** Returns the number of pool slots plus one. */
-  int count() {
-    return places.length;
   }
 
   /** Returns the offset at which the pool ends. */
@@ -82,30 +72,11 @@ final class ConstantPool {
     return end;
   }
 
-  boolean is(int kind, int index) {
+  private boolean is(int kind, int index) {
     return index > 0
         && index < places.length
         && places[index] > 0
         && file.get(places[index]) == kind;
-  }
-
-  /** Returns the offset of a constant's first or second reference. */
-  int at(int index, int which) {
-    return places[index] + 1 + 2 * which;
-  }
-
-  /** Returns the first or second index to which a constant refers. */
-  int reference(int index, int which) {
-    return Short.toUnsignedInt(file.getShort(at(index, which)));
-  }
-
-  /** Tells whether a constant equals an ASCII string, without decoding it. */
-  boolean isText(int index, String text) {
-    int from = is(TEXT, index) ? places[index] + 3 : 0;
-    return from > 0
-        && file.getShort(from - 2) == text.length()
-        && Arrays.equals(
-            file.array(), from, from + text.length(), text.getBytes(US_ASCII), 0, text.length());
   }
 
   /** Returns a UTF-8 constant. */
@@ -120,6 +91,7 @@ final class ConstantPool {
 
   /** Returns the name of a class, with dots. */
   String className(int index) throws IOException {
-    return text(is(CLASS, index) ? reference(index, 0) : 0).replace('/', '.');
+    int name = is(CLASS, index) ? Short.toUnsignedInt(file.getShort(places[index] + 1)) : 0;
+    return text(name).replace('/', '.');
   }
 }

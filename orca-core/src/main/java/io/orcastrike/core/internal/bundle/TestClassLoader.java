@@ -69,10 +69,7 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
     if (!isShared(name)) {
-      synchronized (getClassLoadingLock(name)) {
-        Class<?> found = super.loadClass(name, resolve);
-        return isFromBootJar(found) && hasClass(name) ? findClass(name) : found;
-      }
+      return super.loadClass(name, resolve);
     }
     try {
       return host.loadClass(name);
@@ -84,20 +81,11 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
     }
   }
 
-  /** The launcher and Java agents add jars to the boot class path. The test's own classes win. */
-  private static boolean isFromBootJar(Class<?> type) {
-    return type.getClassLoader() == null && !type.getModule().isNamed();
-  }
-
-  private boolean hasClass(String name) {
-    return compiled.containsKey(name) || findResource(name.replace('.', '/') + ".class") != null;
-  }
-
   @Override
   protected Class<?> findClass(String name) throws ClassNotFoundException {
     byte @Nullable [] bytes = compiled.get(name);
     if (bytes != null) {
-      return define(name, bytes, compiledFrom);
+      return defineClass(name, bytes, 0, bytes.length, compiledFrom);
     }
     try {
       ClassPathResource content = containers.find(name.replace('.', '/') + ".class");
@@ -121,11 +109,6 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
     }
     packages.define(name, content.container());
     CodeSource source = new CodeSource(content.container().location(), content.signers());
-    return define(name, bytes, source);
-  }
-
-  private Class<?> define(String name, byte[] file, CodeSource source) {
-    byte[] bytes = HaltCalls.replaced(file);
     return defineClass(name, bytes, 0, bytes.length, source);
   }
 
@@ -150,13 +133,6 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
         titles.implementationVersion(),
         titles.implementationVendor(),
         sealedBy);
-  }
-
-  /** Searches the test's files first, since a jar on the boot class path has a manifest too. */
-  @Override
-  public @Nullable URL getResource(String name) {
-    URL own = findResource(name);
-    return own == null ? getParent().getResource(name) : own;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.api.Scenario;
+import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.protocol.CodecWarmUp;
@@ -20,32 +21,33 @@ public final class DroneWarmUp {
   private static final long SMALL_HEAP = 256L << 20;
 
   private final Clock clock;
-  private final boolean isNeeded;
+  private final JvmWarmUp mode;
   private final ReentrantLock lock = new ReentrantLock();
   private Duration warmed = Duration.ZERO;
   private boolean collected;
 
+  /** Creates the default warm-up, {@link JvmWarmUp#CODE}. */
   public DroneWarmUp(Clock clock) {
-    this(clock, true);
+    this(clock, JvmWarmUp.CODE);
   }
 
-  private DroneWarmUp(Clock clock, boolean isNeeded) {
+  public DroneWarmUp(Clock clock, JvmWarmUp mode) {
     this.clock = clock;
-    this.isNeeded = isNeeded;
+    this.mode = mode;
   }
 
   /** Returns a no-op warm-up, for iterations whose timings are not evaluated. */
   public static DroneWarmUp none(Clock clock) {
-    return new DroneWarmUp(clock, false);
+    return new DroneWarmUp(clock, JvmWarmUp.NONE);
   }
 
   /** Returns for how long a client may warm itself up. */
   Duration clientLength(RunPlan plan) {
-    return isNeeded ? EngineWarmUp.clientLength(plan) : Duration.ZERO;
+    return mode == JvmWarmUp.NONE ? Duration.ZERO : EngineWarmUp.clientLength(plan);
   }
 
   private Duration length(RunPlan plan) {
-    return isNeeded ? EngineWarmUp.length(plan) : Duration.ZERO;
+    return mode == JvmWarmUp.NONE ? Duration.ZERO : EngineWarmUp.length(plan);
   }
 
   /**
@@ -81,7 +83,9 @@ public final class DroneWarmUp {
    */
   void rest(RunPlan plan) throws InterruptedException {
     if (!length(plan).isZero()) {
-      collectOnce();
+      if (mode == JvmWarmUp.CODE_AND_HEAP) {
+        collectOnce();
+      }
       CompilerIdleWait.await(clock);
     }
   }

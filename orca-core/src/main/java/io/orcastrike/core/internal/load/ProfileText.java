@@ -8,34 +8,31 @@ import io.orcastrike.api.Stage;
 import io.orcastrike.api.Users;
 import java.util.List;
 
-/**
- * Formats a load profile as canonical text: equal text means equal load. It avoids generated record
- * methods and type switches, whose first-use bootstrap would delay the start of a run.
- */
+/** Formats a load profile as canonical text: equal text means equal load. */
 final class ProfileText {
   private ProfileText() {}
 
   static String of(LoadProfile profile) {
-    if (profile instanceof ArrivalRate rate) {
-      String limit = rate.maxInFlight() + " in flight, then " + rate.whenFull();
-      return "arrivals from "
-          + rate.start().perSecond()
-          + stages(rate.stages())
-          + (" " + rate.spacing() + ", at most " + limit)
-          + bounds(rate.bounds());
-    }
-    if (profile instanceof Iterations iterations) {
-      return "iterations "
-          + iterations.total()
-          + (" by " + iterations.users() + " users")
-          + bounds(iterations.bounds());
-    }
-    Users users = (Users) profile;
-    return "users from "
-        + users.start()
-        + stages(users.stages())
-        + (", pacing " + users.pacing())
-        + bounds(users.bounds());
+    return switch (profile) {
+      case ArrivalRate rate ->
+          "arrivals from "
+              + rate.start().perSecond()
+              + stages(rate.stages())
+              + (" " + rate.spacing())
+              + (", at most " + rate.maxInFlight() + " in flight, then " + rate.whenFull())
+              + bounds(rate.bounds());
+      case Iterations iterations ->
+          "iterations "
+              + iterations.total()
+              + (" by " + iterations.users() + " users")
+              + bounds(iterations.bounds());
+      case Users users ->
+          "users from "
+              + users.start()
+              + stages(users.stages())
+              + (", pacing " + users.pacing())
+              + bounds(users.bounds());
+    };
   }
 
   private static String stages(List<Stage> stages) {

@@ -5,6 +5,7 @@ import static io.orcastrike.api.Rate.perSecond;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Plan;
+import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.spi.Clock;
@@ -65,6 +66,16 @@ class DroneWarmUpTest {
     warmUp.warm(plan(100));
 
     assertThat(clock.asked()).isGreaterThan(asked);
+  }
+
+  @Test
+  void doesNothingWhenDisabled() throws InterruptedException {
+    DroneWarmUp disabled = new DroneWarmUp(clock, JvmWarmUp.NONE);
+    disabled.warm(plan(100));
+    disabled.rest(plan(100));
+
+    assertThat(clock.asked()).isZero();
+    assertThat(disabled.clientLength(plan(100))).isZero();
   }
 
   private RunPlan plan(double rate) {
