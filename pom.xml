@@ -45,6 +45,7 @@
     <module>orca-maven-loader</module>
     <module>orca-http</module>
     <module>orca-micrometer</module>
+    <module>orca-import</module>
   </modules>
 
   <properties>
@@ -185,6 +186,11 @@
       <dependency>
         <groupId>io.orcastrike</groupId>
         <artifactId>orca-micrometer</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.orcastrike</groupId>
+        <artifactId>orca-import</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -803,6 +809,7 @@
             <configuration>
               <!-- Allow missing tags: a @param repeating the name is noise. -->
               <doclint>all,-missing</doclint>
+              <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
               <failOnWarnings>true</failOnWarnings>
               <notimestamp>true</notimestamp>
               <quiet>true</quiet>
@@ -860,20 +867,22 @@
                 <includes>
                   <include>io.orcastrike.api</include>
                   <include>io.orcastrike.core</include>
-                  <include>io.orcastrike.core.bundle</include>
+                  <include>io.orcastrike.core.config</include>
+                  <include>io.orcastrike.core.loader</include>
                   <include>io.orcastrike.core.transport</include>
                   <include>io.orcastrike.elasticsearch</include>
                   <include>io.orcastrike.elasticsearch.kibana</include>
                   <include>io.orcastrike.http</include>
+                  <include>io.orcastrike.importer</include>
                   <include>io.orcastrike.junit</include>
                   <include>io.orcastrike.maven</include>
                   <include>io.orcastrike.micrometer</include>
                   <include>io.orcastrike.redis</include>
-                  <include>io.orcastrike.report</include>
                   <include>io.orcastrike.report.capacity</include>
                   <include>io.orcastrike.report.compare</include>
                   <include>io.orcastrike.report.file</include>
                   <include>io.orcastrike.report.html</include>
+                  <include>io.orcastrike.result</include>
                   <include>io.orcastrike.spi</include>
                   <include>io.orcastrike.testkit</include>
                 </includes>

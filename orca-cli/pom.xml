@@ -34,8 +34,8 @@
       <artifactId>orca-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.jsoup</groupId>
-      <artifactId>jsoup</artifactId>
+      <groupId>io.orcastrike</groupId>
+      <artifactId>orca-import</artifactId>
     </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>

@@ -13,10 +13,14 @@ module io.orcastrike.core {
 
   exports io.orcastrike.core;
   exports io.orcastrike.core.config;
-  exports io.orcastrike.core.internal.bundle;
+  exports io.orcastrike.core.loader;
   exports io.orcastrike.core.transport;
   exports io.orcastrike.result;
   exports io.orcastrike.spi;
+  exports io.orcastrike.core.internal.bundle to
+      io.orcastrike.report;
+  exports io.orcastrike.core.internal.debug to
+      io.orcastrike.testkit;
   exports io.orcastrike.core.internal.protocol to
       io.orcastrike.report, io.orcastrike.testkit;
 

@@ -93,9 +93,9 @@ public interface Iteration {
    * iteration, and closing does not count towards the iteration's time.
    *
    * @param key identifies this piece of the user's state
-   * @return what {@code maker} created for this user and key
+   * @return what {@code factory} created for this user and key
    */
-  <T extends AutoCloseable> T ofUser(Object key, Supplier<T> maker);
+  <T extends AutoCloseable> T userState(Object key, Supplier<T> factory);
 
   /**
    * Counts an assertion, which does not fail the iteration.

@@ -63,6 +63,15 @@ public record Threshold(
     }
   }
 
+  /**
+   * Parses a threshold in the format of {@link #toString}, such as {@code p95(checkout) < 800 ms}.
+   *
+   * @throws IllegalArgumentException if the text is not a threshold
+   */
+  public static Threshold parse(String text) {
+    return ThresholdParser.parse(text);
+  }
+
   static Threshold of(Metric metric, Comparison comparison, double bound) {
     return new Threshold(metric, comparison, bound, Optional.empty(), Duration.ZERO, false);
   }

@@ -137,8 +137,8 @@ class IterationTest {
     }
 
     @Override
-    public <T extends AutoCloseable> T ofUser(Object key, Supplier<T> maker) {
-      return maker.get();
+    public <T extends AutoCloseable> T userState(Object key, Supplier<T> factory) {
+      return factory.get();
     }
 
     @Override

@@ -29,12 +29,23 @@ import org.junit.jupiter.api.Test;
 
 /**
  * All but the command line may be a part of somebody else's program, whose JVM it leaves alone.
- * What each module's own architecture test asks is not asked again.
+ * What {@link ArchitectureTest} asks is not asked again.
  */
 @Tag("machine")
 class EmbeddableTest {
   private static final List<String> ROOMS =
-      List.of("api", "core", "report", "spi", "http", "redis", "elasticsearch", "maven", "testkit");
+      List.of(
+          "api",
+          "core",
+          "report",
+          "result",
+          "spi",
+          "importer",
+          "http",
+          "redis",
+          "elasticsearch",
+          "maven",
+          "testkit");
 
   /**
    * The contract of loaders, which runs in tests only: a test in a class loader of its own says by

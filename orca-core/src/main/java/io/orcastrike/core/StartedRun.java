@@ -114,7 +114,7 @@ final class StartedRun implements Run {
         .test(found.address())
         .lock(found.lock())
         .parameters(asked.parameters)
-        .shape(
+        .overrides(
             new PlanOverrides(
                 asked.seed.orElseGet(() -> ThreadLocalRandom.current().nextLong(1L << 53)),
                 asked.scale,

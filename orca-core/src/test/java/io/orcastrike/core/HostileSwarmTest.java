@@ -8,7 +8,7 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
-import io.orcastrike.core.internal.bundle.ClassPathLoader;
+import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.core.transport.SigningKeys;
 import io.orcastrike.core.transport.SigningTransport;

@@ -16,7 +16,7 @@ import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.config.TargetPattern;
-import io.orcastrike.core.internal.bundle.ClassPathLoader;
+import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;

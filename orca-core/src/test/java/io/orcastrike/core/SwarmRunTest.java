@@ -9,7 +9,7 @@ import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.LossPolicy.Kind;
 import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
-import io.orcastrike.core.internal.bundle.ClassPathLoader;
+import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.RunReport;

@@ -1,5 +1,6 @@
 package io.orcastrike.elasticsearch;
 
+import io.orcastrike.elasticsearch.internal.Datasets;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;

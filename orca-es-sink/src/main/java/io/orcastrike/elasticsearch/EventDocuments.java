@@ -1,6 +1,8 @@
 package io.orcastrike.elasticsearch;
 
 import io.orcastrike.elasticsearch.DataStreams.Dataset;
+import io.orcastrike.elasticsearch.internal.Datasets;
+import io.orcastrike.elasticsearch.internal.Fields;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;

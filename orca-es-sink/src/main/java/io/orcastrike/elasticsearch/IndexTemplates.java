@@ -3,6 +3,7 @@ package io.orcastrike.elasticsearch;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.elasticsearch.DataStreams.Dataset;
+import io.orcastrike.elasticsearch.internal.Fields;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,6 +1,7 @@
 package io.orcastrike.elasticsearch;
 
 import io.orcastrike.elasticsearch.DataStreams.Dataset;
+import io.orcastrike.elasticsearch.internal.Fields;
 import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.RecordedInterval;

@@ -1,6 +1,7 @@
 package io.orcastrike.elasticsearch;
 
 import io.orcastrike.elasticsearch.DataStreams.Dataset;
+import io.orcastrike.elasticsearch.internal.Fields;
 import io.orcastrike.result.Outcome;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.SeriesKey;

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.orcastrike.elasticsearch.internal.Datasets;
+import io.orcastrike.elasticsearch.internal.Fields;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.SampleReports;
 import java.time.Instant;

@@ -8,6 +8,8 @@ import static io.orcastrike.elasticsearch.Schema.Type.KEYWORD;
 import static io.orcastrike.elasticsearch.Schema.Type.LONG;
 import static io.orcastrike.elasticsearch.Schema.Type.TEXT;
 
+import io.orcastrike.elasticsearch.internal.Datasets;
+import io.orcastrike.elasticsearch.internal.Fields;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

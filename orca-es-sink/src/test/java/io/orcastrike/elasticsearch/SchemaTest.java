@@ -2,6 +2,7 @@ package io.orcastrike.elasticsearch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.elasticsearch.internal.Fields;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.http.internal.encoding.FormEncoding;
 import io.orcastrike.http.internal.encoding.HeaderField;
-import io.orcastrike.http.internal.encoding.Json;
 import io.orcastrike.http.internal.encoding.PercentEncoding;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import java.io.IOException;

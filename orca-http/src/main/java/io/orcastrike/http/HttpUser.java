@@ -142,7 +142,7 @@ public final class HttpUser {
 
   private @Nullable UserState state() {
     if (state == null && http.keepsUsers()) {
-      state = iteration.ofUser(http, http::newUser);
+      state = iteration.userState(http, http::newUser);
     }
     return state;
   }

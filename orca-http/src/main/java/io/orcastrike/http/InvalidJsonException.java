@@ -4,7 +4,6 @@ package io.orcastrike.http;
 public final class InvalidJsonException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  public InvalidJsonException(String reason) {
-    super("invalid JSON body: " + reason);
+InvalidJsonException(String reason) { super("invalid JSON body: " + reason);
   }
 }

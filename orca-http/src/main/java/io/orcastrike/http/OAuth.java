@@ -3,7 +3,6 @@ package io.orcastrike.http;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.http.internal.encoding.FormEncoding;
 import io.orcastrike.http.internal.encoding.HeaderField;
-import io.orcastrike.http.internal.encoding.Json;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.encoding.RequestHead;
 import io.orcastrike.http.internal.wire.PhaseTimings;
@@ -63,7 +62,7 @@ public final class OAuth {
    * iterations.
    */
   public AccessToken token(Iteration iteration, String name, String password) {
-    return iteration.ofUser(
+    return iteration.userState(
         this,
         () -> {
           Map<String, String> form = new LinkedHashMap<>();

@@ -3,7 +3,6 @@ package io.orcastrike.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.http.internal.encoding.HeaderField;
-import io.orcastrike.http.internal.encoding.Json;
 import io.orcastrike.http.internal.encoding.KeptBody;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.wire.ResponseHead;

@@ -101,7 +101,7 @@ class CookiesTest {
 
       user.get("/login?one");
       assertThat(http.keepsUsers()).isTrue();
-      UserState kept = it.ofUser(http, () -> null);
+      UserState kept = it.userState(http, () -> null);
       assertThat(Objects.requireNonNull(kept).own()).isNull();
     }
   }

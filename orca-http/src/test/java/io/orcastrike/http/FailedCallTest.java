@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.ResponseDetails;
-import io.orcastrike.core.IterationEvent;
-import io.orcastrike.core.StandaloneIteration;
+import io.orcastrike.core.internal.debug.StandaloneIteration;
+import io.orcastrike.result.IterationEvent;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.orcastrike.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.orcastrike.core.IterationEvent;
+import io.orcastrike.result.IterationEvent;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.time.Duration;

@@ -88,16 +88,16 @@ public final class OrcaExtension implements ParameterResolver, InvocationInterce
         invocation.proceed();
       } else {
         invocation.skip();
-        judge(runner, runner.run(OrcaTestReader.of(asked.get())), called);
+        verify(runner, runner.run(OrcaTestReader.of(asked.get())), called);
       }
     } catch (AssertionError e) {
       throw runner.withPlaces(e);
     }
   }
 
-  private static void judge(
+  private static void verify(
       OrcaRunner runner, RunReport report, ReflectiveInvocationContext<Method> called) {
-    runner.judge(report);
+    runner.assertPassed(report);
     if (!runner.isSmoke()) {
       Object[] arguments = called.getArguments().toArray();
       Class<?>[] types = called.getExecutable().getParameterTypes();

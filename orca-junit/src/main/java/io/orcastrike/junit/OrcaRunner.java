@@ -104,7 +104,7 @@ public final class OrcaRunner {
   }
 
   /** Fails unless the run passed. A smoke run only has to work. */
-  void judge(RunReport report) {
+  void assertPassed(RunReport report) {
     if (settings.smoke()) {
       OrcaAssertions.assertThat(report).works(settings.failures());
     } else {

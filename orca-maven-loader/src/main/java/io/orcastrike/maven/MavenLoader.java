@@ -1,6 +1,6 @@
 package io.orcastrike.maven;
 
-import io.orcastrike.core.internal.bundle.TestFiles;
+import io.orcastrike.core.loader.TestFiles;
 import io.orcastrike.maven.ArtifactResolver.Resolved;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.TestBundle;

@@ -2,8 +2,8 @@ package io.orcastrike.testkit;
 
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iteration;
-import io.orcastrike.core.IterationEvent;
-import io.orcastrike.core.StandaloneIteration;
+import io.orcastrike.core.internal.debug.StandaloneIteration;
+import io.orcastrike.result.IterationEvent;
 import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -143,11 +143,11 @@ public final class FakeIteration implements Iteration, AutoCloseable {
   }
 
   @Override
-  public <T extends AutoCloseable> T ofUser(Object key, Supplier<T> maker) {
-    return debugRun.ofUser(key, maker);
+  public <T extends AutoCloseable> T userState(Object key, Supplier<T> factory) {
+    return debugRun.userState(key, factory);
   }
 
-  /** Ends the user: closes what it kept with {@link #ofUser}. */
+  /** Ends the user: closes what it kept with {@link #userState}. */
   @Override
   public void close() {
     debugRun.close();

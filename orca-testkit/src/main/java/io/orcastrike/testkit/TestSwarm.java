@@ -4,7 +4,7 @@ import io.orcastrike.api.LoadTest;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
-import io.orcastrike.core.internal.bundle.ClassPathLoader;
+import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.Transport;

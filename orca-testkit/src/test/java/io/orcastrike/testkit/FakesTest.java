@@ -41,8 +41,8 @@ class FakesTest {
   @Test
   void keepsUserStateUntilUserEnds() {
     List<String> closed = new ArrayList<>();
-    AutoCloseable made = it.ofUser("basket", () -> () -> closed.add("basket"));
-    AutoCloseable again = it.ofUser("basket", () -> () -> closed.add("another"));
+    AutoCloseable made = it.userState("basket", () -> () -> closed.add("basket"));
+    AutoCloseable again = it.userState("basket", () -> () -> closed.add("another"));
     assertThat(again).isSameAs(made);
     it.timed("get > first byte", Duration.ofMillis(3));
     assertThat(it.steps()).containsExactly("get > first byte");

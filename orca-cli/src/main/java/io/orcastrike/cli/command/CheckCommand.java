@@ -14,7 +14,6 @@ import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.ExitGuard;
 import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.process.TestErrorExplainer;
-import io.orcastrike.cli.recording.RecordedValues;
 import io.orcastrike.cli.source.TestArgument;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.cli.terminal.TerminalCapabilities;
@@ -25,7 +24,8 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.Preview;
 import io.orcastrike.core.Preview.WorkloadPreview;
 import io.orcastrike.core.TestEnvironment;
-import io.orcastrike.core.internal.bundle.TestAddress;
+import io.orcastrike.core.loader.TestAddress;
+import io.orcastrike.importer.TestFromRecording;
 import io.orcastrike.report.format.NumberFormatter;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.LoadedBundle;
@@ -130,7 +130,7 @@ public final class CheckCommand implements Callable<Integer> {
     }
     try {
       String name = String.valueOf(file.getFileName());
-      List<String> lines = RecordedValues.describe(name, Files.readString(file));
+      List<String> lines = TestFromRecording.describeRecordedValues(name, Files.readString(file));
       if (!lines.isEmpty()) {
         console.print(String.join("%n".formatted(), lines) + "%n%n".formatted());
       }

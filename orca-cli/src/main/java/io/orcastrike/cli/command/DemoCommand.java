@@ -12,7 +12,7 @@ import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.cli.terminal.LatencyExplanation;
 import io.orcastrike.core.Orca;
-import io.orcastrike.core.internal.bundle.ClassPathLoader;
+import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.samples.shop.ShopTest;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

@@ -12,7 +12,6 @@ import io.orcastrike.cli.process.LivenessMonitor;
 import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.source.AllowedSources;
-import io.orcastrike.cli.source.AllowedTestLoader;
 import io.orcastrike.cli.source.TestArgument;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.DroneBuilder;
@@ -230,7 +229,6 @@ public final class DroneCommand implements Callable<Integer> {
   private TestLoader tests(AllowedSources places) throws CliException {
     MavenLoader.Builder coordinates = maven.loader(console);
     places.groups().forEach(coordinates::allow);
-    return new AllowedTestLoader(
-        places, new TestArgument(console, maven).any(), coordinates.build());
+    return places.loader(new TestArgument(console, maven).any(), coordinates.build());
   }
 }

@@ -4,10 +4,9 @@ import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.LogbackSetup;
-import io.orcastrike.cli.recording.RecordedValues;
-import io.orcastrike.cli.recording.TestFromRecording;
 import io.orcastrike.cli.source.ProjectTemplate;
 import io.orcastrike.cli.terminal.Console;
+import io.orcastrike.importer.TestFromRecording;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -143,7 +142,8 @@ public final class ImportCommand implements Callable<Integer> {
       text.append("\nskipped\n");
       test.leftOut().forEach((what, count) -> text.append("  %s %s\n".formatted(count, what)));
     }
-    List<String> constants = RecordedValues.describe(type + ".java", test.source());
+    List<String> constants =
+        TestFromRecording.describeRecordedValues(type + ".java", test.source());
     if (!constants.isEmpty()) {
       text.append('\n').append(String.join("\n", constants)).append('\n');
     }

@@ -1,7 +1,6 @@
 package io.orcastrike.cli.option;
 
 import io.orcastrike.api.Threshold;
-import io.orcastrike.core.internal.load.ThresholdParser;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -10,7 +9,7 @@ final class ThresholdConverter implements ITypeConverter<Threshold> {
   @Override
   public Threshold convert(String text) {
     try {
-      return ThresholdParser.parse(text);
+      return Threshold.parse(text);
     } catch (IllegalArgumentException e) {
       throw new TypeConversionException(String.valueOf(e.getMessage()));
     }

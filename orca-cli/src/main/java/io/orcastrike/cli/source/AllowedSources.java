@@ -1,6 +1,11 @@
 package io.orcastrike.cli.source;
 
 import io.orcastrike.cli.process.CliException;
+import io.orcastrike.core.loader.AllowListLoader;
+import io.orcastrike.core.loader.InlineAddress;
+import io.orcastrike.maven.Coordinates;
+import io.orcastrike.spi.TestLoader;
+import io.orcastrike.spi.TestNotFoundException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,6 +40,25 @@ public record AllowedSources(List<Path> paths, List<String> groups) {
       }
     }
     return new AllowedSources(paths, groups);
+  }
+
+  /**
+   * Returns a loader for what is allowed. It rejects inline tests.
+   *
+   * @param files loads files
+   * @param maven loads coordinates, and checks their group itself
+   */
+  public TestLoader loader(TestLoader files, TestLoader maven) {
+    String allowed = describe(false);
+    TestLoader allowedFiles = AllowListLoader.of(paths, files).describedAs(allowed);
+    return test -> {
+      if (InlineAddress.parse(test).isPresent()) {
+        throw new TestNotFoundException(
+            "this drone takes no test from a leader without --accept-inline; it may run "
+                + allowed);
+      }
+      return (Coordinates.isCoordinates(test) ? maven : allowedFiles).find(test);
+    };
   }
 
   /** Describes what the drone may run. */

@@ -1,7 +1,7 @@
 package io.orcastrike.cli.source;
 
-import io.orcastrike.core.internal.bundle.InlineBundle;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
+import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;

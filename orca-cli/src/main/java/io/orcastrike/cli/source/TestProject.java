@@ -2,7 +2,7 @@ package io.orcastrike.cli.source;
 
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.core.internal.bundle.InlineBundle;
+import io.orcastrike.core.loader.InlineBundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -103,7 +103,7 @@ class SteadyLoadTest {
   @Test
   void replacesPlanThresholds() {
     Threshold other = Metric.errorRate("crawl").below(0.1);
-    RunPlan run = RunPlan.of(PLAN, shape(Optional.empty(), other), getClass().getClassLoader());
+    RunPlan run = RunPlan.of(PLAN, overrides(Optional.empty(), other), getClass().getClassLoader());
     assertThat(run.plan().thresholds()).containsExactly(other);
     assertThat(run.canonical()).contains("threshold errorRate(crawl) < 10%");
     assertThat(profile(run, 0)).isEqualTo(PLAN.workloads().get(0).profile());
@@ -115,7 +115,7 @@ class SteadyLoadTest {
     RunPlan run =
         RunPlan.of(
             Plans.to("a:1", "[::1]:2"),
-            shape(Optional.empty(), other),
+            overrides(Optional.empty(), other),
             getClass().getClassLoader());
     assertThat(run.plan().targets()).isEqualTo(Plans.to("a:1", "[::1]:2").targets());
   }
@@ -124,7 +124,8 @@ class SteadyLoadTest {
   void rejectsThresholdsThatDoNotMatchPlan() {
     Threshold unknown = Metric.p95("chekout").below(ofSeconds(1));
     assertThatThrownBy(
-            () -> RunPlan.of(PLAN, shape(Optional.empty(), unknown), getClass().getClassLoader()))
+            () ->
+                RunPlan.of(PLAN, overrides(Optional.empty(), unknown), getClass().getClassLoader()))
         .isInstanceOf(InvalidPlanException.class)
         .hasMessageContaining("unknown scenario")
         .hasMessageContaining("\"chekout\"");
@@ -157,10 +158,10 @@ class SteadyLoadTest {
   }
 
   private static RunPlan shaped(Plan plan, SteadyLoad load) {
-    return RunPlan.of(plan, shape(Optional.of(load)), SteadyLoadTest.class.getClassLoader());
+    return RunPlan.of(plan, overrides(Optional.of(load)), SteadyLoadTest.class.getClassLoader());
   }
 
-  private static PlanOverrides shape(Optional<SteadyLoad> load, Threshold... thresholds) {
+  private static PlanOverrides overrides(Optional<SteadyLoad> load, Threshold... thresholds) {
     return new PlanOverrides(1, 1, Optional.empty(), load, List.of(thresholds));
   }
 }

@@ -1,8 +1,8 @@
 package io.orcastrike.elasticsearch.kibana;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.orcastrike.elasticsearch.Datasets;
 import io.orcastrike.elasticsearch.Schema;
+import io.orcastrike.elasticsearch.internal.Datasets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

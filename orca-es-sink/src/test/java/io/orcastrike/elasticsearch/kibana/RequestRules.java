@@ -1,10 +1,10 @@
 package io.orcastrike.elasticsearch.kibana;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.orcastrike.elasticsearch.Datasets;
-import io.orcastrike.elasticsearch.Fields;
 import io.orcastrike.elasticsearch.Schema;
 import io.orcastrike.elasticsearch.Schema.Type;
+import io.orcastrike.elasticsearch.internal.Datasets;
+import io.orcastrike.elasticsearch.internal.Fields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.orcastrike.elasticsearch.kibana;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.orcastrike.elasticsearch.Fields;
+import io.orcastrike.elasticsearch.internal.Fields;
 import java.util.ArrayList;
 import java.util.List;
 

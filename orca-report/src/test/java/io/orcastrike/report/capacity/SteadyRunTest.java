@@ -162,8 +162,7 @@ class SteadyRunTest {
   }
 
   @Test
-  void includesAllOverridesInAnnouncement() throws Exception {
-    for (PlanOverrides shape :
+void includesAllOverridesInAnnouncement() throws Exception { for (PlanOverrides overrides :
         List.of(
             new PlanOverrides(7, 0.5, Optional.of(HOLD)),
             new PlanOverrides(
@@ -175,20 +174,20 @@ class SteadyRunTest {
       Message.Announcement announce =
           AnnouncementBuilder.builder()
               .test("test")
-              .seed(shape.seed())
-              .scale(shape.scale())
-              .maxDurationMillis(shape.maxDuration().map(Duration::toMillis).orElse(0L))
-              .steadyRate(shape.steady().map(SteadyLoad::perSecond).orElse(0.0))
-              .settleMillis(shape.steady().map(load -> load.settle().toMillis()).orElse(0L))
-              .holdMillis(shape.steady().map(load -> load.hold().toMillis()).orElse(0L))
-              .thresholds(shape.thresholds().stream().map(Threshold::toString).toList())
+              .seed(overrides.seed())
+              .scale(overrides.scale())
+              .maxDurationMillis(overrides.maxDuration().map(Duration::toMillis).orElse(0L))
+              .steadyRate(overrides.steady().map(SteadyLoad::perSecond).orElse(0.0))
+              .settleMillis(overrides.steady().map(load -> load.settle().toMillis()).orElse(0L))
+              .holdMillis(overrides.steady().map(load -> load.hold().toMillis()).orElse(0L))
+              .thresholds(overrides.thresholds().stream().map(Threshold::toString).toList())
               .min(1)
               .max(1)
               .build();
       Codec codec = new Codec();
       Header header = new Header(Header.VERSION, "run", "leader", "leader", 0, 0);
       Message read = codec.decode(codec.encode(new Envelope(header, announce))).message();
-      assertThat(((Message.Announcement) read).shape()).isEqualTo(shape);
+      assertThat(((Message.Announcement) read).overrides()).isEqualTo(overrides);
     }
   }
 

@@ -3,7 +3,7 @@ package io.orcastrike.testkit.loader;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
-import io.orcastrike.core.internal.bundle.ClassPathLoader;
+import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.testkit.BasicLoaderContract;
 

@@ -1,8 +1,8 @@
 package io.orcastrike.testkit.loader;
 
-import io.orcastrike.core.internal.bundle.InlineAddress;
-import io.orcastrike.core.internal.bundle.InlineBundle;
-import io.orcastrike.core.internal.bundle.InlineBundleLoader;
+import io.orcastrike.core.loader.InlineAddress;
+import io.orcastrike.core.loader.InlineBundle;
+import io.orcastrike.core.loader.InlineBundleLoader;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.testkit.SampleTestFiles;
 import io.orcastrike.testkit.TestLoaderContract;

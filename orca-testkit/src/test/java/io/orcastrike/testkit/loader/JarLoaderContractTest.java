@@ -1,6 +1,6 @@
 package io.orcastrike.testkit.loader;
 
-import io.orcastrike.core.internal.bundle.JarLoader;
+import io.orcastrike.core.loader.JarLoader;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.testkit.SampleTestFiles;
 import io.orcastrike.testkit.TestLoaderContract;

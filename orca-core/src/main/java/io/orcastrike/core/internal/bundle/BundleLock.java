@@ -72,10 +72,10 @@ public final class BundleLock {
   }
 
   /** Computes SHA-256 digests of files and folders. */
-  static final class Digests {
+  public static final class Digests {
     private Digests() {}
 
-    static LockedFile lock(Path path) throws IOException {
+    public static LockedFile lock(Path path) throws IOException {
       return new LockedFile(
           path.getFileName() + (Files.isDirectory(path) ? "/" : ""),
           HexFormat.of().formatHex(Files.isDirectory(path) ? ofFolder(path) : Sha256.of(path)));

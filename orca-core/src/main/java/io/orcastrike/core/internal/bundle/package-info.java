@@ -1,4 +1,4 @@
-/** Finds a test's files, identifies them by digest, and runs the test in its own class loader. */
+/** Identifies a test's files by digest, calls its code, and keeps its secrets out of results. */
 @NullMarked
 package io.orcastrike.core.internal.bundle;
 

@@ -52,7 +52,8 @@ public final class DroneTestContext implements DroneContext {
     this.loaded = loaded;
     this.parameters = parameters;
     this.values = announce.values();
-    this.plan = RunPlan.of(loaded.test().plan(parameters), announce.shape(), loaded.classLoader());
+    this.plan =
+        RunPlan.of(loaded.test().plan(parameters), announce.overrides(), loaded.classLoader());
   }
 
   public RunPlan plan() {

@@ -100,8 +100,8 @@ public final class EngineWarmUp {
 
   private static void run(Plan.Builder plan, Clock clock, Consumer<MetricsSnapshot> codec)
       throws InterruptedException {
-    PlanOverrides shape = new PlanOverrides(0, 1, Optional.empty());
-    RunPlan runPlan = RunPlan.of(plan.build(), shape, EngineWarmUp.class.getClassLoader());
+    PlanOverrides overrides = new PlanOverrides(0, 1, Optional.empty());
+    RunPlan runPlan = RunPlan.of(plan.build(), overrides, EngineWarmUp.class.getClassLoader());
     HealthSampler health = new HealthSampler(clock.nanos());
     long t0 = clock.nanos();
     MetricsRecorder recorder = new MetricsRecorder(t0, Set.of(), text -> text);

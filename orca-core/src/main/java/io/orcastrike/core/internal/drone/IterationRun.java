@@ -256,8 +256,8 @@ public final class IterationRun implements Iteration {
   }
 
   @Override
-  public <T extends AutoCloseable> T ofUser(Object key, Supplier<T> maker) {
-    return user.keep(key, maker);
+  public <T extends AutoCloseable> T userState(Object key, Supplier<T> factory) {
+    return user.keep(key, factory);
   }
 
   @Override

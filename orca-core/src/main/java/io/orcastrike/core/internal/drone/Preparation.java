@@ -2,12 +2,12 @@ package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.api.Parameters;
 import io.orcastrike.core.internal.bundle.BundleLock;
-import io.orcastrike.core.internal.bundle.InlineAddress;
-import io.orcastrike.core.internal.bundle.InlineBundleLoader;
 import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.loader.InlineAddress;
+import io.orcastrike.core.loader.InlineBundleLoader;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestLoader;

@@ -44,13 +44,13 @@ public final class User {
 
   /** Returns the user's resource for a key, creating it if absent. */
   @SuppressWarnings("unchecked") // each key always maps to one type
-  synchronized <T extends AutoCloseable> T keep(Object key, Supplier<T> maker) {
+  synchronized <T extends AutoCloseable> T keep(Object key, Supplier<T> factory) {
     for (Resource each = kept; each != null; each = each.before) {
       if (each.key.equals(key)) {
         return (T) each.resource;
       }
     }
-    T made = maker.get();
+    T made = factory.get();
     kept = new Resource(key, made, kept);
     return made;
   }

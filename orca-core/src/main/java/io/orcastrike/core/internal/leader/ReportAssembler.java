@@ -167,8 +167,8 @@ public final class ReportAssembler {
         .lock(options.lock())
         .startedAt(startedAt)
         .planned(test.plan().duration())
-        .seed(options.shape().seed())
-        .scale(options.shape().scale())
+        .seed(options.overrides().seed())
+        .scale(options.overrides().scale())
         .parameters(options.parameters())
         .tags(options.tags())
         .note(options.note())
@@ -234,7 +234,7 @@ public final class ReportAssembler {
             .lost(lostNames())
             .workloads(workloads)
             .endless(endless())
-            .isTrial(options.shape().steady().isPresent())
+            .isTrial(options.overrides().steady().isPresent())
             .build();
     RunReport report = results.report(info(), end, stoppedMicros, drones);
     warnings.addAll(report.warnings());

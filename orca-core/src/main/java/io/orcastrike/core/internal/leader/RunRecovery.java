@@ -85,7 +85,7 @@ public final class RunRecovery implements AutoCloseable {
         .test(announce.test())
         .lock(announce.lock())
         .parameters(announce.parameters())
-        .shape(announce.shape())
+        .overrides(announce.overrides())
         .tags(started.tags())
         .note(started.note())
         .maxLag(Duration.ofNanos(started.maxLagNanos()))

@@ -19,7 +19,7 @@ public record RunSettings(
     String test,
     List<LockedFile> lock,
     Map<String, String> parameters,
-    PlanOverrides shape,
+    PlanOverrides overrides,
     Map<String, String> tags,
     String note,
     Duration maxLag,

@@ -39,7 +39,7 @@ public final class TestLifecycle {
     ClassLoader tests = loaded.classLoader();
     this.plan =
         TestCodeRunner.here(
-            tests, () -> RunPlan.of(loaded.test().plan(parameters), options.shape(), tests));
+            tests, () -> RunPlan.of(loaded.test().plan(parameters), options.overrides(), tests));
   }
 
   public RunPlan plan() {
@@ -60,13 +60,13 @@ public final class TestLifecycle {
         .lock(options.lock())
         .parameters(options.parameters())
         .values(setUpValues)
-        .seed(options.shape().seed())
-        .scale(options.shape().scale())
-        .maxDurationMillis(options.shape().maxDuration().map(Duration::toMillis).orElse(0L))
-        .steadyRate(options.shape().steady().map(SteadyLoad::perSecond).orElse(0.0))
-        .settleMillis(options.shape().steady().map(load -> load.settle().toMillis()).orElse(0L))
-        .holdMillis(options.shape().steady().map(load -> load.hold().toMillis()).orElse(0L))
-        .thresholds(options.shape().thresholds().stream().map(Threshold::toString).toList())
+        .seed(options.overrides().seed())
+        .scale(options.overrides().scale())
+        .maxDurationMillis(options.overrides().maxDuration().map(Duration::toMillis).orElse(0L))
+        .steadyRate(options.overrides().steady().map(SteadyLoad::perSecond).orElse(0.0))
+        .settleMillis(options.overrides().steady().map(load -> load.settle().toMillis()).orElse(0L))
+        .holdMillis(options.overrides().steady().map(load -> load.hold().toMillis()).orElse(0L))
+        .thresholds(options.overrides().thresholds().stream().map(Threshold::toString).toList())
         .min(options.min())
         .max(options.max())
         .notAfter(notAfter)

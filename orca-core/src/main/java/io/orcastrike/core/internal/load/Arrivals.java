@@ -15,8 +15,8 @@ public sealed interface Arrivals permits PlannedArrivals, SteeredArrivals {
   static PlannedArrivals of(ArrivalRate profile, double scale, long seed) {
     RateCurve curve = RateCurve.of(profile, scale);
     return switch (profile.spacing()) {
-      case EVEN -> new EvenArrivals(curve);
-      case POISSON -> new PoissonArrivals(curve, seed);
+      case EVEN -> new EvenSpacing(curve);
+      case POISSON -> new PoissonSpacing(curve, seed);
     };
   }
 

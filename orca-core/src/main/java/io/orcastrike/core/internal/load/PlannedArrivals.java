@@ -7,7 +7,7 @@ package io.orcastrike.core.internal.load;
  *
  * <p>Implementations are safe for use by many threads.
  */
-sealed interface PlannedArrivals extends Arrivals permits EvenArrivals, PoissonArrivals {
+sealed interface PlannedArrivals extends Arrivals permits EvenSpacing, PoissonSpacing {
 
   RateCurve curve();
 

@@ -44,14 +44,16 @@ public final class RunPlan {
    *     the overrides do not fit the plan
    * @throws io.orcastrike.api.InvalidPlanException if its thresholds do not
    */
-  public static RunPlan of(@Nullable Plan plan, PlanOverrides shape, ClassLoader tests) {
+  public static RunPlan of(@Nullable Plan plan, PlanOverrides overrides, ClassLoader tests) {
     if (plan == null) {
       throw new IllegalArgumentException("plan() returned null");
     }
-    Plan shaped = shape.of(plan);
+    Plan overridden = overrides.of(plan);
     return new RunPlan(
-        shaped,
-        shaped.workloads().stream().map(workload -> Schedule.of(workload, shape, tests)).toList());
+        overridden,
+        overridden.workloads().stream()
+            .map(workload -> Schedule.of(workload, overrides, tests))
+            .toList());
   }
 
   /** Returns the same plan in a run whose load is steered. */

@@ -45,16 +45,16 @@ public final class Schedule {
   /** Cached, since every iteration reads it. */
   private final long end;
 
-  private Schedule(Workload workload, PlanOverrides shape, ClassLoader tests) {
+  private Schedule(Workload workload, PlanOverrides overrides, ClassLoader tests) {
     this.workload = workload;
     this.profile =
-        shape
+        overrides
             .maxDuration()
             .filter(max -> max.compareTo(workload.profile().duration()) < 0)
             .map(max -> workload.profile().maxDuration(max))
             .orElse(workload.profile());
-    this.seed = Seeds.named(shape.seed(), workload.name());
-    this.scale = shape.scale();
+    this.seed = Seeds.named(overrides.seed(), workload.name());
+    this.scale = overrides.scale();
     this.mix = new ScenarioMix(workload.scenarios(), Seeds.named(seed, "mix"));
     this.feeders = Feeders.of(workload, Seeds.named(seed, "rows"), tests);
     this.planned =
@@ -66,7 +66,8 @@ public final class Schedule {
     this.rowsEnd = rowsEnd();
     this.limit =
         Stream.concat(
-                shape.maxDuration().stream(), workload.profile().bounds().maxDuration().stream())
+                overrides.maxDuration().stream(),
+                workload.profile().bounds().maxDuration().stream())
             .mapToLong(Duration::toNanos)
             .min()
             .orElse(SteeredTime.NEVER);
@@ -96,8 +97,8 @@ public final class Schedule {
    * @param tests where feeders find their files
    * @throws IllegalArgumentException if a feeder's file is missing or wrong
    */
-  static Schedule of(Workload workload, PlanOverrides shape, ClassLoader tests) {
-    return new Schedule(workload, shape, tests);
+  static Schedule of(Workload workload, PlanOverrides overrides, ClassLoader tests) {
+    return new Schedule(workload, overrides, tests);
   }
 
   /** Returns this schedule with load changes applied. */

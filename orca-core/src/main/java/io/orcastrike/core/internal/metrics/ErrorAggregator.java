@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.metrics;
 
-import io.orcastrike.core.internal.recorder.ErrorRecorder;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import java.util.ArrayList;
@@ -19,7 +18,8 @@ public final class ErrorAggregator {
 
   public void add(MetricsSnapshot snapshot) {
     for (MetricsSnapshot.Failures part : snapshot.errors()) {
-      boolean isKept = groups.size() < ErrorRecorder.MAX_GROUPS || groups.containsKey(part.key());
+      boolean isKept =
+          groups.size() < MetricLimits.MAX_ERROR_GROUPS || groups.containsKey(part.key());
       ErrorKey key = isKept ? part.key() : ErrorKey.OTHER;
       ErrorGroup added =
           new ErrorGroup(

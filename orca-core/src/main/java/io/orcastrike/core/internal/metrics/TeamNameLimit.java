@@ -1,7 +1,5 @@
 package io.orcastrike.core.internal.metrics;
 
-import io.orcastrike.core.internal.recorder.ErrorRecorder;
-import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ErrorKey;
@@ -39,10 +37,10 @@ final class TeamNameLimit {
   TeamNameLimit(Set<String> reserved, int team, long memory) {
     this.reserved = reserved;
     steps = new StepNameLimit(MAX_STEPS, team, reserved);
-    checks = new NameLimit(MetricsRecorder.MAX_NAMES, team, reserved);
-    counters = new NameLimit(MetricsRecorder.MAX_NAMES, team, reserved);
-    values = new NameLimit(MetricsRecorder.MAX_NAMES, team, reserved);
-    errors = new FairQuota<>(ErrorRecorder.MAX_GROUPS, team);
+    checks = new NameLimit(MetricLimits.MAX_NAMES, team, reserved);
+    counters = new NameLimit(MetricLimits.MAX_NAMES, team, reserved);
+    values = new NameLimit(MetricLimits.MAX_NAMES, team, reserved);
+    errors = new FairQuota<>(MetricLimits.MAX_ERROR_GROUPS, team);
     distributions = new FairQuota<>(memory / SHARE, team);
   }
 

@@ -1,9 +1,9 @@
 package io.orcastrike.core.internal.protocol;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.core.config.SteadyLoad;
 import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.load.PlanOverrides;
-import io.orcastrike.core.internal.load.ThresholdParser;
 import io.orcastrike.core.internal.metrics.MetricsChecksum;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.result.LockedFile;
@@ -60,7 +60,7 @@ public sealed interface Message {
      *
      * @throws IllegalArgumentException if the announced values are invalid
      */
-    public PlanOverrides shape() {
+    public PlanOverrides overrides() {
       return new PlanOverrides(
           seed,
           scale,
@@ -72,7 +72,7 @@ public sealed interface Message {
               : Optional.of(
                   new SteadyLoad(
                       steadyRate, Duration.ofMillis(settleMillis), Duration.ofMillis(holdMillis))),
-          thresholds.stream().map(ThresholdParser::parse).toList());
+          thresholds.stream().map(Threshold::parse).toList());
     }
   }
 

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.recorder;
 
 import io.orcastrike.core.internal.metrics.ErrorSamples;
+import io.orcastrike.core.internal.metrics.MetricLimits;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.TextClipper;
 import io.orcastrike.result.ErrorKey;
@@ -18,9 +19,6 @@ import java.util.concurrent.locks.ReentrantLock;
  * <p>Safe for use by many threads.
  */
 public final class ErrorRecorder {
-  /** The maximum number of groups of a drone, and of a run. */
-  public static final int MAX_GROUPS = 100;
-
   private final ReentrantLock lock = new ReentrantLock();
   private final ErrorReader reader;
   private final Map<ErrorKey, Group> groups = new LinkedHashMap<>();
@@ -66,7 +64,7 @@ public final class ErrorRecorder {
       Group group = groups.get(key);
       boolean isFirst = group == null;
       if (group == null) {
-        if (groups.size() == MAX_GROUPS) {
+        if (groups.size() == MetricLimits.MAX_ERROR_GROUPS) {
           others++;
           return false;
         }

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.recorder;
 
 import io.orcastrike.core.internal.metrics.DroneStatsBuilder;
+import io.orcastrike.core.internal.metrics.MetricLimits;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.core.internal.metrics.NameLimit;
@@ -27,11 +28,6 @@ import java.util.function.UnaryOperator;
  * <p>Safe for use by many threads; {@link #cut} by one.
  */
 public final class MetricsRecorder {
-  /**
-   * A drone's limit on distinct names, separately for steps, checks, counters and distributions.
-   */
-  public static final int MAX_NAMES = 400;
-
   private static final long SECOND = 1_000_000_000L;
 
   private final long t0;
@@ -81,10 +77,10 @@ public final class MetricsRecorder {
     this.t0 = t0;
     this.reader = errors;
     this.errors = new ErrorRecorder(errors);
-    this.stepNames = new StepNameLimit(MAX_NAMES, reserved);
-    this.checkNames = new NameLimit(MAX_NAMES, reserved);
-    this.counterNames = new NameLimit(MAX_NAMES, reserved);
-    this.valueNames = new NameLimit(MAX_NAMES, reserved);
+    this.stepNames = new StepNameLimit(MetricLimits.MAX_NAMES, reserved);
+    this.checkNames = new NameLimit(MetricLimits.MAX_NAMES, reserved);
+    this.counterNames = new NameLimit(MetricLimits.MAX_NAMES, reserved);
+    this.valueNames = new NameLimit(MetricLimits.MAX_NAMES, reserved);
   }
 
   /** Returns the second of the run that contains an instant, or 0 before the start. */

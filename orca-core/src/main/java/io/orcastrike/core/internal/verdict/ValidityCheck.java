@@ -4,9 +4,9 @@ import io.orcastrike.api.Users;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DelayHistory;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
+import io.orcastrike.core.internal.metrics.MetricLimits;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.Shortage;
-import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.SeriesKey;
@@ -245,8 +245,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     }
     if (sum.namesOverflowed()) {
       warnings.add(
-          "recorded more than %s step names; the rest are grouped under \"%s\", and names first seen late have incomplete data"
-              .formatted(MetricsRecorder.MAX_NAMES, SeriesKey.OTHER));
+"recorded more than %s step names; the rest are grouped under \"%s\", and names first seen late have incomplete data" .formatted(MetricLimits.MAX_NAMES, SeriesKey.OTHER));
     }
     return warnings;
   }

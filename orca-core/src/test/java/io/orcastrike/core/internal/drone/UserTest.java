@@ -101,7 +101,7 @@ class UserTest {
   }
 
   private Basket take(Iteration it) {
-    Basket basket = it.ofUser(this, () -> new Basket("basket of " + it.user()));
+    Basket basket = it.userState(this, () -> new Basket("basket of " + it.user()));
     baskets.computeIfAbsent(it.user(), any -> new CopyOnWriteArrayList<>()).add(basket);
     return basket;
   }

@@ -11,7 +11,6 @@ import io.orcastrike.core.config.DroneLimits;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
-import io.orcastrike.core.internal.bundle.ClassPathLoader;
 import io.orcastrike.core.internal.drone.Drone;
 import io.orcastrike.core.internal.drone.DroneSettings;
 import io.orcastrike.core.internal.drone.DroneSettingsBuilder;
@@ -22,6 +21,7 @@ import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.CodecException;
 import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -133,7 +133,7 @@ class LeaderJournalTest {
         RunSettingsBuilder.builder()
             .test(loader.name())
             .parameters(Map.of("rate", "5"))
-            .shape(new PlanOverrides(7, 1, Optional.empty()))
+            .overrides(new PlanOverrides(7, 1, Optional.empty()))
             .note("")
             .maxLag(Duration.ofHours(1))
             .losses(LossPolicy.STOP)

@@ -35,7 +35,7 @@ public final class SimulatedLoad {
   /** A loss, for a load that deals out everything anew. */
   private record Gone(long instant, List<Integer> survivors) {}
 
-  private final EvenArrivals plan;
+  private final EvenSpacing plan;
   private final long length;
   private final int place;
   private final int team;
@@ -79,7 +79,7 @@ public final class SimulatedLoad {
     ArrivalRate profile =
         LoadProfile.arrivalRate(Rate.perSecond(rate)).hold(Duration.ofSeconds(seconds));
     Partition partition = new Partition(place, team);
-    this.plan = new EvenArrivals(RateCurve.of(profile, 1));
+    this.plan = new EvenSpacing(RateCurve.of(profile, 1));
     this.arrivals = plan;
     this.total = arrivals.total();
     this.place = place;

@@ -187,7 +187,7 @@ class SteeredArrivalsTest {
     assertThat((double) arrivals.total())
         .as("more than the plan has points for")
         .isCloseTo(expected, within(4 * Math.sqrt(expected)));
-    assertThat(PoissonArrivalsTest.kolmogorovSmirnov(distances, x -> 1 - Math.exp(-x)))
+    assertThat(PoissonSpacingTest.kolmogorovSmirnov(distances, x -> 1 - Math.exp(-x)))
         .isLessThan(1.36);
   }
 

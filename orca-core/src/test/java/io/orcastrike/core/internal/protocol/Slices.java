@@ -157,8 +157,8 @@ final class Slices {
         .build();
   }
 
-  private static <T> List<T> numbered(int count, java.util.function.IntFunction<T> maker) {
-    return java.util.stream.IntStream.range(0, count).mapToObj(maker).toList();
+  private static <T> List<T> numbered(int count, java.util.function.IntFunction<T> factory) {
+    return java.util.stream.IntStream.range(0, count).mapToObj(factory).toList();
   }
 
   private static Distribution scattered(SplittableRandom random) {

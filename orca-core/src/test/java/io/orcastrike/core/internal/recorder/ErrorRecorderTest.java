@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.api.ResponseDetails;
 import io.orcastrike.core.internal.metrics.ErrorAggregator;
+import io.orcastrike.core.internal.metrics.MetricLimits;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.ErrorGroup;
@@ -82,7 +83,7 @@ class ErrorRecorderTest {
     }
     List<MetricsSnapshot.Failures> groups = log.cut();
 
-    assertThat(groups).hasSize(ErrorRecorder.MAX_GROUPS + 1);
+    assertThat(groups).hasSize(MetricLimits.MAX_ERROR_GROUPS + 1);
     assertThat(groups.stream().mapToLong(MetricsSnapshot.Failures::count).sum()).isEqualTo(10_000);
     assertThat(groups.getLast())
         .isEqualTo(new MetricsSnapshot.Failures(ErrorKey.OTHER, 5_000, List.of(), ""));
@@ -97,7 +98,7 @@ class ErrorRecorderTest {
     }
     List<ErrorGroup> groups = sums.groups();
 
-    assertThat(groups).hasSize(ErrorRecorder.MAX_GROUPS + 1);
+    assertThat(groups).hasSize(MetricLimits.MAX_ERROR_GROUPS + 1);
     assertThat(groups.stream().mapToLong(ErrorGroup::count).sum()).isEqualTo(750);
     assertThat(groups).isSortedAccordingTo((a, b) -> Long.compare(b.count(), a.count()));
     assertThat(groups)

@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.recorder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.orcastrike.core.internal.metrics.MetricLimits;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.core.internal.recorder.WorkloadRecorder.Cause;
@@ -155,14 +156,14 @@ class MetricsRecorderTest {
     scenario.step("judged", Outcome.SUCCEEDED, false, at(0), millis(1));
     MetricsSnapshot snapshot = cut(1);
 
-    assertThat(snapshot.series()).hasSize(MetricsRecorder.MAX_NAMES + 2);
+    assertThat(snapshot.series()).hasSize(MetricLimits.MAX_NAMES + 2);
     assertThat(snapshot.series().stream().mapToLong(SeriesStats::count).sum()).isEqualTo(1_000_001);
     assertThat(snapshot.series())
         .extracting(series -> series.key().step())
         .contains("judged", "step 0", SeriesKey.OTHER);
-    assertThat(snapshot.checks()).hasSize(MetricsRecorder.MAX_NAMES + 1);
-    assertThat(snapshot.counters()).hasSize(MetricsRecorder.MAX_NAMES + 1);
-    assertThat(snapshot.distributions()).hasSize(MetricsRecorder.MAX_NAMES + 1);
+    assertThat(snapshot.checks()).hasSize(MetricLimits.MAX_NAMES + 1);
+    assertThat(snapshot.counters()).hasSize(MetricLimits.MAX_NAMES + 1);
+    assertThat(snapshot.distributions()).hasSize(MetricLimits.MAX_NAMES + 1);
     assertThat(snapshot.drone().namesOverflowed()).isTrue();
   }
 

@@ -28,9 +28,9 @@ public final class Poller implements AutoCloseable {
    *
    * @throws IOException if it has ended
    */
-  SelectionKey register(PolledSocket pipe) throws IOException {
+  SelectionKey register(PolledSocket socket) throws IOException {
     try {
-      SelectionKey key = pipe.channel().register(selector, SelectionKey.OP_READ, pipe);
+      SelectionKey key = socket.channel().register(selector, SelectionKey.OP_READ, socket);
       selector.wakeup();
       return key;
     } catch (ClosedSelectorException e) {

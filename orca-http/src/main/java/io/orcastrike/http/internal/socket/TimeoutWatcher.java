@@ -1,6 +1,5 @@
 package io.orcastrike.http.internal.socket;
 
-import io.orcastrike.http.internal.wire.Timeouts;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,8 +20,8 @@ public final class TimeoutWatcher implements AutoCloseable {
   private volatile boolean closed;
 
   /** Checks 20 times per shortest timeout, limited to 10 to 100 times a second. */
-  public TimeoutWatcher(Timeouts timeouts) {
-    long every = Math.clamp(timeouts.shortest().toNanos() / CHECKS_PER_TIMEOUT, OFTEN, SELDOM);
+  public TimeoutWatcher(Duration shortestTimeout) {
+    long every = Math.clamp(shortestTimeout.toNanos() / CHECKS_PER_TIMEOUT, OFTEN, SELDOM);
     thread = Thread.ofPlatform().daemon().name("orca-http watcher").start(() -> watch(every));
   }
 

@@ -2,8 +2,6 @@ package io.orcastrike.http.internal.socket;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.orcastrike.http.internal.wire.Origin;
-import io.orcastrike.http.internal.wire.WireSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,6 +13,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
 
 /** TLS over a TCP connection. */
 public final class TlsSocket implements ClientSocket {
@@ -23,18 +22,29 @@ public final class TlsSocket implements ClientSocket {
   private final InputStream in;
   private final OutputStream out;
 
-  /** Performs the TLS handshake on an open connection. */
-  public static TlsSocket over(SocketChannel channel, Origin origin, WireSettings settings)
+  /**
+   * The server of a handshake.
+   *
+   * @param isNamed whether the host is a name, which is sent by SNI, rather than an address
+   */
+  public record Peer(String host, int port, boolean isNamed) {}
+
+  /**
+   * Performs the TLS handshake on an open connection.
+   *
+   * @param context null for the JDK's default
+   */
+  public static TlsSocket over(
+      SocketChannel channel, Peer peer, @Nullable SSLContext context, boolean verifyHost)
       throws IOException {
     SSLSocket socket =
-        (SSLSocket)
-            factory(settings).createSocket(channel.socket(), origin.host(), origin.port(), true);
+        (SSLSocket) factory(context).createSocket(channel.socket(), peer.host(), peer.port(), true);
     SSLParameters parameters = socket.getSSLParameters();
     parameters.setApplicationProtocols(new String[] {"http/1.1"});
-    if (origin.isNamed()) {
-      parameters.setServerNames(List.of(new SNIHostName(origin.host().getBytes(US_ASCII))));
+    if (peer.isNamed()) {
+      parameters.setServerNames(List.of(new SNIHostName(peer.host().getBytes(US_ASCII))));
     }
-    if (settings.verifyHosts()) {
+    if (verifyHost) {
       parameters.setEndpointIdentificationAlgorithm("HTTPS");
     }
     socket.setSSLParameters(parameters);
@@ -81,8 +91,7 @@ public final class TlsSocket implements ClientSocket {
     channel.close();
   }
 
-  private static SSLSocketFactory factory(WireSettings settings) throws IOException {
-    SSLContext context = settings.tls();
+  private static SSLSocketFactory factory(@Nullable SSLContext context) throws IOException {
     try {
       return (context == null ? SSLContext.getDefault() : context).getSocketFactory();
     } catch (NoSuchAlgorithmException e) {

@@ -24,14 +24,14 @@ final class HttpConnection extends Expirable {
 
   private final ConnectionPool pool;
   private final SocketChannel channel = SocketChannel.open();
-  private volatile ClientSocket pipe;
+  private volatile ClientSocket socket;
   private ReceiveBuffer input;
   private boolean fresh = true;
 
   HttpConnection(ConnectionPool pool) throws IOException {
     this.pool = pool;
-    this.pipe = new PlainSocket(channel);
-    this.input = input(pipe);
+    this.socket = new PlainSocket(channel);
+    this.input = input(socket);
   }
 
   Origin origin() {
@@ -42,8 +42,8 @@ final class HttpConnection extends Expirable {
     return pool.settings();
   }
 
-  ClientSocket pipe() {
-    return pipe;
+  ClientSocket socket() {
+    return socket;
   }
 
   ReceiveBuffer input() {
@@ -64,7 +64,7 @@ final class HttpConnection extends Expirable {
   /** Opens a tunnel to the origin through a proxy. */
   void tunnel(HttpProxy proxy) throws IOException {
     byte[] request = proxy.tunnel(origin());
-    pipe.write(request, 0, request.length);
+    socket.write(request, 0, request.length);
     HeadParser answer = new HeadParser();
     while (!answer.take(input.bytes(), input.from(), input.to())) {
       if (input.buffered() > settings().maxHeadBytes() || !input.fill()) {
@@ -81,9 +81,7 @@ final class HttpConnection extends Expirable {
     }
   }
 
-  void handshake() throws IOException {
-    pipe = TlsSocket.over(channel, origin(), settings());
-    input = input(pipe);
+void handshake() throws IOException { TlsSocket.Peer peer = new TlsSocket.Peer(origin().host(), origin().port(), origin().isNamed()); socket = TlsSocket.over(channel, peer, settings().tls(), settings().verifyHosts()); input = input(socket);
   }
 
   /** Sets the deadline for a phase that starts at the given time. */
@@ -103,7 +101,7 @@ final class HttpConnection extends Expirable {
    */
   boolean isAlive(boolean forceProbe) {
     try {
-      return pipe.isQuiet(forceProbe || System.nanoTime() - input.filledAt() >= REST);
+return socket.isQuiet(forceProbe || System.nanoTime() - input.filledAt() >= REST);
     } catch (IOException e) {
       return false;
     }
@@ -155,7 +153,7 @@ final class HttpConnection extends Expirable {
   /** Closes an idle connection gracefully. */
   void close() {
     try {
-      pipe.close();
+      socket.close();
     } catch (IOException e) {
       end();
     }
@@ -164,7 +162,7 @@ final class HttpConnection extends Expirable {
   @Override
   protected void end() {
     try {
-      pipe.abort();
+socket.abort();
     } catch (IOException e) {
       // it is of no use either way
     }
@@ -179,8 +177,8 @@ final class HttpConnection extends Expirable {
     fresh = false;
     Poller poller = origin().secure() ? null : pool.pollers().next();
     if (poller != null) {
-      pipe = new PolledSocket(channel, poller);
-      input.readFrom(pipe);
+      socket = new PolledSocket(channel, poller);
+      input.readFrom(socket);
     }
   }
 

@@ -10,7 +10,7 @@ final class ReceiveBuffer {
   /** Fits a head and a small body. Kept small, as there may be tens of thousands of buffers. */
   private static final int SMALL = 2_048;
 
-  private ClientSocket pipe;
+  private ClientSocket socket;
   private final Expirable watched;
   private final long bodyNanos;
   private byte[] bytes = new byte[SMALL];
@@ -20,15 +20,15 @@ final class ReceiveBuffer {
   private boolean mayFill = true;
   private boolean atEnd;
 
-  ReceiveBuffer(ClientSocket pipe, Expirable watched, long bodyNanos) {
-    this.pipe = pipe;
+  ReceiveBuffer(ClientSocket socket, Expirable watched, long bodyNanos) {
+    this.socket = socket;
     this.watched = watched;
     this.bodyNanos = bodyNanos;
   }
 
   /** Switches to another socket wrapper for the same connection. */
   void readFrom(ClientSocket next) {
-    pipe = next;
+    socket = next;
   }
 
   byte[] bytes() {
@@ -67,14 +67,12 @@ final class ReceiveBuffer {
     if (!mayFill) {
       throw new EOFException("no more buffered data");
     }
-    freeSlot();
-    return filled(pipe.read(bytes, to, bytes.length - to));
+freeSlot(); return filled(socket.read(bytes, to, bytes.length - to));
   }
 
   /** Reads without blocking. Returns true if data or the end of the stream arrived. */
   boolean fillNow() throws IOException {
-    freeSlot();
-    int count = pipe.readNow(bytes, to, bytes.length - to);
+freeSlot(); int count = socket.readNow(bytes, to, bytes.length - to);
     filled(count);
     return count != 0;
   }
@@ -117,7 +115,7 @@ final class ReceiveBuffer {
 
   private int readPast(byte[] into, int at, int length) throws IOException {
     watched.dueAt(System.nanoTime() + bodyNanos);
-    int count = pipe.read(into, at, length);
+    int count = socket.read(into, at, length);
     watched.notDue();
     filledAt = System.nanoTime();
     return count;

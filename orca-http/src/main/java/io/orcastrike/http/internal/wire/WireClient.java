@@ -33,7 +33,7 @@ public final class WireClient implements AutoCloseable {
   public WireClient(WireSettings settings, Consumer<Origin> permission) {
     this.settings = settings;
     this.permission = permission;
-    this.watcher = new TimeoutWatcher(settings.timeouts());
+    this.watcher = new TimeoutWatcher(settings.timeouts().shortest());
   }
 
   /**

@@ -62,14 +62,14 @@ final class WireExchange {
   /** Writes the first bytes of an array. */
   void write(byte[] bytes, int count) throws IOException {
     connection.dueIn(ExchangePhase.SENDING, System.nanoTime());
-    connection.pipe().write(bytes, 0, count);
+    connection.socket().write(bytes, 0, count);
   }
 
   private WireResponse withoutBody() throws IOException {
     long begin = System.nanoTime();
     part = ExchangePhase.FIRST_BYTE;
     connection.dueIn(part, begin);
-    connection.pipe().write(request.head(), 0, request.head().length);
+    connection.socket().write(request.head(), 0, request.head().length);
     return reply(begin, false);
   }
 

@@ -8,7 +8,7 @@ import io.orcastrike.core.Run;
 import io.orcastrike.core.SwarmDrone;
 import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
-import io.orcastrike.core.internal.bundle.ClassPathLoader;
+import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.samples.echo.EchoTest;

@@ -1,7 +1,7 @@
 package io.orcastrike.samples.embedded;
 
 import io.orcastrike.api.LoadTest;
-import io.orcastrike.core.internal.bundle.ClassPathLoader;
+import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestBundle;

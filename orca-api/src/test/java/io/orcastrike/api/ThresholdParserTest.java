@@ -1,0 +1,95 @@
+package io.orcastrike.api;
+
+import static io.orcastrike.api.Rate.perSecond;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ThresholdParserTest {
+  private static final List<String> NAMES =
+      List.of(
+          "checkout",
+          "a b",
+          "(a)",
+          "x) < 5 ms",
+          "p95",
+          "stepping",
+          "a < b",
+          "a >= 1",
+          "ü, or abort");
+
+  @Test
+  void roundTripsThresholds() {
+    for (String name : NAMES) {
+      for (Threshold threshold : all(name)) {
+        for (Threshold varied : variants(threshold)) {
+          assertThat(Threshold.parse(varied.toString())).isEqualTo(varied);
+        }
+      }
+    }
+  }
+
+  private static List<Threshold> all(String name) {
+    Duration time = Duration.ofMillis(1_500);
+    return List.of(
+        Metric.p50().below(time),
+        Metric.p95(name).below(Duration.ofNanos(12_345_678)),
+        Metric.percentile(99.9, name).step("pay (all)").below(time),
+        Metric.percentile(99.99).step(name).includingFailures().below(time),
+        Metric.mean(name).includingFailures().below(time),
+        Metric.max().below(time),
+        Metric.errorRate().below(0.07),
+        Metric.errorRate(name).step(name).below(0.001),
+        Metric.checkRate(name).above(0.99),
+        Metric.throughput().above(perSecond(1.5)),
+        Metric.throughput(name).below(perSecond(1_000_000)),
+        Metric.dropped().below(0.5),
+        Metric.dropped(name).below(0.5),
+        Metric.errorRate(name).step(name).atMost(1),
+        Metric.checkRate(name).atLeast(0),
+        Metric.failedTime(name).below(0.2),
+        Metric.failedTime(name).atMost(1),
+        Metric.slowdown().below(2),
+        Metric.slowdown(name).below(1.5),
+        Metric.counter(name).above(-5),
+        Metric.counter(name).below(1e15),
+        Metric.percentileOf(name, 90).above(0.25),
+        Metric.meanOf(name).below(3),
+        Metric.maxOf(name).below(7));
+  }
+
+  private static List<Threshold> variants(Threshold threshold) {
+    return List.of(
+        threshold,
+        threshold.abort(),
+        threshold.over(Duration.ofSeconds(30)),
+        threshold.holdingFor(Duration.ofSeconds(5)).abort(),
+        threshold.over(Duration.ofSeconds(90)).holdingFor(Duration.ofMillis(2_500)));
+  }
+
+  @Test
+void parsesHandwrittenVariants() { assertThat(Threshold.parse("p95(checkout)<0.8s"))
+        .isEqualTo(Metric.p95("checkout").below(Duration.ofMillis(800)));
+    assertThat(Threshold.parse("  errorRate <1% over 1m or abort "))
+        .isEqualTo(Metric.errorRate().below(0.01).over(Duration.ofMinutes(1)).abort());
+    assertThat(Threshold.parse("errorRate<=100%")).isEqualTo(Metric.errorRate().atMost(1));
+    assertThat(Threshold.parse("p95 <= 800 ms")).hasToString("p95 <= 800 ms");
+    assertThat(Threshold.parse("throughput > 100 /s"))
+        .isEqualTo(Metric.throughput().above(perSecond(100)));
+    assertThat(Threshold.parse("p99 including failures < 2s"))
+        .isEqualTo(Metric.p99().includingFailures().below(Duration.ofSeconds(2)));
+  }
+
+  @Test
+void explainsInvalidInput() { refused("", "expected a metric, < or >, and a limit, such as p95(checkout) < 800 ms"); refused("p95 =< 800 ms", "expected a metric first"); refused("p95 = 800 ms", "expected a metric, < or >, and a limit"); refused("p95 < fast", "expected a metric, < or >, and a limit"); refused("p95 < 800 ms sometimes", "expected a metric, < or >, and a limit"); refused("p95 < 800 ms over long", "expected a metric, < or >, and a limit"); refused("< 800 ms", "expected a metric, < or >, and a limit"); refused("95% < 800 ms", "expected a metric first, such as p95(checkout), errorRate"); refused("p95(checkout < 800 ms", "expected a metric first"); refused( "latency < 800 ms", "unknown metric; expected p50, p95, p99.9, mean, max, errorRate, checkRate"); refused("p95 < 800", "expected a limit in ms or s for p95"); refused("p95(checkout) < 800 min", "expected a limit in ms or s for p95"); refused("p95 > 800 ms", "p95 must be compared with <"); refused("errorRate < 0.01", "expected a limit in % for errorRate"); refused("errorRate > 1%", "errorRate must be compared with <"); refused("checkRate > 99%", "missing name, as in checkRate(name)"); refused("checkRate(ok) < 99%", "checkRate must be compared with >"); refused("throughput > 100", "expected a limit in /s for throughput"); refused("counter(a) > 1 ms", "expected a limit without a unit for counter"); refused("errorRate >= 1%", "errorRate must be compared with <"); refused("failedTime < 20%", "missing name, as in failedTime(name)"); refused("failedTime(a) > 20%", "failedTime must be compared with <"); refused("slowdown < 2 s", "expected a limit without a unit for slowdown"); refused("slowdown > 2", "slowdown must be compared with <"); refused("errorRate including failures < 1%", "\"including failures\" applies only");
+  }
+
+  private static void refused(String text, String rule) {
+    assertThatThrownBy(() -> Threshold.parse(text))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageStartingWith("invalid threshold \"%s\": %s".formatted(text, rule));
+  }
+}

@@ -1,0 +1,384 @@
+package io.orcastrike.cli;
+
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.ArchConfiguration;
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaCall;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.domain.properties.HasModifiers;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Date;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * What each module may use and what it exposes. The rules are here because this module sees all
+ * others. Names without a domain are relative to {@code io.orcastrike}.
+ */
+class ArchitectureTest {
+  private static final String ORCA = "io.orcastrike.";
+
+  enum Module {
+    API("api"),
+    CORE("core", "result", "spi"),
+    HTTP("http"),
+    REPORT("report"),
+    IMPORT("importer"),
+    ES_SINK("elasticsearch"),
+    REDIS_TRANSPORT("redis"),
+    MAVEN_LOADER("maven"),
+    MICROMETER("micrometer"),
+    TESTKIT("testkit"),
+    JUNIT("junit"),
+    CLI("cli");
+
+    private final List<String> roots;
+
+    Module(String... roots) {
+      this.roots = List.of(roots);
+    }
+
+    boolean contains(String packageName) {
+      return roots.stream().anyMatch(root -> (packageName + ".").startsWith(ORCA + root + "."));
+    }
+
+    JavaClasses classes() {
+      return all.that(DescribedPredicate.describe(name(), type -> contains(type.getPackageName())));
+    }
+
+    Path folder() {
+      return Path.of("..", "orca-" + name().toLowerCase(Locale.ROOT).replace('_', '-'));
+    }
+  }
+
+  private static JavaClasses all;
+  private static PackageGraph graph;
+
+  @BeforeAll
+  static void importClasses() throws IOException {
+    // The rules need only the names of library classes, and reading them is slow.
+    all =
+        ArchConfiguration.withThreadLocalScope(
+            configuration -> {
+              configuration.setResolveMissingDependenciesFromClassPath(false);
+              return new ClassFileImporter()
+                  .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                  .withImportOption(location -> !location.contains("-tests.jar"))
+                  .importPackages("io.orcastrike");
+            });
+    List<Path> sources =
+        Stream.of(Module.values()).map(module -> module.folder().resolve("src/main/java")).toList();
+    graph = new PackageGraph(all, sources);
+  }
+
+  @Test
+  void coversEveryModule() throws IOException {
+    try (Stream<Path> folders = Files.list(Path.of(".."))) {
+      assertThat(folders)
+          .filteredOn(folder -> folder.getFileName().toString().startsWith("orca-"))
+          .filteredOn(folder -> Files.isDirectory(folder.resolve("src/main/java")))
+          .containsExactlyInAnyOrderElementsOf(
+              Stream.of(Module.values()).map(Module::folder).toList());
+    }
+    assertThat(Module.values()).allMatch(module -> module.classes().size() > 3);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void packagesHaveNoCycles(Module module) {
+    assertThat(graph.packages().stream().filter(module::contains).flatMap(graph::cyclicUses))
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          core.internal.leader  | core.internal.drone
+          core.internal.drone   | core.internal.leader
+          core.internal.metrics | core.internal.recorder
+          core.internal.metrics | core.internal.verdict
+          http.internal.wire    | http
+          http.internal.wire    | api
+          elasticsearch         | elasticsearch.kibana
+          """)
+  void packageDoesNotUse(String from, String to) {
+    assertThat(graph.packages()).contains(ORCA + from, ORCA + to);
+    assertThat(graph.reachableFrom(ORCA + from)).doesNotContain(ORCA + to);
+  }
+
+  @Test
+  void nothingInCoreUsesTheFrontDoor() {
+    assertThat(graph.packages())
+        .filteredOn(Module.CORE::contains)
+        .noneMatch(name -> graph.reachableFrom(name).contains(ORCA + "core"));
+  }
+
+  @Test
+  void whatExtensionsSeeKnowsNothingOfCore() {
+    assertThat(graph.reachableFrom(ORCA + "result")).containsOnly(ORCA + "api");
+    assertThat(graph.reachableFrom(ORCA + "spi")).containsOnly(ORCA + "api", ORCA + "result");
+  }
+
+  @Test
+  void modulesUseOnlyTheirOwnLibraries() {
+    usesOnly(Module.API.classes(), "api");
+    usesOnly(
+        Module.CORE.classes(),
+        "api core result spi",
+        "com.sun.management",
+        "javax.tools",
+        "org.slf4j",
+        "com.fasterxml.jackson",
+        "org.HdrHistogram");
+    usesOnly(
+        Module.HTTP.classes(),
+        "api http",
+        "javax.net.ssl",
+        "com.fasterxml.jackson.core",
+        "org.jsoup");
+    usesOnly(
+        Module.IMPORT.classes(),
+        "importer",
+        "javax.lang.model",
+        "com.fasterxml.jackson",
+        "org.jsoup");
+    usesOnly(
+        Module.ES_SINK.classes(),
+        "elasticsearch result spi",
+        "javax.net.ssl",
+        "org.slf4j",
+        "com.fasterxml.jackson",
+        "co.elastic.clients",
+        "org.elasticsearch.client",
+        "org.apache.http");
+    usesOnly(
+        Module.REDIS_TRANSPORT.classes(),
+        "redis spi",
+        "javax.naming",
+        "javax.net.ssl",
+        "org.slf4j",
+        "io.lettuce",
+        "io.netty.channel.socket.SocketChannel",
+        "io.netty.resolver",
+        "io.netty.util.concurrent");
+    usesOnly(
+        Module.MAVEN_LOADER.classes(),
+        "maven spi core.loader.TestFiles result.LockedFile",
+        "javax.net.ssl",
+        "eu.maveniverse",
+        "org.eclipse.aether",
+        "org.apache.maven",
+        "org.apache.http");
+    usesOnly(Module.MICROMETER.classes(), "micrometer result spi", "io.micrometer.core.instrument");
+    usesOnly(
+        in("report.html"),
+        "report result spi",
+        "com.sun.net.httpserver",
+        "com.fasterxml.jackson.core");
+  }
+
+  @Test
+  void librariesAreUsedInFewClasses() {
+    onlyUserOf("com.fasterxml..", Module.CORE.classes(), "Codec|FeederFiles");
+    onlyUserOf("org.HdrHistogram..", Module.CORE.classes(), "Distribution(Builder|Codec)?");
+    onlyUserOf("com.fasterxml..", Module.HTTP.classes(), "Json");
+    onlyUserOf("com.fasterxml..", in("report.html"), "PageData|LiveMessage");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          http | AccessToken BodyReader BodyWriter Form Http HttpBuilder HttpCall HttpCheck \
+          HttpStatusException HttpUser InvalidJsonException OAuth Page Part Response
+          importer | TestFromRecording
+          elasticsearch | ElasticsearchSink Builder ElasticsearchSetup Result ElasticsearchAddress \
+          TrustedCertificates
+          elasticsearch.kibana | DashboardFiles KibanaInstaller Installed
+          redis | RedisTransport RedisAddress RedisAcl Role RedisProbe RefusedException ServerClock
+          maven | MavenLoader Builder Coordinates
+          micrometer | MicrometerSink
+          report.html | ReportPage HtmlReport LivePage Steering Answer
+          """)
+  void packageExposesOnly(String name, String types) {
+    assertThat(in(name))
+        .filteredOn(ArchitectureTest::isExposed)
+        .extracting(JavaClass::getSimpleName)
+        .containsExactlyInAnyOrder(types.split(" "));
+  }
+
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CLI")
+  void publicSignaturesHaveNoInternalOrLibraryTypes(Module module) {
+    String wrapped =
+        switch (module) {
+          case MICROMETER -> "io\\.micrometer\\..*";
+          case TESTKIT, JUNIT -> "org\\.(junit|assertj)\\..*";
+          default -> "";
+        };
+    Stream<String> leaks =
+        module.classes().stream()
+            .filter(ArchitectureTest::isExposed)
+            .flatMap(type -> type.getMembers().stream())
+            .filter(ArchitectureTest::isVisible)
+            .flatMap(
+                member ->
+                    member.getAllInvolvedRawTypes().stream()
+                        .map(JavaClass::getBaseComponentType)
+                        .filter(type -> !type.isPrimitive())
+                        .filter(type -> !type.getName().matches("javax?\\..*|" + wrapped))
+                        .filter(type -> !type.getName().startsWith(ORCA) || !isExposed(type))
+                        .map(type -> member.getFullName() + " exposes " + type.getName()));
+    assertThat(leaks).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"CLI", "JUNIT", "TESTKIT"})
+  void nothingPrintsExitsReadsTheEnvironmentOrLooksForServices(Module module) {
+    noClasses()
+        .should()
+        .accessField(System.class, "out")
+        .orShould()
+        .accessField(System.class, "err")
+        .orShould()
+        .callMethodWhere(call("java\\.lang\\.(System|Runtime)", "exit|halt|getenv"))
+        .orShould()
+        .callMethodWhere(call("java\\.lang\\.Throwable", "printStackTrace"))
+        .orShould()
+        .dependOnClassesThat()
+        .haveFullyQualifiedName("java.util.ServiceLoader")
+        .check(module.classes());
+  }
+
+  @Test
+  void metricsKnowNothingOfThresholdsOrVerdicts() {
+    noClasses()
+        .should()
+        .dependOnClassesThat(named("Threshold|ThresholdResult|Metric|Verdict"))
+        .check(in("core.internal.metrics"));
+  }
+
+  @Test
+  void theProtocolIsPure() {
+    noClasses()
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage("java.util.concurrent..", "java.net..", "java.util.random..")
+                .or(
+                    nameMatching(
+                        "java\\.lang\\.(Thread.*|Runtime|ProcessHandle.*)"
+                            + "|java\\.nio\\.channels\\..*(Socket|Selector).*"
+                            + "|java\\.util\\.(Random|SplittableRandom|UUID|Timer.*)"
+                            + "|java\\.security\\.SecureRandom"
+                            + "|java\\.time\\.(Clock|InstantSource)"
+                            + "|io\\.orcastrike\\.spi\\.(Clock|SystemClock)")))
+        .check(in("core.internal.protocol"));
+  }
+
+  /** A debug run only shows how long its steps took, and measures nothing. */
+  @ParameterizedTest
+  @EnumSource(names = {"API", "CORE"})
+  void timeComesFromTheClock(Module module) {
+    noClasses()
+        .that(named("SystemClock|DebugRun|StandaloneIteration").negate())
+        .should()
+        .callMethodWhere(call("java\\.lang\\.System", "nanoTime|currentTimeMillis"))
+        .orShould()
+        .callMethodWhere(call("java\\.time\\..*", "now"))
+        .orShould()
+        .callMethodWhere(call("java\\.lang\\.Thread|java\\.util\\.concurrent\\.TimeUnit", "sleep"))
+        .orShould()
+        .callConstructor(Date.class)
+        .check(module.classes());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"API", "CORE"})
+  void namesSayWhatThingsAre(Module module) {
+    noClasses()
+        .should()
+        .haveNameMatching(
+            ".*\\.[^.]*((Manager|Helper|Util|Agent|Worker|Master|Slave|VirtualUser|Tps)[^.]*|Impl)")
+        .check(module.classes());
+  }
+
+  /** Checks that classes use nothing but the JDK, these parts of Orca and these libraries. */
+  private static void usesOnly(JavaClasses classes, String orca, String... libraries) {
+    List<String> allowed =
+        Stream.concat(
+                Stream.of(orca.split(" ")).map(name -> ORCA + name),
+                Stream.concat(Stream.of("java", "org.jspecify"), Stream.of(libraries)))
+            .toList();
+    noClasses()
+        .should()
+        .dependOnClassesThat(
+            DescribedPredicate.describe(
+                "are not in " + allowed,
+                type ->
+                    !type.getBaseComponentType().isPrimitive()
+                        && allowed.stream().noneMatch(name -> isIn(type, name))))
+        .check(classes);
+  }
+
+  private static boolean isIn(JavaClass type, String packageOrClass) {
+    return (type.getBaseComponentType().getName() + ".").startsWith(packageOrClass + ".");
+  }
+
+  private static void onlyUserOf(String library, JavaClasses classes, String users) {
+    noClasses()
+        .that(named(users).negate())
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(library)
+        .check(classes);
+  }
+
+  private static JavaClasses in(String packageName) {
+    return all.that(resideInAPackage(ORCA + packageName));
+  }
+
+  /** Matches Orca's top-level classes with these simple names, and their nested classes. */
+  private static DescribedPredicate<JavaClass> named(String names) {
+    return nameMatching("io\\.orcastrike\\..*\\.(" + names + ")(\\$.*)?").forSubtype();
+  }
+
+  private static DescribedPredicate<JavaCall<?>> call(String owners, String methods) {
+    return DescribedPredicate.describe(
+        owners + "." + methods,
+        call -> call.getTargetOwner().getName().matches(owners) && call.getName().matches(methods));
+  }
+
+  private static boolean isExposed(JavaClass type) {
+    return isVisible(type)
+        && !type.getName().contains(".internal.")
+        && type.getEnclosingClass().map(ArchitectureTest::isExposed).orElse(true);
+  }
+
+  private static boolean isVisible(HasModifiers element) {
+    return !element.getModifiers().contains(JavaModifier.SYNTHETIC)
+        && (element.getModifiers().contains(JavaModifier.PUBLIC)
+            || element.getModifiers().contains(JavaModifier.PROTECTED));
+  }
+}

@@ -1,0 +1,280 @@
+package io.orcastrike.cli.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.orcastrike.cli.TestConsole;
+import io.orcastrike.importer.TestFromRecording;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Records a dialogue with one session, id and password, and replays it with others: the test must
+ * send what a browser would send then. A line is a request or a response, with headers and a body
+ * after each " | ".
+ */
+class TestFromRecordingTest {
+  @TempDir Path folder;
+
+  @Test
+  void fillsFormsAsRecorded() throws Exception {
+    String source =
+        replay(
+            """
+            GET /
+            200 | $HTML | <form id='a:b' method=post action='/in;jsessionid=$S'><input name=j_username>\
+            <input type=password name=kennwort></form>
+            POST /in;jsessionid=$S | $FORM | j_username=ann&kennwort=$P
+            200 | $HTML | <form method=post action=/cart><input type=hidden name=item value=a$S></form>\
+            <form method=post action=/cart><input type=hidden name=item value=b$S>\
+            <input type=checkbox name=tag value=x><input type=checkbox name=tag value=y>\
+            <textarea name=note></textarea><button name=drop></button><button name=buy></button></form>
+            POST /cart | $FORM | item=b$S&note=one%0D%0Atwo&tag=x&tag=y&buy=
+            302 | Location: /cart/$N
+            GET /cart/$N
+            200 | $HTML | thanks
+            GET /cart/$N/bill?with=a&with=b
+            200
+            """);
+
+    assertThat(source).contains("it.row(users).text(\"j_username\")").doesNotContain("\"item\"");
+  }
+
+  @Test
+  void sendsCheckboxesAsRecorded() throws Exception {
+    String source =
+        replay(
+            """
+            GET /
+            200 | $HTML | <form method=post action=/save><input type=checkbox name=news checked>\
+            <input type=checkbox name=size value=s checked><input type=checkbox name=size value=m checked>\
+            <input type=checkbox name=size value=l>\
+            <input type=checkbox name=tag value=x checked><input type=checkbox name=tag value=y checked></form>
+            POST /save | $FORM | size=s&size=m&size=l&tag=y
+            200
+            """);
+
+    assertThat(source).contains(".without(\"news\")");
+  }
+
+  @Test
+  void supportsBodyLongerThanStringLiteralLimit() throws Exception {
+    String text = "an orca: 🐋 ".repeat(8_000);
+    replay(
+        """
+        POST /notes | Content-Type: application/json | {"text":"%s","password":"$P"}
+        200
+        POST /notes | Content-Type: text/plain | %s
+        200
+        """
+            .formatted(text, text));
+  }
+
+  @Test
+  void correlatesValuesInAnyLocationAndEncoding() throws Exception {
+    replay(
+        """
+        GET /
+        200 | $HTML | Set-Cookie: XSRF-TOKEN=c$S%3D | <p data-crumb='d$S&#43;'><a href='/a?k=none'>\
+        <a href='/b?at=t$S&k=e$S%2F'><a href='/c?k=e$S%2F'><script>f({"nonce":"f$S\\/"})</script>
+        GET /c?k=e$S%2F&n=f$S%2F | Jenkins-Crumb: d$S+ | Cookie: XSRF-TOKEN=c$S%3D | X-XSRF-TOKEN: c$S=
+        302 | Location: /app#state=1&code=g$S
+        GET /app
+        200 | $HTML | app
+        POST /token | $FORM | code=g$S&token_type_hint=any
+        200 | $JSON | {"token": "h$S\\u003d", "files": [{"id": "i$S"}]}
+        PROPFIND /files/i$S
+        200
+        POST /orders | Authorization: Token h$S=
+        201 | $JSON | {"count": $N, "id": $N}
+        PUT /orders/$N | $JSON | {"order_id":$N,"note":null,"off":"5%","q":"{ file(id: \\"i$S\\") }"}
+        201 | Location: /bills/j$S
+        GET /bills/j$S
+        200
+        """);
+  }
+
+  @Test
+  void replacesPasswordWithSecretInAnyBody() throws Exception {
+    replay(
+        """
+        POST /a | $JSON | {"email":"ann","password":"$P","otp":null,"a":"","b":"\\"","c":"$S"}
+        200
+        POST /b | Content-Type: text/xml | <in><w:Password Type="text">$P</w:Password></in>
+        200
+        POST /c | $JSON | {"query":"mutation { logIn(password: \\"$P\\") }"}
+        200
+        GET /d?pwd=$P
+        200
+        """
+            .replace("$S", "long, ".repeat(30)));
+  }
+
+  @Test
+  void writesSharedHeadersOnce() throws Exception {
+    String call = "GET /a | Authorization: Bearer $S | Tenant: shop\n200\n";
+
+    assertThat(replay("POST /token\n200 | $S\n" + call.repeat(3))).containsOnlyOnce("Tenant");
+  }
+
+  @Test
+  void doesNotCorrelateUnrelatedNumbers() throws Exception {
+    record("POST /orders\n201 | $JSON | {\"id\": 1}\nGET /users/1?page=1&f={a}^\n200", "http://a");
+
+    assertThat(source(false))
+        .contains(".query(\"page\", \"1\")", "\"{a}^\"", ".get(\"/users/{id}\", \"1\")");
+  }
+
+  @Test
+  void readsCsrfCookieStrippedByChrome() throws Exception {
+    record("GET /\n200 | $HTML\nPOST /a | X-XSRF-TOKEN: abcd1234\n200", "http://a");
+
+    assertThat(source(false)).contains("user.cookie(\"XSRF-TOKEN\")");
+  }
+
+  @Test
+  void loadsResourcesOnRequestAndSkipsStreams() throws Exception {
+    record("GET /\n200 | $HTML\nGET /news\n200 | Content-Type: text/event-stream", "http://a");
+
+    assertThat(source(true)).contains(".withResources().get(\"/\")").doesNotContain("/news");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "http://a/ -u ann:hunter2",
+        "http://ann:hunter2@a/",
+        "http://a/ -b session=hunter2",
+        "http://a/ -H 'apikey: hunter2'",
+        "http://a/ -d 'user[pass]=hunter2'",
+        "http://a/ -H 'content-type: application/json' -d '{\"pin\": {\"value\": \"hunter2\"}}'",
+        "http://a/ -H 'content-type: multipart/form-data; boundary=b' --data-raw $'--b\\r\\n"
+            + "Content-Disposition: form-data; name=\"pw\"\\r\\n\\r\\nhunter2\\r\\n--b--\\r\\n'"
+      })
+  void replacesCurlCredentialsWithSecrets(String arguments) {
+    TestFromRecording test = TestFromRecording.ofCurl("curl " + arguments, "ATest");
+
+    assertThat(test.secrets()).hasSize(1);
+    assertThat(test.source() + test.users()).doesNotContain("hunter2");
+  }
+
+  @Test
+  void rejectsUnsupportedCurlOption() {
+    assertThatThrownBy(() -> TestFromRecording.ofCurl("curl -F a=1 http://a/", "ATest"))
+        .hasMessageEndingWith("unsupported curl option: -F");
+  }
+
+  private record Message(String head, Map<String, String> headers, String body) {
+    static Message parse(String line) {
+      String[] parts =
+          line.replace("$HTML", "Content-Type: text/html")
+              .replace("$JSON", "Content-Type: application/json")
+              .replace("$FORM", "Content-Type: application/x-www-form-urlencoded")
+              .split(" \\| ", -1);
+      Map<String, String> headers = new LinkedHashMap<>();
+      String body = "";
+      for (String part : List.of(parts).subList(1, parts.length)) {
+        if (part.matches("[\\w-]+: .*")) {
+          headers.put(part.split(": ", 2)[0], part.split(": ", 2)[1]);
+        } else {
+          body = part;
+        }
+      }
+      return new Message(parts[0], headers, body);
+    }
+
+    ObjectNode addTo(ObjectNode entry, String name, String bodyName) {
+      ObjectNode node = entry.putObject(name);
+      ArrayNode all = node.putArray("headers");
+      headers.forEach((key, value) -> all.addObject().put("name", key).put("value", value));
+      node.putObject(bodyName).put("text", body);
+      return node;
+    }
+  }
+
+  private static List<Message> messages(String dialogue, String session, String id, String secret) {
+    String text = dialogue.replace("$S", session).replace("$N", id).replace("$P", secret);
+    return text.lines().map(Message::parse).toList();
+  }
+
+  private void record(String dialogue, String url) throws IOException {
+    List<Message> messages = messages(dialogue, "0ldSession0123456", "417", "hunter");
+    ObjectNode har = new ObjectMapper().createObjectNode();
+    ArrayNode entries = har.putObject("log").putArray("entries");
+    for (int i = 0; i < messages.size(); i += 2) {
+      ObjectNode entry = entries.addObject().put("startedDateTime", "2026-12-21T10:00:00Z");
+      String[] head = messages.get(i).head().split(" ", 2);
+      messages
+          .get(i)
+          .addTo(entry, "request", "postData")
+          .put("method", head[0])
+          .put("url", url + head[1]);
+      Message response = messages.get(i + 1);
+      response.addTo(entry, "response", "content").put("status", response.head());
+    }
+    Files.writeString(folder.resolve("visit.har"), har.toString());
+  }
+
+  private String source(boolean withResources) throws IOException {
+    return TestFromRecording.ofHar(folder.resolve("visit.har"), "ATest", List.of(), withResources)
+        .source();
+  }
+
+  private String replay(String dialogue) throws IOException {
+    record(dialogue, "http://recorded.example");
+    TestConsole console = new TestConsole().in(folder).with("ORCA_SECRET_PASSWORD", "sesame");
+    assertThat(console.run("import", "visit.har")).as(console.err()).isZero();
+    String source = Files.readString(folder.resolve("VisitTest.java"));
+    assertThat(source).doesNotContain("0ldSession", "417", "hunter");
+
+    List<Message> expected = messages(dialogue, "newSession9876543", "5", "sesame");
+    List<Message> seen = new CopyOnWriteArrayList<>();
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext("/", exchange -> respond(exchange, expected, seen));
+    server.start();
+    try {
+      String target = "target=http://localhost:" + server.getAddress().getPort();
+      TestConsole check = console.again();
+      assertThat(check.run("check", "--once", "VisitTest.java", "--param", target))
+          .as("%s%s%s", source, check.out(), check.err())
+          .isZero();
+    } finally {
+      server.stop(0);
+    }
+    assertThat(seen).as("%s", source).containsExactlyElementsOf(expected);
+    return source;
+  }
+
+  private static void respond(HttpExchange exchange, List<Message> expected, List<Message> seen)
+      throws IOException {
+    Map<String, String> headers = new LinkedHashMap<>(expected.get(seen.size()).headers());
+    headers.replaceAll((name, value) -> exchange.getRequestHeaders().getFirst(name));
+    String head = exchange.getRequestMethod() + " " + exchange.getRequestURI();
+    seen.add(
+        new Message(head, headers, new String(exchange.getRequestBody().readAllBytes(), UTF_8)));
+    Message response = expected.get(seen.size());
+    seen.add(response);
+    response.headers().forEach(exchange.getResponseHeaders()::add);
+    exchange.sendResponseHeaders(Integer.parseInt(response.head()), 0);
+    exchange.getResponseBody().write(response.body().getBytes(UTF_8));
+    exchange.close();
+  }
+}

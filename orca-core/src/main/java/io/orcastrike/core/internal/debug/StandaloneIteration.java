@@ -1,0 +1,148 @@
+package io.orcastrike.core.internal.debug;
+
+import io.orcastrike.api.Feeder;
+import io.orcastrike.api.Iteration;
+import io.orcastrike.core.internal.drone.LoneIteration;
+import io.orcastrike.core.internal.load.FeederFiles;
+import io.orcastrike.result.IterationEvent;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An iteration outside of any run. It skips pauses and records its events. Otherwise it behaves
+ * like a normal iteration.
+ *
+ * <p>The usage rules of {@link Iteration} apply.
+ */
+public final class StandaloneIteration implements Iteration, AutoCloseable {
+  private final LoneIteration lone;
+  private final Iteration real;
+  private final Optional<ClassLoader> tests;
+  private final List<IterationEvent> events = Collections.synchronizedList(new ArrayList<>());
+
+  /**
+   * Creates an iteration without a plan. Its number selects the row of each feeder.
+   *
+   * @param tests where feeders find their files
+   */
+  public StandaloneIteration(long number, ClassLoader tests) {
+    this(LoneIteration.of(number), Optional.of(tests));
+  }
+
+  /** Creates an iteration that belongs to a plan. */
+  public StandaloneIteration(LoneIteration lone) {
+    this(lone, Optional.empty());
+  }
+
+  private StandaloneIteration(LoneIteration lone, Optional<ClassLoader> tests) {
+    this.lone = lone;
+    this.real = lone.iteration();
+    this.tests = tests;
+  }
+
+  /** Returns what has happened up to now, in order. */
+  public List<IterationEvent> events() {
+    synchronized (events) {
+      return List.copyOf(events);
+    }
+  }
+
+  @Override
+  public long number() {
+    return real.number();
+  }
+
+  @Override
+  public long user() {
+    return real.user();
+  }
+
+  @Override
+  public RandomGenerator random() {
+    return real.random();
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // a feeder's rows are of its type
+  public <T> T row(Feeder<T> feeder) {
+    if (tests.isEmpty()) {
+      return real.row(feeder);
+    }
+    List<?> rows = FeederFiles.rows(feeder, tests.get());
+    return (T) rows.get((int) (number() % rows.size()));
+  }
+
+  @Override
+  public <T extends @Nullable Object> T step(String name, Callable<T> action) throws Exception {
+    long begin = System.nanoTime();
+    Throwable thrown = null;
+    try {
+      return real.step(name, action);
+    } catch (Throwable e) {
+      thrown = e;
+      throw e;
+    } finally {
+      Duration duration = Duration.ofNanos(System.nanoTime() - begin);
+      events.add(new IterationEvent.Step(name, duration, Optional.ofNullable(thrown)));
+    }
+  }
+
+  @Override
+  public void timed(String name, Duration took) {
+    real.timed(name, took);
+    events.add(new IterationEvent.Step(name, took, Optional.empty()));
+  }
+
+  @Override
+  public void trace(String id) {
+    real.trace(id);
+    events.add(new IterationEvent.Trace(id));
+  }
+
+  @Override
+  public void exchange(Supplier<String> text) {
+    events.add(new IterationEvent.Exchange(text));
+  }
+
+  @Override
+  public <T extends AutoCloseable> T userState(Object key, Supplier<T> factory) {
+    return real.userState(key, factory);
+  }
+
+  /** Ends the user and closes its resources. */
+  @Override
+  public void close() {
+    lone.close();
+  }
+
+  @Override
+  public boolean check(String name, boolean passed) {
+    real.check(name, passed);
+    events.add(new IterationEvent.Check(name, passed));
+    return passed;
+  }
+
+  @Override
+  public void pause(Duration duration) {
+    events.add(new IterationEvent.Pause(duration));
+  }
+
+  @Override
+  public void count(String counter, long amount) {
+    real.count(counter, amount);
+    events.add(new IterationEvent.Count(counter, amount));
+  }
+
+  @Override
+  public void record(String distribution, long value) {
+    real.record(distribution, value);
+    events.add(new IterationEvent.Value(distribution, value));
+  }
+}

@@ -1,0 +1,135 @@
+package io.orcastrike.core.loader;
+
+import io.orcastrike.api.LoadTest;
+import io.orcastrike.core.internal.bundle.Sha256;
+import io.orcastrike.spi.Transport;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * A test that the leader sends to the drones in one message. It is a jar with the test's classes,
+ * data and nested library jars. On a given JDK, the same content produces the same bytes.
+ *
+ * <p>Immutable.
+ */
+public final class InlineBundle {
+  /** The largest bundle, in bytes: one message, with room for a signature. */
+  public static final int MAX_BYTES = Transport.MAX_BYTES - 1_024;
+
+  static final String LIBRARIES = "META-INF/orca/libraries/";
+
+  /** The service file that selects one of several tests. */
+  private static final String DECLARED = "META-INF/services/" + LoadTest.class.getName();
+
+  /**
+   * A fixed timestamp, for reproducible bundles. The earliest zip date is avoided because its
+   * encoding depends on the time zone.
+   */
+  private static final LocalDateTime TIME = LocalDateTime.of(1980, 2, 1, 0, 0);
+
+  private static final int MAX_NAME = 200;
+
+  private final String name;
+  private final byte[] content;
+
+  private InlineBundle(String name, byte[] content) {
+    this.name = name;
+    this.content = content;
+  }
+
+  /** Writes one entry of the jar. */
+  private interface Source {
+    void writeTo(ZipOutputStream zip) throws IOException;
+  }
+
+  /**
+   * Packs a test.
+   *
+   * @param name the display name; characters invalid in an address become underscores
+   * @param className empty: the only test there is
+   * @param classes by name
+   * @param files that the test reads from its class path, by their names there
+   * @param libraries jars, in the order of the class path
+   * @throws IOException if a file cannot be read
+   * @throws IllegalArgumentException if it becomes too large
+   */
+  public static InlineBundle pack(
+      String name,
+      Optional<String> className,
+      Map<String, byte[]> classes,
+      Map<String, Path> files,
+      List<Path> libraries)
+      throws IOException {
+    Map<String, Source> entries = new TreeMap<>();
+    classes.forEach(
+        (type, bytes) -> entries.put(type.replace('.', '/') + ".class", zip -> zip.write(bytes)));
+    files.forEach((path, file) -> entries.put(path, zip -> Files.copy(file, zip)));
+    className.ifPresent(
+        type -> entries.put(DECLARED, zip -> zip.write(type.getBytes(StandardCharsets.UTF_8))));
+    for (int i = 0; i < libraries.size(); i++) {
+      Path library = libraries.get(i);
+      entries.put(
+          String.format(Locale.ROOT, "%s%03d-%s", LIBRARIES, i, library.getFileName()),
+          zip -> Files.copy(library, zip));
+    }
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+      for (Map.Entry<String, Source> entry : entries.entrySet()) {
+        ZipEntry header = new ZipEntry(entry.getKey());
+        header.setTimeLocal(TIME);
+        zip.putNextEntry(header);
+        entry.getValue().writeTo(zip);
+        zip.closeEntry();
+        requireRoom(bytes.size());
+      }
+    }
+    return of(name, bytes.toByteArray());
+  }
+
+  /**
+   * Wraps an already packed bundle.
+   *
+   * @param name the display name; characters invalid in an address become underscores
+   * @throws IllegalArgumentException if it is too large, or empty
+   */
+  public static InlineBundle of(String name, byte[] content) {
+    requireRoom(content.length);
+    String plain = name.replaceAll("[^\\w.$-]", "_");
+    return new InlineBundle(
+        plain.substring(0, Math.min(MAX_NAME, plain.length())), content.clone());
+  }
+
+  private static void requireRoom(int bytes) {
+    if (bytes == 0 || bytes > MAX_BYTES) {
+      throw new IllegalArgumentException(
+          String.format(
+              Locale.ROOT,
+              "cannot send the test to the drones: its size with libraries and data must be 1 to"
+                  + " %,d bytes, was at least %,d; publish it with mvn deploy and use its Maven"
+                  + " coordinates",
+              MAX_BYTES,
+              bytes));
+    }
+  }
+
+  /** Returns the address that identifies it to drones. */
+  public InlineAddress address() {
+    return new InlineAddress(name, content.length, Sha256.hex(content));
+  }
+
+  /** Returns its bytes. */
+  public byte[] content() {
+    return content.clone();
+  }
+}

@@ -1,0 +1,116 @@
+package io.orcastrike.core.loader;
+
+import io.orcastrike.core.internal.bundle.Sha256;
+import io.orcastrike.result.LockedFile;
+import io.orcastrike.spi.TestBundle;
+import io.orcastrike.spi.TestLoader;
+import io.orcastrike.spi.TestNotFoundException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/**
+ * Loads a test that the leader sends. It is unpacked into a temporary folder, which is deleted once
+ * the bundle and all tests opened from it are closed.
+ *
+ * <p>Safe for use by many threads.
+ */
+public final class InlineBundleLoader implements TestLoader {
+  private final Source source;
+
+  /** Gets the bytes of a bundle. */
+  public interface Source {
+    /**
+     * Waits a bounded time for the bytes. Returns empty on timeout.
+     *
+     * @throws IOException if they cannot be received
+     * @throws InterruptedException if the thread is interrupted meanwhile
+     */
+    Optional<byte[]> get(InlineAddress address) throws IOException, InterruptedException;
+  }
+
+  /** Creates a loader. */
+  public InlineBundleLoader(Source source) {
+    this.source = source;
+  }
+
+  /** Creates the leader's loader for a bundle. It finds the same files as the drones. */
+  public static InlineBundleLoader of(InlineBundle bundle) {
+    return new InlineBundleLoader(address -> Optional.of(bundle.content()));
+  }
+
+  @Override
+  public TestBundle find(String test) throws TestNotFoundException {
+    InlineAddress address = InlineAddress.parse(test).orElseThrow(() -> unknown(test));
+    try {
+      byte[] content = source.get(address).orElseThrow(() -> notSent(address));
+      Path folder = Files.createTempDirectory("orca-inline");
+      try {
+        return unpack(address, content, folder);
+      } catch (IOException | RuntimeException | Error e) {
+        UnpackedBundle.delete(folder);
+        throw e;
+      }
+    } catch (IOException e) {
+      throw TestNotFoundException.of(
+          "cannot receive or unpack test %s: %s".formatted(address.name(), e.getMessage()),
+          System.getProperty("java.io.tmpdir"),
+          "missing permissions or a full disk",
+          "set java.io.tmpdir to another folder",
+          e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw TestNotFoundException.of(
+          "interrupted while receiving %s".formatted(address.name()),
+          address,
+          "the run has ended",
+          "retry",
+          e);
+    }
+  }
+
+  private static TestNotFoundException notSent(InlineAddress address) {
+    return TestNotFoundException.of(
+        "timed out waiting for the leader to send test %s".formatted(address.name()),
+        address,
+        "the leader has stopped or the connection is slow",
+        "retry, or publish the test with mvn deploy");
+  }
+
+  private static TestNotFoundException unknown(String test) {
+    return TestNotFoundException.of(
+        "invalid inline test address; expected inline:NAME:SIZE:SHA-256",
+        test,
+        "the address was not announced by a leader",
+        "orca lead with a source file, such as ShopTest.java");
+  }
+
+  private static TestBundle unpack(InlineAddress address, byte[] content, Path folder)
+      throws IOException {
+    Path jar = Files.write(folder.resolve(address.name() + ".jar"), content);
+    List<Path> classPath = new ArrayList<>(List.of(jar));
+    List<LockedFile> lock = new ArrayList<>();
+    lock.add(new LockedFile(address.name() + ".jar", Sha256.hex(content)));
+    try (ZipFile zip = new ZipFile(jar.toFile())) {
+      for (ZipEntry entry :
+          zip.stream().filter(each -> each.getName().startsWith(InlineBundle.LIBRARIES)).toList()) {
+        Path library = folder.resolve("library-%s.jar".formatted(classPath.size()));
+        try (InputStream in = zip.getInputStream(entry)) {
+          Files.copy(in, library);
+        }
+        classPath.add(library);
+        lock.add(
+            new LockedFile(
+                entry.getName().substring(InlineBundle.LIBRARIES.length()), Sha256.hex(library)));
+      }
+    }
+    return new UnpackedBundle(
+        TestFiles.of(classPath, Optional.empty()).found(address.toString(), lock), folder);
+  }
+}

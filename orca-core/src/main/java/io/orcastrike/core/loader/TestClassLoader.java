@@ -1,0 +1,173 @@
+package io.orcastrike.core.loader;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.security.CodeSigner;
+import java.security.CodeSource;
+import java.security.SecureClassLoader;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An isolating class loader that sees a test's files and the JDK, so that its libraries cannot
+ * conflict with Orca's. Only shared types come from the host: Orca's API, the logging facade and,
+ * if present, Orca's HTTP module. It opens only the given files, not those listed in manifests.
+ *
+ * <p>Safe for use by many threads.
+ */
+final class TestClassLoader extends SecureClassLoader implements Closeable {
+  private static final String API = "io.orcastrike.api.";
+
+  /** Shared, so that it is compiled and warmed up once for all tests of a drone. */
+  private static final String HTTP = "io.orcastrike.http.";
+
+  /** The packages of slf4j-api; others, as those of bindings and bridges, are the test's own. */
+  private static final Set<String> LOGGING =
+      Set.of("org.slf4j", "org.slf4j.event", "org.slf4j.helpers", "org.slf4j.spi");
+
+  /** The difference between a class file's major version and its Java version. */
+  private static final int VERSIONS_BEFORE_JAVA = 44;
+
+  static {
+    registerAsParallelCapable();
+  }
+
+  private final ClassLoader host;
+  private final TestClassPath classPath;
+  private final Map<String, byte[]> compiled;
+  private final CodeSource compiledFrom;
+  private final TestPackages packages = new TestPackages(this);
+
+  /**
+   * Takes ownership of the class path and closes it later.
+   *
+   * @param compiled classes compiled in memory, by name
+   * @param compiledFrom where those come from
+   */
+  TestClassLoader(
+      TestClassPath classPath, Map<String, byte[]> compiled, URL compiledFrom, ClassLoader host) {
+    super("test", ClassLoader.getPlatformClassLoader());
+    this.classPath = classPath;
+    this.compiled = Map.copyOf(compiled);
+    this.compiledFrom = new CodeSource(compiledFrom, (CodeSigner[]) null);
+    this.host = host;
+  }
+
+  /** Tells whether a class comes from the host, whatever the test's files hold. */
+  static boolean isShared(String className) {
+    return className.startsWith(API)
+        || className.startsWith(HTTP)
+        || LOGGING.contains(className.substring(0, Math.max(0, className.lastIndexOf('.'))));
+  }
+
+  @Override
+  protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+    if (!isShared(name)) {
+      return super.loadClass(name, resolve);
+    }
+    try {
+      return host.loadClass(name);
+    } catch (ClassNotFoundException e) {
+      if (name.startsWith(HTTP)) {
+        return super.loadClass(name, resolve);
+      }
+      throw e;
+    }
+  }
+
+  @Override
+  protected Class<?> findClass(String name) throws ClassNotFoundException {
+    byte @Nullable [] bytes = compiled.get(name);
+    if (bytes != null) {
+      return defineClass(name, bytes, 0, bytes.length, compiledFrom);
+    }
+    try {
+      ClassPathResource content = classPath.find(name.replace('.', '/') + ".class");
+      if (content != null) {
+        return define(name, content);
+      }
+    } catch (IOException | IllegalStateException e) { // closed meanwhile
+      throw new ClassNotFoundException(
+          "cannot read class %s: %s".formatted(name, e.getMessage()), e);
+    }
+    throw new ClassNotFoundException(name + " not found on the test class path");
+  }
+
+  private Class<?> define(String name, ClassPathResource content) throws IOException {
+    byte[] bytes = content.classBytes();
+    int feature = feature(bytes);
+    if (feature > Runtime.version().feature()) {
+      throw new UnsupportedClassVersionError(
+          "%s was compiled for Java %s, but this is Java %s"
+              .formatted(name, feature, Runtime.version().feature()));
+    }
+packages.define(name, content.classPathEntry()); CodeSource source = new CodeSource(content.classPathEntry().location(), content.signers());
+    return defineClass(name, bytes, 0, bytes.length, source);
+  }
+
+  /** Returns the Java version that a class file targets, or 0 if the file is too short. */
+  private static int feature(byte[] content) {
+    return content.length < 8
+        ? 0
+        : ((content[6] & 0xff) << 8 | (content[7] & 0xff)) - VERSIONS_BEFORE_JAVA;
+  }
+
+  @Nullable Package definedPackage(String name) {
+    return getDefinedPackage(name);
+  }
+
+  void makePackage(String name, TestPackages.ManifestInfo titles, @Nullable URL sealedBy) {
+    definePackage(
+        name,
+        titles.specification(),
+        titles.specificationVersion(),
+        titles.specificationVendor(),
+        titles.implementation(),
+        titles.implementationVersion(),
+        titles.implementationVendor(),
+        sealedBy);
+  }
+
+  @Override
+  protected @Nullable URL findResource(String name) {
+    try {
+      ClassPathResource content = classPath.find(name);
+      return content == null ? null : content.url();
+    } catch (IOException | IllegalStateException e) { // closed meanwhile
+      return null;
+    }
+  }
+
+  @Override
+  protected Enumeration<URL> findResources(String name) throws IOException {
+    return Collections.enumeration(
+        classPath.findAll(name).stream().map(ClassPathResource::url).toList());
+  }
+
+  /** Reads from the files that are open here, so that closing the loader closes the stream. */
+  @Override
+  public @Nullable InputStream getResourceAsStream(String name) {
+    try {
+      ClassPathResource content = classPath.find(name);
+      return content == null ? getParent().getResourceAsStream(name) : content.open();
+    } catch (IOException | IllegalStateException e) { // as in the JDK: treat as missing
+      return getParent().getResourceAsStream(name);
+    }
+  }
+
+  /** Closes all files; classes that were not loaded before are not found any more. */
+  @Override
+  public void close() {
+    try {
+      classPath.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException("failed to close the test's files", e);
+    }
+  }
+}

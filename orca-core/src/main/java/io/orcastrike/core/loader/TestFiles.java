@@ -1,0 +1,197 @@
+package io.orcastrike.core.loader;
+
+import io.orcastrike.api.LoadTest;
+import io.orcastrike.core.internal.bundle.BundleLock.Digests;
+import io.orcastrike.core.internal.bundle.Sha256;
+import io.orcastrike.result.LockedFile;
+import io.orcastrike.spi.LoadedBundle;
+import io.orcastrike.spi.TestBundle;
+import io.orcastrike.spi.TestNotFoundException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The files that make up a test. Each opened test gets its own class loader.
+ *
+ * <p>Immutable.
+ *
+ * @param main the jar, folder or source that the test's class is in
+ * @param classPath jars and folders; the first is {@code main} unless that was compiled in memory
+ * @param compiled the classes of a source that was compiled in memory, by name
+ * @param className empty: the one public test in {@code main}
+ */
+public record TestFiles(
+    Path main, List<Path> classPath, Map<String, byte[]> compiled, Optional<String> className) {
+  private static final String DATA = "\\.(?i:csv|jsonl)";
+  private static final Pattern NAMED = Pattern.compile("\"([^\"\\n]+" + DATA + ")\"");
+
+  /** Copies the collections. */
+  public TestFiles {
+    classPath = List.copyOf(classPath);
+    compiled = Map.copyOf(compiled);
+  }
+
+  /**
+   * Returns a test in jars and folders.
+   *
+   * @param classPath at least one; the test's class is in the first
+   */
+  public static TestFiles of(List<Path> classPath, Optional<String> className) {
+    return new TestFiles(classPath.get(0), classPath, Map.of(), className);
+  }
+
+  /**
+   * Returns a test compiled in memory.
+   *
+   * @param source what it was compiled from
+   * @param classes by name
+   * @param classPath what it needs; of the source's own folder the .csv and .jsonl files are locked
+   */
+  public static TestFiles compiled(
+      Path source, Map<String, byte[]> classes, List<Path> classPath, Optional<String> className) {
+    return new TestFiles(source, classPath, classes, className);
+  }
+
+  /**
+   * Locks the files as they are now.
+   *
+   * @param address lets other loaders find the same files
+   * @throws TestNotFoundException if a file cannot be read
+   */
+  public TestBundle find(String address) throws TestNotFoundException {
+    try {
+      return found(address, lock());
+    } catch (IOException e) {
+      throw unreadable(e);
+    }
+  }
+
+  /**
+   * Returns a bundle with a lock that the caller has already computed.
+   *
+   * @param address lets other loaders find the same files
+   */
+  public TestBundle found(String address, List<LockedFile> lock) {
+    return new FileBundle(this, address, lock);
+  }
+
+  LoadedBundle open() throws TestNotFoundException {
+    try {
+      ClassLoader host = LoadTest.class.getClassLoader();
+      TestClassPath entries = openClassPath();
+      TestClassLoader loader = new TestClassLoader(entries, compiled, main.toUri().toURL(), host);
+      try {
+        TestClassScanner candidates = new TestClassScanner(entries, compiled, host);
+        return new OpenedTest(new TestInstantiator(this, loader, candidates).make(), loader);
+      } catch (TestNotFoundException | IOException | RuntimeException | Error e) {
+        loader.close();
+        throw e;
+      }
+    } catch (IOException e) {
+      throw unreadable(e);
+    }
+  }
+
+  private TestClassPath openClassPath() throws IOException {
+    List<ClassPathEntry> opened = new ArrayList<>();
+    try {
+      for (Path file : classPath) {
+        opened.add(
+            isSources(file)
+                ? FolderClassPathEntry.of(file, data(file))
+                : ClassPathEntry.open(file));
+      }
+      return new TestClassPath(opened);
+    } catch (IOException | RuntimeException | Error e) {
+      for (ClassPathEntry entry : opened) {
+        entry.close();
+      }
+      throw e;
+    }
+  }
+
+  private TestNotFoundException unreadable(IOException e) {
+    return e instanceof BadFileException bad
+        ? bad.trouble()
+        : TestNotFoundException.of(
+            "cannot read the test's files",
+            main,
+            String.valueOf(e),
+            "ls -l " + main.toAbsolutePath(),
+            e);
+  }
+
+  /** Tells whether this is the source file's folder, where only data files belong to the test. */
+  private boolean isSources(Path file) {
+    return !compiled.isEmpty() && file.equals(main.toAbsolutePath().normalize().getParent());
+  }
+
+  private record FileBundle(TestFiles files, String address, List<LockedFile> lock)
+      implements TestBundle {
+    FileBundle {
+      lock = List.copyOf(lock);
+    }
+
+    @Override
+    public LoadedBundle open() throws TestNotFoundException {
+      return files.open();
+    }
+  }
+
+  private List<LockedFile> lock() throws IOException {
+    List<LockedFile> lock = new ArrayList<>();
+    if (!compiled.isEmpty()) {
+      lock.add(Digests.lock(main));
+    }
+    for (Path file : classPath) {
+      if (isSources(file)) {
+        for (Path data : data(file)) {
+          lock.add(new LockedFile(file.relativize(data).toString(), Sha256.hex(data)));
+        }
+      } else {
+        lock.add(Digests.lock(file));
+      }
+    }
+    return lock;
+  }
+
+  /**
+   * Returns the feeder files: those next to the source, and those it names in subfolders. Other
+   * files may be large and unrelated to the test.
+   */
+  private List<Path> data(Path folder) throws IOException {
+    Set<Path> data = new TreeSet<>();
+    try (Stream<Path> files = Files.list(folder)) {
+      files.filter(file -> file.toString().matches(".*" + DATA)).forEach(data::add);
+    }
+    NAMED
+        .matcher(Files.readString(main))
+        .results()
+        .map(named -> folder.resolve(named.group(1).replaceFirst("^/", "")).normalize())
+        .filter(file -> file.startsWith(folder))
+        .forEach(data::add);
+    return data.stream().filter(Files::isRegularFile).toList();
+  }
+
+  boolean isFolder() {
+    return Files.isDirectory(main);
+  }
+
+  /** A test in a class loader of its own. */
+  private record OpenedTest(LoadTest test, TestClassLoader classLoader) implements LoadedBundle {
+
+    @Override
+    public void close() {
+      classLoader.close();
+    }
+  }
+}

@@ -1,0 +1,34 @@
+package io.orcastrike.result;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * An event within an iteration.
+ *
+ * <p>Immutable.
+ */
+public sealed interface IterationEvent {
+  /** A step ended. */
+  record Step(String name, Duration duration, Optional<Throwable> failure)
+      implements IterationEvent {}
+
+  /** A check was counted. */
+  record Check(String name, boolean passed) implements IterationEvent {}
+
+  /** A request was sent and possibly answered. The text is built on demand. */
+  record Exchange(Supplier<String> text) implements IterationEvent {}
+
+  /** A trace id was set. */
+  record Trace(String id) implements IterationEvent {}
+
+  /** The iteration paused. A debug run does not wait. */
+  record Pause(Duration duration) implements IterationEvent {}
+
+  /** A counter was incremented. */
+  record Count(String name, long amount) implements IterationEvent {}
+
+  /** A value of a distribution was recorded. */
+  record Value(String name, long value) implements IterationEvent {}
+}

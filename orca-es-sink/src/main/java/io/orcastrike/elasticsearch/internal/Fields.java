@@ -1,0 +1,208 @@
+package io.orcastrike.elasticsearch.internal;
+
+/**
+ * The names of all fields that Orca writes: the Elastic Common Schema where it has a name, and
+ * {@code orca.} for the rest. Both the sink and the dashboards use them.
+ *
+ * <p>A field that ends in {@code _ms} is a number of milliseconds that was computed exactly for one
+ * document: show it or take its maximum, never its average. {@code .ms} is a histogram, from which
+ * percentiles over any documents can be computed. A prefix of statistics has {@code .mean_ms},
+ * {@code .p50_ms} to {@code .p999_ms} and {@code .max_ms} below it.
+ */
+public final class Fields {
+  // Every document
+
+  /** The end of the interval, or when it happened. */
+  public static final String TIMESTAMP = "@timestamp";
+
+  public static final String STREAM_TYPE = "data_stream.type";
+
+  /** One of {@link Datasets}. */
+  public static final String DATASET = "data_stream.dataset";
+
+  public static final String NAMESPACE = "data_stream.namespace";
+
+  public static final String EVENT_KIND = "event.kind";
+
+  public static final String EVENT_MODULE = "event.module";
+
+  public static final String EVENT_DATASET = "event.dataset";
+
+  public static final String AGENT_TYPE = "agent.type";
+
+  /** The process of a drone. */
+  public static final String AGENT_ID = "agent.id";
+
+  /** The name of a drone. */
+  public static final String AGENT_NAME = "agent.name";
+
+  public static final String AGENT_VERSION = "agent.version";
+
+  /** What was tested: the plan's name unless another was given. */
+  public static final String SERVICE_NAME = "service.name";
+
+  public static final String SERVICE_VERSION = "service.version";
+
+  public static final String SERVICE_ENVIRONMENT = "service.environment";
+
+  /** The tags of the run, each a field below this one. */
+  public static final String LABELS = "labels";
+
+  public static final String RUN = "orca.run.id";
+
+  /** The plan. */
+  public static final String TEST = "orca.test.name";
+
+  /** The address of the test. */
+  public static final String ARTIFACT = "orca.test.artifact";
+
+  public static final String WORKLOAD = "orca.workload";
+
+  public static final String SCENARIO = "orca.scenario";
+
+  /** The step; absent for whole iterations. */
+  public static final String STEP = "orca.step";
+
+  public static final String WARM_UP = "orca.warm_up";
+
+  public static final String INTERVAL_MS = "orca.interval.ms";
+
+  /** How many iterations, steps or errors; also in the metadata field _doc_count. */
+  public static final String COUNT = "orca.count";
+
+  // Series, and their summaries
+
+  /** success or failure. */
+  public static final String EVENT_OUTCOME = "event.outcome";
+
+  /** succeeded, failed or interrupted. */
+  public static final String OUTCOME = "orca.outcome";
+
+  /** A histogram of response time, measured from the due time; only for whole iterations. */
+  public static final String RESPONSE_MS = "orca.response.ms";
+
+  /** The prefix of the statistics of response time. */
+  public static final String RESPONSE = "orca.response";
+
+  /** A histogram of service time, measured from the actual start. */
+  public static final String SERVICE_MS = "orca.service.ms";
+
+  /** The prefix of the statistics of service time. */
+  public static final String SERVICE = "orca.service";
+
+  /**
+   * The histogram that thresholds evaluate: response time for iterations, service time for steps.
+   */
+  public static final String JUDGED_MS = "orca.judged.ms";
+
+  /** The prefix of the statistics of the time that thresholds evaluate. */
+  public static final String JUDGED = "orca.judged";
+
+  // The swarm, per interval
+
+  /** Iterations per second. */
+  public static final String RATE_TARGET = "orca.rate.target";
+
+  /** Iterations per second. */
+  public static final String RATE_ACHIEVED = "orca.rate.achieved";
+
+  public static final String USERS = "orca.users.active";
+
+  /** This and the following counts cover the interval or, in a summary, the run. */
+  public static final String ITERATIONS_PLANNED = "orca.iterations.planned";
+
+  public static final String ITERATIONS_STARTED = "orca.iterations.started";
+
+  public static final String ITERATIONS_SUCCEEDED = "orca.iterations.succeeded";
+
+  public static final String ITERATIONS_FAILED = "orca.iterations.failed";
+
+  public static final String ITERATIONS_DROPPED = "orca.iterations.dropped";
+
+  public static final String DRONES_TEAM = "orca.drones.team";
+
+  public static final String DRONES_LOST = "orca.drones.lost";
+
+  // A drone, per interval
+
+  /** 0 to 1. */
+  public static final String CPU_SHARE = "orca.drone.cpu_share";
+
+  /** 0 to 1. */
+  public static final String GC_SHARE = "orca.drone.gc_share";
+
+  public static final String HEAP_MB = "orca.drone.heap_mb";
+
+  /** The prefix of the statistics of how late a drone's iterations started. */
+  public static final String DRONE_LAG = "orca.drone.lag";
+
+  /** The prefix of the statistics of how late a drone's threads woke. */
+  public static final String DRONE_PROBE = "orca.drone.probe";
+
+  // Summaries
+
+  public static final String SUMMARY_KIND = "orca.summary.kind";
+
+  public static final String VERDICT = "orca.verdict";
+
+  public static final String EXIT_CODE = "orca.exit_code";
+
+  /** The reasons for the verdict. */
+  public static final String REASONS = "orca.reasons";
+
+  public static final String COMPLETE = "orca.complete";
+
+  public static final String ITERATIONS_INTERRUPTED = "orca.iterations.interrupted";
+
+  public static final String ITERATIONS_NOT_REACHED = "orca.iterations.not_reached";
+
+  public static final String ITERATIONS_UNDELIVERED = "orca.iterations.undelivered";
+
+  public static final String DURATION_S = "orca.duration.s";
+
+  public static final String SEED = "orca.seed";
+
+  public static final String SCALE = "orca.scale";
+
+  /** The prefix of the statistics of how late the run's iterations started. */
+  public static final String LAG = "orca.lag";
+
+  public static final String THRESHOLDS_PASSED = "orca.thresholds.passed";
+
+  public static final String THRESHOLDS_FAILED = "orca.thresholds.failed";
+
+  public static final String NOTE = "orca.note";
+
+  public static final String THRESHOLD = "orca.threshold.expression";
+
+  public static final String THRESHOLD_STATE = "orca.threshold.state";
+
+  public static final String THRESHOLD_OBSERVED = "orca.threshold.observed";
+
+  public static final String THRESHOLD_BOUND = "orca.threshold.bound";
+
+  public static final String THRESHOLD_FIRST_BREACH_S = "orca.threshold.first_breach_s";
+
+  // Events
+
+  /** run-started, run-ended, drone-lost, threshold-crossed, error or error-total. */
+  public static final String ACTION = "event.action";
+
+  public static final String MESSAGE = "message";
+
+  public static final String LOG_LEVEL = "log.level";
+
+  /** The original message of the first error in a group. */
+  public static final String ERROR_MESSAGE = "error.message";
+
+  /** The class of what was thrown. */
+  public static final String ERROR_TYPE = "error.type";
+
+  /** The status of the response that caused an error, if known. */
+  public static final String STATUS = "http.response.status_code";
+
+  /** An error's count for the whole run; only in the final totals. */
+  public static final String ERROR_COUNT = "orca.error.count";
+
+  private Fields() {}
+}

@@ -1,0 +1,128 @@
+package io.orcastrike.importer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+
+/**
+ * A request and its response, as recorded.
+ *
+ * @param headers the request headers, case-insensitive
+ * @param body of the request; empty: it had none
+ * @param answered where the response came from, after redirects
+ * @param responseHeaders also case-insensitive
+ * @param responseBody as text; empty: there was none, or the recording left it out
+ * @param startedAt when it was sent, in milliseconds of the epoch
+ * @param endedAt when the response arrived
+ */
+@RecordBuilder
+record Exchange(
+    String method,
+    URI uri,
+    Map<String, String> headers,
+    String body,
+    int status,
+    URI answered,
+    Map<String, String> responseHeaders,
+    String responseBody,
+    long startedAt,
+    long endedAt) {
+  private static final List<String> STATIC =
+      List.of("image/", "font/", "video/", "audio/", "text/css", "javascript", "application/font");
+  private static final String STATIC_NAMES =
+      ".*\\.(css|js|mjs|map|png|jpe?g|gif|svg|webp|ico|woff2?|ttf|mp4|webm)";
+  private static final Pattern NOT_IN_URI =
+      Pattern.compile("(?<origin>^\\w+://[^/?#]*)|[ \"<>\\\\^`{|}\\[\\]]|%(?!\\p{XDigit}{2})");
+
+  /** Makes header names case-insensitive. */
+  Exchange {
+    headers = anyCase(headers);
+    responseHeaders = anyCase(responseHeaders);
+  }
+
+  private static Map<String, String> anyCase(Map<String, String> fields) {
+    Map<String, String> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    all.putAll(fields);
+    return all;
+  }
+
+  /** Returns scheme, host and port. */
+  String origin() {
+    return uri.getScheme() + "://" + String.valueOf(uri.getRawAuthority()).replaceFirst(".*@", "");
+  }
+
+  /** Parses a URL, escaping characters that browsers allow but {@link URI} rejects. */
+  static URI parseUri(String address) {
+    return URI.create(
+        NOT_IN_URI
+            .matcher(address)
+            .replaceAll(
+                found ->
+                    found.group("origin") != null
+                        ? "$0"
+                        : URLEncoder.encode(found.group(), UTF_8).replace("+", "%20")));
+  }
+
+  /** Returns the query, without the time that scripts add to get past the browser's cache. */
+  List<Field> query() {
+    return Field.parse(uri.getRawQuery()).stream()
+        .filter(field -> !(field.name() + field.value()).matches("_?\\d{13}"))
+        .toList();
+  }
+
+  /** Returns the response as HTML. */
+  Document page() {
+    return Jsoup.parse(responseBody, answered.toString());
+  }
+
+  /** Returns the names of the fields in which the response asks for a password. */
+  List<String> passwordInputs() {
+    return isPage()
+        ? page().select("input[type=password]").stream().map(each -> each.attr("name")).toList()
+        : List.of();
+  }
+
+  /** Tells whether the response goes on for as long as the page is open. */
+  boolean isStream() {
+    return status == 101 || responseType().contains("event-stream");
+  }
+
+  /** Tells whether it is a picture, a script or the like. */
+  boolean isStatic() {
+    String type = responseType();
+    return method.equals("GET")
+        && (STATIC.stream().anyMatch(type::contains)
+            || String.valueOf(uri.getPath()).toLowerCase(Locale.ROOT).matches(STATIC_NAMES));
+  }
+
+  boolean hasCredentials() {
+    return headers.containsKey("Cookie")
+        || headers.containsKey("Authorization")
+        || responseHeaders.containsKey("Set-Cookie");
+  }
+
+  boolean isPage() {
+    return responseType().contains("html");
+  }
+
+  boolean isJson() {
+    return responseType().contains("json");
+  }
+
+  boolean sends(String type) {
+    return headers.getOrDefault("Content-Type", "").toLowerCase(Locale.ROOT).contains(type);
+  }
+
+  private String responseType() {
+    return responseHeaders.getOrDefault("Content-Type", "").toLowerCase(Locale.ROOT);
+  }
+}

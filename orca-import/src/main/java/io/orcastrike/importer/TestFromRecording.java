@@ -1,0 +1,74 @@
+package io.orcastrike.importer;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A load test generated from a recording.
+ *
+ * @param source of the class
+ * @param users test data beside it, in CSV; empty: none
+ * @param secrets that the test asks for
+ * @param calls the number of calls
+ * @param leftOut the number of omitted calls, by kind
+ * @param isSanitized whether the recording has no cookies and tokens, perhaps since they were left
+ *     out
+ */
+public record TestFromRecording(
+    String source,
+    String users,
+    List<String> secrets,
+    int calls,
+    Map<String, Integer> leftOut,
+    boolean isSanitized) {
+
+  /**
+   * Generates a test from a HAR.
+   *
+   * @param hosts whose calls are wanted although they served no page
+   * @param withResources whether pages load their pictures, scripts and styles
+   * @throws IOException if the file is not a HAR, or has no usable call
+   */
+  public static TestFromRecording ofHar(
+      Path har, String type, Collection<String> hosts, boolean withResources) throws IOException {
+    Visit visit = Visit.of(Har.read(har), hosts);
+    if (visit.exchanges().isEmpty()) {
+      throw new IOException("the recording contains no page or API requests");
+    }
+    return of(visit, type, withResources);
+  }
+
+  /**
+   * Generates a test from a curl command.
+   *
+   * @throws IllegalArgumentException if it cannot be understood
+   */
+  public static TestFromRecording ofCurl(String command, String type) {
+    return of(new Visit(List.of(Curl.read(command)), Map.of(), false), type, false);
+  }
+
+  /**
+   * Lists the recorded values that a generated test sends unchanged although they look
+   * session-specific, as lines under a heading. Returns an empty list if there are none.
+   *
+   * @param file the name of the source file, for display
+   * @param source the test, which may have been edited since
+   */
+  public static List<String> describeRecordedValues(String file, String source) {
+    return RecordedValues.describe(file, source);
+  }
+
+  private static TestFromRecording of(Visit visit, String type, boolean withResources) {
+    TestWriter writer = new TestWriter(visit, type, withResources);
+    return new TestFromRecording(
+        writer.source(),
+        writer.users(),
+        writer.secrets(),
+        visit.exchanges().size(),
+        visit.leftOut(),
+        visit.isSanitized());
+  }
+}

@@ -1,0 +1,221 @@
+package io.orcastrike.importer;
+
+import static io.orcastrike.importer.JavaText.quoted;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jsoup.nodes.Attribute;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
+
+/** Finds a value in a recorded response, and writes the code that extracts it from a new one. */
+final class ValueFinder {
+  private static final int MIN_GENERATED_LENGTH = 8;
+  private static final int MIN_GENERATED_CAPITALS = 5;
+  private static final int MAX_CONTEXT = 40;
+  private static final int MAX_OCCURRENCES = 10;
+  private static final Pattern WORD = Pattern.compile("\\w+");
+  private static final JsonFactory JSON = new JsonFactory();
+
+  /**
+   * Code that extracts a value.
+   *
+   * @param name what the response calls the value; empty: nothing
+   * @param code makes the Java expression from the name of the response's variable
+   */
+  record Extractor(String name, UnaryOperator<String> code) {
+    private static Extractor of(String name, String call) {
+      return new Extractor(name, response -> response + "." + call);
+    }
+
+    private Extractor within(String format) {
+      return new Extractor(name, response -> format.formatted(code.apply(response)));
+    }
+  }
+
+  private ValueFinder() {}
+
+  /** Tells whether a value looks generated, like a token: words and addresses do not. */
+  static boolean isGenerated(String value) {
+    boolean isMixed =
+        value.chars().filter(Character::isUpperCase).count() >= MIN_GENERATED_CAPITALS
+            && value.chars().anyMatch(Character::isLowerCase);
+    return value.length() >= MIN_GENERATED_LENGTH
+        && !value.contains("://")
+        && value.chars().noneMatch(Character::isWhitespace)
+        && (isMixed || value.chars().anyMatch(Character::isDigit));
+  }
+
+  /** Finds a value that a later request sends under this name. */
+  static Optional<Extractor> find(Exchange response, String name, String value) {
+    if (!isGenerated(value)) {
+      return createdId(response, name, value);
+    }
+    return inParameters(response, value)
+        .or(() -> inHeaders(response, value))
+        .or(() -> inJson(response, value, pointer -> true))
+        .or(() -> inPath(response, value))
+        .or(() -> inAttributes(response, value))
+        .or(() -> inText(response.responseBody(), value));
+  }
+
+  /** Returns the code that reads a value which a script has copied from a cookie. */
+  static Optional<String> inCookies(Exchange request, String value) {
+    for (String cookie : request.headers().getOrDefault("Cookie", "").split(";\\s*", -1)) {
+      String[] parts = cookie.split("=", 2);
+      String code = "user.cookie(%s)".formatted(quoted(parts[0]));
+      if (parts.length == 2 && parts[1].equals(value)) {
+        return Optional.of(code);
+      }
+      if (parts.length == 2 && Field.decode(parts[1]).equals(value)) {
+        return Optional.of("URLDecoder.decode(%s, UTF_8)".formatted(code));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Finds a newly created id. Short numbers match by chance, so {@code orderId} is sought only in
+   * the response to a POST that mentions an order.
+   */
+  private static Optional<Extractor> createdId(Exchange response, String name, String value) {
+    if (!response.method().equals("POST") || !isId(name) || !value.matches("\\d+")) {
+      return Optional.empty();
+    }
+    String kind = name.replaceFirst("(?i)[_-]?id$", "").toLowerCase(Locale.ROOT);
+    Predicate<String> isOfKind = place -> place.toLowerCase(Locale.ROOT).contains(kind);
+    String path = response.uri().getPath();
+    return inJson(response, value, pointer -> isId(pointer) && isOfKind.test(path + pointer))
+        .or(() -> inPath(response, value).filter(found -> isOfKind.test(path)));
+  }
+
+  private static boolean isId(String name) {
+    return name.matches("(.*[/_-])?id|.*I[dD]");
+  }
+
+  private static Optional<Extractor> inParameters(Exchange response, String value) {
+    return Stream.of(response.answered().getRawQuery(), response.answered().getRawFragment())
+        .flatMap(fields -> Field.parse(fields).stream())
+        .filter(field -> field.value().equals(value) && !response.query().contains(field))
+        .findFirst()
+        .map(field -> Extractor.of(field.name(), "parameter(%s)".formatted(quoted(field.name()))));
+  }
+
+  private static Optional<Extractor> inHeaders(Exchange response, String value) {
+    return response.responseHeaders().entrySet().stream()
+        .filter(field -> field.getValue().equals(value))
+        .findFirst()
+        .map(
+            field ->
+                Extractor.of("", "header(%s).orElseThrow()".formatted(quoted(field.getKey()))));
+  }
+
+  /** Searches the Location header, or the path after redirects. */
+  private static Optional<Extractor> inPath(Exchange response, String value) {
+    String location = response.responseHeaders().get("Location");
+    String address = location == null ? response.answered().getPath() : location;
+    String code = location == null ? "uri().getPath()" : "header(\"Location\").orElseThrow()";
+    int at = List.of(address.split("/", -1)).indexOf(value);
+    return at < 0 || List.of(response.uri().getPath().split("/", -1)).contains(value)
+        ? Optional.empty()
+        : Optional.of(Extractor.of("", "%s.split(\"/\")[%s]".formatted(code, at)));
+  }
+
+  private static Optional<Extractor> inJson(
+      Exchange response, String value, Predicate<String> isWanted) {
+    try (JsonParser parser = JSON.createParser(response.responseBody())) {
+      while (response.isJson() && parser.nextToken() != null) {
+        if (parser.currentToken().isScalarValue() && parser.getText().equals(value)) {
+          String pointer = parser.getParsingContext().pathAsPointer().toString();
+          String key = parser.currentName();
+          if (isWanted.test(pointer)) {
+            String name = key == null || key.equals("id") ? "" : key;
+            return Optional.of(
+                Extractor.of(name, "json(%s).orElseThrow()".formatted(quoted(pointer))));
+          }
+        }
+      }
+    } catch (IOException e) {
+      // Not JSON after all, so it is searched as text.
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Extractor> inAttributes(Exchange response, String value) {
+    if (!response.isPage()) {
+      return Optional.empty();
+    }
+    Document page = response.page();
+    for (Element each : page.getAllElements()) {
+      for (Attribute attribute : each.attributes()) {
+        String key = attribute.getKey();
+        if (attribute.getValue().equals(value) && key.matches("content|value|data-[\\w-]+")) {
+          String name = each.attr("name");
+          String selector = name.matches("[\\w.:$-]+") ? "[name=" + name + "]" : "[" + key + "]";
+          if (each.equals(page.selectFirst(selector))) {
+            return Optional.of(
+                Extractor.of(
+                    name, "page().attribute(%s, %s)".formatted(quoted(selector), quoted(key))));
+          }
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Searches for the value plain, URL-encoded or script-escaped. */
+  private static Optional<Extractor> inText(String body, String value) {
+    return byContext(body, value)
+        .or(
+            () ->
+                byContext(body, URLEncoder.encode(value, UTF_8))
+                    .map(found -> found.within("URLDecoder.decode(%s, UTF_8)")))
+        .or(
+            () ->
+                byContext(body, value.replace("/", "\\/"))
+                    .map(found -> found.within("%s.replace(\"\\\\/\", \"/\")")));
+  }
+
+  /** Matches the value by as few preceding words as possible, avoiding generated ones. */
+  private static Optional<Extractor> byContext(String body, String value) {
+    if (body.strip().equals(value)) {
+      return Optional.of(Extractor.of("", "text().strip()"));
+    }
+    int at = body.indexOf(value);
+    for (int n = 0; at >= 0 && n < MAX_OCCURRENCES; n++, at = body.indexOf(value, at + 1)) {
+      int end = at + value.length();
+      String stop = end == body.length() ? "\n" : body.substring(end, end + 1);
+      if (WORD.matcher(stop).matches()) {
+        continue; // a part of something longer
+      }
+      String before = body.substring(Math.max(0, at - MAX_CONTEXT), at);
+      for (var word : WORD.matcher(before).results().toList().reversed()) {
+        if (isGenerated(word.group())) {
+          break;
+        }
+        String expression =
+            "%s([^%s]+)".formatted(escape(before.substring(word.start())), escape(stop));
+        Matcher found = Pattern.compile(expression).matcher(body);
+        if (found.find() && found.group(1).equals(value)) {
+          return Optional.of(Extractor.of("", "match(%s)".formatted(quoted(expression))));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static String escape(String text) {
+    return text.replaceAll("[\\\\\\[\\](){}.*+?^$|]", "\\\\$0");
+  }
+}

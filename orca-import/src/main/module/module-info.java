@@ -1,0 +1,12 @@
+/** Generates load tests from HAR files and curl commands. */
+@SuppressWarnings(
+    "requires-automatic") // the annotations for builders have no module name of their own
+module io.orcastrike.importer {
+  requires com.fasterxml.jackson.databind;
+  requires java.compiler;
+  requires org.jsoup;
+  requires static io.soabase.recordbuilder.core;
+  requires static org.jspecify;
+
+  exports io.orcastrike.importer;
+}
