@@ -1,4 +1,4 @@
-/** Result files, the HTML report, run comparison and capacity search. */
+/** Result files, the HTML report, text summaries, comparison, baselines and capacity search. */
 @SuppressWarnings(
     "requires-automatic") // the annotations for builders have no module name of their own
 module io.orcastrike.report {
@@ -11,6 +11,7 @@ module io.orcastrike.report {
   requires static java.compiler; // for what it generates
   requires static org.jspecify;
 
+  exports io.orcastrike.report;
   exports io.orcastrike.report.capacity;
   exports io.orcastrike.report.compare;
   exports io.orcastrike.report.file;

@@ -11,7 +11,7 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.CapacitySearch;
-import io.orcastrike.report.capacity.TrialEvaluator;
+import io.orcastrike.report.internal.capacity.TrialEvaluator;
 import io.orcastrike.result.RunReport;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -48,8 +48,7 @@ public final class Parameters {
         .orElseThrow(
             () ->
                 new ParameterException(
-                    "parameter \"%s\" is required; set it with --param %s=..."
-                        .formatted(name, name)));
+                    "parameter \"%s\" is required".formatted(name)));
   }
 
   /** Returns a string, or the default if none was given. */

@@ -94,7 +94,7 @@ class ParametersTest {
 
   @Test
   void rejectsMissingRequiredParameter() {
-    refuses(() -> none.text("url"), "parameter \"url\" is required; set it with --param url=...");
+    refuses(() -> none.text("url"), "parameter \"url\" is required");
   }
 
   @Test

@@ -3,7 +3,7 @@ package io.orcastrike.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.cli.terminal.TerminalCapabilities;
+import io.orcastrike.report.internal.text.TerminalCapabilities;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

@@ -93,7 +93,7 @@ refused("--retention: retention must be a duration", "es", "setup", nobody, "--r
     refused("result.json not found in", replay);
     Path there = Files.createDirectories(folder.resolve("there/private"));
     Path record = Files.createFile(there.resolve("journal-intervals"));
-    refused("has no result yet; run orca report ", replay);
+    refused("try: orca report ", replay);
     Files.delete(record);
 
     console = console.again();

@@ -1,8 +1,8 @@
 package io.orcastrike.cli;
 
 import io.orcastrike.cli.terminal.LiveBlock;
-import io.orcastrike.cli.terminal.Summary;
-import io.orcastrike.cli.terminal.TerminalCapabilities;
+import io.orcastrike.report.internal.text.Summary;
+import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.SampleReports;

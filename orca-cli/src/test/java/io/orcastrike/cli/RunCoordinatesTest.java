@@ -95,8 +95,7 @@ class RunCoordinatesTest {
   }
 
   @Test
-  void runsSnapshotWhenAllowed() throws Exception {
-    refused("try: --snapshots", there("run", "com.acme:shop:2-SNAPSHOT"));
+void runsSnapshotWhenAllowed() throws Exception { refused("option: --snapshots", there("run", "com.acme:shop:2-SNAPSHOT"));
     console = console.again();
     assertThat(console.run(there("run", "com.acme:shop:2-SNAPSHOT", "--snapshots", "--json")))
         .as(console.err())
@@ -109,7 +108,7 @@ class RunCoordinatesTest {
   void listsSearchedRepositoriesForMissingArtifact() {
     refused("com.acme:shop:9 cannot be found", there("run", "com.acme:shop:9"));
     refused("acme (" + repository.url(), there("check", "com.acme:shop:9"));
-    refused("--repository ID=URL of the repository that has it", there("run", "com.acme:shop:9"));
+    refused("option: --repository ID=URL", there("run", "com.acme:shop:9"));
   }
 
   @Test

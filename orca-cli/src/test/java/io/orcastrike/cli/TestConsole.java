@@ -2,7 +2,7 @@ package io.orcastrike.cli;
 
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.cli.terminal.Screen;
-import io.orcastrike.cli.terminal.TerminalCapabilities;
+import io.orcastrike.report.internal.text.TerminalCapabilities;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

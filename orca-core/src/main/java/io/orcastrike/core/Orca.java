@@ -1,6 +1,8 @@
 package io.orcastrike.core;
 
 import io.orcastrike.api.LoadTest;
+import io.orcastrike.api.Parameters;
+import io.orcastrike.api.Plan;
 import io.orcastrike.api.Rate;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.config.JvmWarmUp;
@@ -15,6 +17,7 @@ import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.core.loader.InlineBundleLoader;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.Clock;
+import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
@@ -285,6 +288,24 @@ public final class Orca {
     public Builder clock(Clock clock) {
       this.clock = clock;
       return this;
+    }
+
+    /** Returns the address by which the loader finds the test. */
+    public String address() {
+      return test;
+    }
+
+    /**
+     * Loads the test and returns its plan for these parameters, without starting a run. Scale,
+     * duration and other overrides are not applied. The plan is for inspection only: the test is
+     * unloaded again, so its scenarios must not be run.
+     *
+     * @throws TestNotFoundException if there is no such test
+     */
+    public Plan plan() throws TestNotFoundException {
+      try (LoadedBundle loaded = loader.load(test)) {
+        return loaded.test().plan(Parameters.of(parameters, secrets));
+      }
     }
 
     /**

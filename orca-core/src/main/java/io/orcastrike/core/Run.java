@@ -12,9 +12,11 @@ import java.util.Optional;
  * A run in progress. It does not keep the JVM alive, so it ends when the program exits. Swarm
  * drones then detect that their leader is gone.
  *
+ * <p>Closing a run stops it and waits for its end, so that no load outlives a {@code try} block.
+ *
  * <p>Safe for use by many threads.
  */
-public interface Run {
+public interface Run extends AutoCloseable {
 
   /** Returns the run's id, which sorts by time. */
   String id();
@@ -67,4 +69,35 @@ public interface Run {
    * @return empty if the run had not ended by then
    */
   Optional<RunReport> await(Duration max) throws InterruptedException;
+
+  /**
+   * Stops the run as {@link Verdict#INTERRUPTED}, and waits until it has ended and all sinks are
+   * closed. Does nothing if the run has ended. If the calling thread is interrupted, the run is
+   * aborted; this method still waits for the end, and then restores the interrupt status.
+   *
+   * @throws IllegalStateException if the leader failed and could not make a report
+   */
+  @Override
+  default void close() {
+    boolean interrupted = false;
+    try {
+      while (report().isEmpty()) {
+        try {
+          if (interrupted) {
+            abort(Verdict.INTERRUPTED, "the run was closed");
+          } else {
+            stop(Verdict.INTERRUPTED, "the run was closed");
+          }
+          await();
+          return;
+        } catch (InterruptedException e) {
+          interrupted = true;
+        }
+      }
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
 }

@@ -10,7 +10,7 @@ public enum Verdict {
   USAGE(2),
   /** No quorum of drones, or a server that is needed was out of reach. */
   NO_QUORUM(3),
-  /** {@code setUp} or {@code prepare} of the test failed; there was no load. */
+  /** The test's {@code setUp} or {@code prepare}, or a required sink's check, failed; no load. */
   NOT_PREPARED(4),
   /** The run ended early: lost drones, a manual abort, endless iterations or System.exit. */
   NOT_COMPLETED(5),

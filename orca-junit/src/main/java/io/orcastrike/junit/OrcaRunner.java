@@ -4,7 +4,7 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.TestEnvironment;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.file.SummaryMarkdown;
-import io.orcastrike.report.html.HtmlReport;
+import io.orcastrike.report.html.HtmlReportSink;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.OrcaAssertions;
@@ -78,7 +78,7 @@ public final class OrcaRunner {
       asked.scale(settings.scale()).maxDuration(settings.duration());
     }
     asked.sink(new ResultJson(folder)).sink(new SummaryMarkdown(folder));
-    asked.sink(new HtmlReport(folder));
+    asked.sink(new HtmlReportSink(folder));
     long before = lastModified(folder);
     try {
       return LoadTestRunner.run(asked);

@@ -94,16 +94,13 @@ public final class MavenLoader implements TestLoader {
           "%s is not on the allow-list".formatted(wanted.withoutClass()),
           options.allowed().isEmpty()
               ? "no group is allowed"
-              : "allowed groups: " + String.join(", ", options.allowed()) + ", and their subgroups",
-          "the group is excluded on purpose, or has not been added yet",
-          "--allow " + wanted.group());
+: "allowed groups: " + String.join(", ", options.allowed()) + ", and their subgroups", "the group is excluded on purpose, or has not been added yet", "allow the group " + wanted.group());
     }
     if (wanted.isSnapshot() && !options.snapshots()) {
       throw TestNotFoundException.of(
           "%s is a snapshot, and snapshots are not allowed".formatted(wanted.withoutClass()),
           "version " + wanted.version(),
-          "snapshots change with every build, so they must be enabled explicitly",
-          "--snapshots, here and on every drone, or a release");
+"snapshots change with every build, so they must be enabled explicitly", "allow snapshots, here and on every drone, or use a release");
     }
   }
 

@@ -39,7 +39,7 @@ class PolicyTest {
         .hasMessageContainingAll(
             "com.acme:shop:1 is not on the allow-list",
             "where: no group is allowed",
-            "try: --allow com.acme");
+            "try: allow the group com.acme");
     assertThat(folder.resolve("machine/local")).doesNotExist();
   }
 

@@ -107,13 +107,13 @@ class SnapshotTest {
     for (String snapshot : new String[] {"com.acme:shop:1.0-SNAPSHOT", FIRST}) {
       assertThatThrownBy(() -> loader.find(snapshot))
           .isInstanceOf(TestNotFoundException.class)
-          .hasMessageContainingAll(snapshot + " is a snapshot", "try: --snapshots");
+          .hasMessageContainingAll(snapshot + " is a snapshot", "try: allow snapshots");
     }
     assertThatThrownBy(() -> loader.find("com.acme:shop:2"))
         .isInstanceOf(TestNotFoundException.class)
         .hasMessageContainingAll(
             "com.acme:shop:2 depends on a snapshot",
             "where: com.acme:shop:2 -> org.lib:a:1-SNAPSHOT",
-            "try: --snapshots");
+            "try: allow snapshots");
   }
 }

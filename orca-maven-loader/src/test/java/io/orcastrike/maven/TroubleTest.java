@@ -66,8 +66,7 @@ class TroubleTest {
         "acme (%s): not found".formatted(server.url()),
         "no-central (file:",
         "central/): not found",
-        "likely cause: a typo",
-        "try: --repository ID=URL");
+"likely cause: a typo", "try: add the repository");
     assertThat(server.requests()).contains("/com/acme/shop/1.3/shop-1.3.pom");
   }
 
@@ -240,8 +239,7 @@ class TroubleTest {
     assertTrouble(
         loader().offline(true),
         TEST,
-        "acme (%s): skipped (offline)".formatted(server.url()),
-        "try: once without --offline");
+"acme (%s): skipped (offline)".formatted(server.url()), "try: once without offline mode");
     assertThat(server.requests()).isEmpty();
   }
 

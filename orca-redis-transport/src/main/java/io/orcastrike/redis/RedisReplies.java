@@ -106,8 +106,7 @@ final class RedisReplies {
       } else if (c instanceof UnknownHostException) {
         return place + " cannot be reached: unknown host";
       } else if (c instanceof ConnectException) {
-        return "%s cannot be reached (%s); is it running? Omit --on to run in one process"
-            .formatted(place, text);
+        return "%s cannot be reached (%s); is it running?".formatted(place, text);
       } else if (isTimeout(c)) {
         return "%s timed out; check the address and whether it uses TLS (rediss://)"
             .formatted(place);

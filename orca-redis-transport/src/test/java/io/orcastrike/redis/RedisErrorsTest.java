@@ -35,7 +35,7 @@ class RedisErrorsTest {
     assertThat(failure(RedisAddress.of("redis://127.0.0.1:" + port)))
         .hasMessageContaining("Redis at 127.0.0.1:" + port + " cannot be reached")
         .hasMessageContaining("is it running?")
-        .hasMessageContaining("Omit --on to run in one process");
+        .hasMessageNotContaining("--");
   }
 
   @Test

@@ -1,28 +1,27 @@
 package io.orcastrike.cli.command;
 
 import io.orcastrike.cli.option.OutputOptions;
+import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.terminal.ComparisonText;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.cli.terminal.GitHubAnnotations;
-import io.orcastrike.cli.terminal.TerminalCapabilities;
-import io.orcastrike.cli.terminal.TerminalText;
+import io.orcastrike.report.Baseline;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Outcome;
-import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.report.file.ComparisonJson;
+import io.orcastrike.report.internal.text.TerminalCapabilities;
+import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Compares a run with its baseline, prints the outcome, and stores a good run. */
+/** Checks a run against its {@link Baseline} and prints the outcome. */
 final class BaselineCheck {
   private final Console console;
   private final OutputOptions output;
   private final Path shown;
-  private final CompareSettings settings;
   private final Baseline baseline;
 
   /**
@@ -32,8 +31,7 @@ final class BaselineCheck {
     this.console = console;
     this.output = output;
     this.shown = shown;
-    this.settings = settings;
-    this.baseline = new Baseline(console.directory().resolve(shown));
+    this.baseline = Baseline.in(console.directory().resolve(shown), settings);
   }
 
   /**
@@ -43,17 +41,13 @@ final class BaselineCheck {
    * @return the exit code: that of the run, unless it passed and is worse or not comparable
    */
   int exitCode(RunReport report, Path files) {
-    Optional<RunReport> measure = baseline.baselineFor(report);
-    baseline.troubles().forEach(this::warn);
-    Optional<Comparison> comparison =
-        measure.map(before -> RunComparer.runs(before, report, settings));
-    if (measure.isPresent() && comparison.isPresent()) {
-      printComparison(measure.get(), report, comparison.get(), files);
+    Baseline.Result result = baseline.check(report);
+    result.warnings().forEach(this::warn);
+    if (result.reference().isPresent() && result.comparison().isPresent()) {
+      printComparison(result.reference().get(), report, result.comparison().get(), files);
     }
-    keep(report, comparison.map(Comparison::outcome));
-    return report.verdict() == Verdict.PASSED && comparison.isPresent()
-        ? comparison.get().outcome().exitCode()
-        : report.verdict().exitCode();
+    printStorage(report, result.storage(), result.comparison().map(Comparison::outcome));
+    return result.exitCode();
   }
 
   private void printComparison(
@@ -72,22 +66,18 @@ final class BaselineCheck {
     }
   }
 
-  private void keep(RunReport report, Optional<Outcome> outcome) {
-    if (!Baseline.isGood(report)) {
-      note("run not saved to %s: only passed, unsteered runs can be a baseline".formatted(shown));
+private void printStorage(RunReport report, Baseline.Storage storage, Optional<Outcome> outcome) { if (storage == Baseline.Storage.INELIGIBLE) { note("run not saved to %s: only passed, unsteered runs can be a baseline".formatted(shown));
       return;
     }
-    String again = "rm " + baseline.pattern(shown, report.info());
-    if (outcome.isPresent() && outcome.get().exitCode() != 0) {
+    Path prefix = shown.resolve(Baseline.filePrefix(report.info()));
+    String again = "rm " + ShellQuoting.quote(prefix.toString()) + "*.json";
+    if (storage == Baseline.Storage.REJECTED) {
       note(
           "run not saved to %s; to accept it as the new baseline, %s and run again"
               .formatted(shown, again));
       return;
     }
-    try {
-      baseline.keep(report);
-    } catch (IOException e) {
-      warn("cannot save the run to %s: %s".formatted(shown, e));
+    if (storage == Baseline.Storage.WRITE_FAILED) {
       return;
     }
     if (outcome.isEmpty()) {

@@ -2,11 +2,11 @@ package io.orcastrike.cli.command;
 
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.cli.terminal.ErrorText;
-import io.orcastrike.cli.terminal.TerminalCapabilities;
-import io.orcastrike.cli.terminal.TerminalText;
-import io.orcastrike.cli.terminal.TextStyle;
-import io.orcastrike.cli.terminal.TextTable;
+import io.orcastrike.report.internal.text.ErrorText;
+import io.orcastrike.report.internal.text.TerminalCapabilities;
+import io.orcastrike.report.internal.text.TerminalText;
+import io.orcastrike.report.internal.text.TextStyle;
+import io.orcastrike.report.internal.text.TextTable;
 import io.orcastrike.core.DebugRun;
 import io.orcastrike.core.DebugRun.ScenarioResult;
 import io.orcastrike.core.Orca;

@@ -1,10 +1,5 @@
 package io.orcastrike.cli.command;
 
-import io.orcastrike.api.ArrivalRate;
-import io.orcastrike.api.Plan;
-import io.orcastrike.api.Rate;
-import io.orcastrike.api.Threshold;
-import io.orcastrike.api.Workload;
 import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.Configuration;
 import io.orcastrike.cli.option.ConfigurationPrinter;
@@ -19,34 +14,35 @@ import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.ExitGuard;
 import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.process.ShellQuoting;
+import io.orcastrike.cli.process.SignalHandler;
 import io.orcastrike.cli.process.TestErrorExplainer;
 import io.orcastrike.cli.source.BundleSaver;
 import io.orcastrike.cli.source.SwarmTestArgument;
 import io.orcastrike.cli.source.TestArgument;
 import io.orcastrike.cli.terminal.CapacityText;
 import io.orcastrike.cli.terminal.Console;
+import io.orcastrike.cli.terminal.LiveTerminal;
+import io.orcastrike.cli.terminal.TrialText;
 import io.orcastrike.core.Orca;
+import io.orcastrike.core.Run;
 import io.orcastrike.core.TestEnvironment;
-import io.orcastrike.core.config.SteadyLoad;
 import io.orcastrike.core.config.Swarm;
-import io.orcastrike.report.capacity.CapacitySearch;
+import io.orcastrike.core.internal.bundle.InlineBundle;
+import io.orcastrike.report.CapacityFinder;
+import io.orcastrike.report.InvalidSearchException;
+import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.CapacitySearchResult;
-import io.orcastrike.report.capacity.SearchOutcome;
-import io.orcastrike.report.capacity.TrialEvaluator;
 import io.orcastrike.report.file.CapacityJson;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
 import io.orcastrike.spi.Transport;
-import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -123,13 +119,12 @@ public final class FindCommand implements Callable<Integer> {
   private int here() throws CliException, InterruptedException {
     TestLoader loader = new TestArgument(console, maven).loader(test);
     return find(
-        loader,
-        test,
-        files -> {
+        () -> {
           Orca.Builder builder = Orca.test(loader, test);
           drones.applyTo(builder, test);
           return builder;
-        });
+        },
+        Optional.empty());
   }
 
   private int onSwarm() throws CliException, InterruptedException {
@@ -139,72 +134,54 @@ public final class FindCommand implements Callable<Integer> {
       SwarmTestArgument led = SwarmTestArgument.of(test, console, maven);
       team.announce(console, swarms);
       return find(
-          led.loader(),
-          led.name(),
-          files -> {
+          () -> {
             Orca.Builder builder = led.run();
-            led.inline().ifPresent(jar -> builder.sink(new BundleSaver(jar, files::folder)));
             team.applyTo(builder, swarm);
             return builder;
-          });
+          },
+          led.inline());
     }
   }
 
   /** Creates a run, locally or on a swarm. */
   private interface RunFactory {
-    Orca.Builder run(CapacityFiles files) throws CliException;
+    Orca.Builder run() throws CliException;
   }
 
-  private int find(TestLoader loader, String name, RunFactory where)
-      throws CliException, InterruptedException {
-    Plan plan = plan(loader, name);
-    List<Threshold> thresholds = options.thresholds(plan);
-    CapacitySearch search = options.search(plan);
-    SteadyLoad first = options.load(search.from());
-    Optional<String> warning = options.warning(plan);
-    warning.ifPresent(text -> console.screen().line("warning: " + text));
-    CapacityFiles files = new CapacityFiles(console, output.out);
-    try {
-      files.begin();
-    } catch (UncheckedIOException e) {
-      throw TestErrorExplainer.of(test, e);
+  /** Carries an option's error through the search, whose callbacks throw no checked exceptions. */
+  private static final class OptionException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final CliException error;
+
+    OptionException(CliException error) {
+      super(error);
+      this.error = error;
     }
-    TrialRunner trials =
-        new TrialRunner(console, output, new TrialEvaluator(arrivals(plan)), first.settle(), files);
-    trials.run(
-        search,
-        (rate, to) -> {
-          Orca.Builder builder = where.run(to);
-          load.applyTo(builder, test);
-          return builder
-              .steady(Rate.perSecond(rate), first.settle(), first.hold())
-              .thresholds(thresholds)
-              .secrets(new TestEnvironment(console.environment()))
-              .folder(to::folder);
-        },
-        test);
-    CapacitySearchResult result =
-        new CapacitySearchResult(
-            plan.name(),
-            name,
-            search,
-            first.settle(),
-            first.hold(),
-            search.ending(trials.trials()),
-            search.conclude(
-                thresholds.stream().map(Threshold::toString).toList(), trials.trials()));
-    files.write(result, trials.best());
-    printResult(result, trials, files, warning);
-    return exitCode(result.outcome(), trials);
   }
 
-  private Plan plan(TestLoader loader, String name) throws CliException {
-    var given =
-        io.orcastrike.api.Parameters.of(
-            load.parameters, new TestEnvironment(console.environment()));
-    try (ExitGuard guard = ExitGuard.begin(console.screen());
-        LoadedBundle loaded = loader.load(name)) {
-      return loaded.test().plan(given);
+  private int find(RunFactory where, Optional<InlineBundle> inline)
+      throws CliException, InterruptedException {
+    CapacityFinder.Builder search = CapacityFinder.of(() -> newRun(where));
+    options.applyTo(search);
+    if (output.out == null) {
+      search.folderUnder(console.directory().resolve("orca-out"));
+    } else {
+      search.folder(console.directory().resolve(output.out));
+    }
+    CapacityFinder finder;
+    CapacityFinder.Result result;
+    try (ExitGuard guard = ExitGuard.begin(console.screen())) {
+      finder = search.build();
+      finder.warning().ifPresent(text -> console.screen().line("warning: " + text));
+      Trials trials = new Trials(finder, inline, guard);
+      try (SignalHandler signals = SignalHandler.end(trials, console.screen())) {
+        result = finder.find(trials);
+      }
+    } catch (OptionException e) {
+      throw e.error;
+    } catch (InvalidSearchException e) {
+      throw SearchOptions.explain(e);
     } catch (TestNotFoundException e) {
       throw TestErrorExplainer.of(e);
     } catch (RuntimeException e) {
@@ -212,34 +189,90 @@ public final class FindCommand implements Callable<Integer> {
     } catch (Error e) {
       throw TestErrorExplainer.of(e);
     }
+    printResult(result, finder.warning());
+    return result.verdict().exitCode();
   }
 
-  private static Set<String> arrivals(Plan plan) {
-    return plan.workloads().stream()
-        .filter(workload -> workload.profile() instanceof ArrivalRate)
-        .map(Workload::name)
-        .collect(Collectors.toSet());
+  private Orca.Builder newRun(RunFactory where) {
+    try {
+      Orca.Builder builder = where.run();
+      load.applyTo(builder, test);
+      return builder.secrets(new TestEnvironment(console.environment()));
+    } catch (CliException e) {
+      throw new OptionException(e);
+    }
   }
 
-  private void printResult(
-      CapacitySearchResult result,
-      TrialRunner trials,
-      CapacityFiles files,
-      Optional<String> warning) {
-    Optional<String> ended = trials.failed().map(FindCommand::text);
+  /** Connects the trials to the sinks, the terminal and signals. */
+  private final class Trials implements CapacityFinder.Listener, SignalHandler.Target {
+    private final CapacityFinder finder;
+    private final Optional<InlineBundle> inline;
+    private final ExitGuard guard;
+
+    Trials(CapacityFinder finder, Optional<InlineBundle> inline, ExitGuard guard) {
+      this.finder = finder;
+      this.inline = inline;
+      this.guard = guard;
+    }
+
+    @Override
+    public void starting(Orca.Builder run) {
+      inline.ifPresent(jar -> run.sink(new BundleSaver(jar, finder::trialFolder)));
+      try {
+        output.sinks.sinks(console, finder::trialFolder).forEach(run::sink);
+      } catch (CliException e) {
+        throw new OptionException(e);
+      }
+      if (!output.quiet && console.screenCapabilities().terminal()) {
+        run.sink(LiveTerminal.open(console.screen(), console.screenCapabilities()));
+      }
+    }
+
+    @Override
+    public void started(Run run) {
+      guard.guard(run);
+    }
+
+    @Override
+    public void finished(int number, Capacity.Trial trial) {
+      console.screen().line(TrialText.line(number, trial));
+    }
+
+    @Override
+    public void stop(Verdict verdict, String reason) {
+      finder.stop(verdict, reason);
+    }
+
+    @Override
+    public void abort(Verdict verdict, String reason) {
+      finder.abort(verdict, reason);
+    }
+  }
+
+  private void printResult(CapacityFinder.Result found, Optional<String> warning) {
+    CapacitySearchResult result = found.search();
+    Optional<String> ended = found.failed().map(FindCommand::text);
+    List<Path> files = found.files().stream().map(this::shown).toList();
     if (output.json) {
       console.print(CapacityJson.text(result));
       ended.ifPresent(console.screen()::line);
-      files.troubles().forEach(trouble -> console.screen().line("warning: " + trouble));
+      found.warnings().forEach(trouble -> console.screen().line("warning: " + trouble));
     } else if (output.quiet) {
-      console.print(CapacityText.brief(result, console.outCapabilities(), ended, files.written()));
+      console.print(CapacityText.brief(result, console.outCapabilities(), ended, files));
+      found.warnings().forEach(trouble -> console.screen().line("warning: " + trouble));
     } else {
-      List<String> warnings = new ArrayList<>(files.troubles());
+      List<String> warnings = new ArrayList<>(found.warnings());
       warning.ifPresent(warnings::add);
       console.print(
-          CapacityText.whole(
-              result, console.outCapabilities(), ended, warnings, files.written(), next()));
+          CapacityText.whole(result, console.outCapabilities(), ended, warnings, files, next()));
     }
+  }
+
+  /** Returns a file's path, starting with its folder as the user named it. */
+  private Path shown(Path file) {
+    return output.out == null
+        ? console.directory().relativize(file)
+        : output.out.resolve(file.getFileName());
   }
 
   /** Says which run ended the search. */
@@ -259,17 +292,5 @@ public final class FindCommand implements Callable<Integer> {
         + output.sinks.flags()
         + options.flags()
         + load.flags();
-  }
-
-  private static int exitCode(SearchOutcome ending, TrialRunner trials) {
-    Optional<Verdict> ended = trials.ended().or(() -> trials.failed().map(RunReport::verdict));
-    Verdict verdict =
-        ended.orElse(
-            switch (ending) {
-              case FOUND, NEVER_BROKEN -> Verdict.PASSED;
-              case NEVER_KEPT -> Verdict.FAILED;
-              case OUT_OF_REACH, UNFINISHED -> Verdict.INCONCLUSIVE;
-            });
-    return verdict.exitCode();
   }
 }

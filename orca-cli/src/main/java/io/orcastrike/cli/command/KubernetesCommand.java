@@ -12,8 +12,8 @@ import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.source.JavaSource;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.cli.terminal.Summary;
 import io.orcastrike.maven.Coordinates;
+import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -158,7 +158,7 @@ public final class KubernetesCommand {
         run.create(objects);
         console.screen().line("waiting for the pods of " + name);
         Path place = console.directory().resolve(folder);
-        EarlierFiles.moveAway(place);
+        ResultFiles.in(place).prepare(name);
         int exitCode = run.follow(run.awaitLeader(), terminal, place);
         printResult(folder);
         return exitCode;
@@ -247,7 +247,7 @@ public final class KubernetesCommand {
                       + option("--namespace", namespace)
                       + option("--secret", secret),
                   load.flags(report.info().seed()));
-      console.print(Summary.text(report, console.outCapabilities(), List.of(), "", files, next));
+      console.print(console.summary(report).files(files).next(next).text());
     }
   }
 }

@@ -1,10 +1,8 @@
 package io.orcastrike.cli.command;
 
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.report.file.JUnitXml;
-import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.file.SummaryMarkdown;
-import io.orcastrike.report.html.HtmlReport;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
@@ -16,11 +14,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Writes a run's files to its own folder, by default {@code orca-out/<run>}. */
+/** A run's {@link ResultFiles}, by default in {@code orca-out/<run>}, and GitHub's job summary. */
 final class RunFiles implements ResultSink {
   private final Console console;
   private final Optional<Path> given;
-  private final List<Path> written = new CopyOnWriteArrayList<>();
+  private final ResultFiles files;
   private final List<String> troubles = new CopyOnWriteArrayList<>();
 
   /**
@@ -29,22 +27,25 @@ final class RunFiles implements ResultSink {
   RunFiles(Console console, Optional<Path> given) {
     this.console = console;
     this.given = given;
+    this.files =
+        given
+            .map(folder -> ResultFiles.in(console.directory().resolve(folder)))
+            .orElseGet(() -> ResultFiles.under(console.directory().resolve("orca-out")));
   }
 
   @Override
   public String name() {
-    return "files";
+    return files.name();
   }
 
   /** Returns a new run's folder, after moving an earlier run's files away. */
   Path begin(String runId) {
-    EarlierFiles.moveAway(folder(runId));
-    return folder(runId);
+    return files.prepare(runId);
   }
 
   /** Returns the folder of a run, where its journal is kept too. */
   Path folder(String runId) {
-    return console.directory().resolve(named(runId));
+    return files.folder(runId);
   }
 
   /** Returns the path to show the user. */
@@ -53,29 +54,18 @@ final class RunFiles implements ResultSink {
   }
 
   @Override
-  public void ended(RunReport report) throws Exception {
-    Path folder = named(report.info().runId());
-    Path place = folder(report.info().runId());
-    List<ResultSink> sinks =
-        List.of(
-            new ResultJson(place),
-            new HtmlReport(place),
-            new JUnitXml(place),
-            new SummaryMarkdown(place));
-    for (ResultSink sink : sinks) {
-      try (sink) {
-        sink.ended(report);
-        written.add(folder.resolve(sink.name()));
-      } catch (IOException e) {
-        troubles.add("cannot write %s: %s".formatted(folder.resolve(sink.name()), e));
-      }
+  public void ended(RunReport report) {
+    try {
+      files.ended(report);
+    } catch (IOException e) {
+      troubles.addAll(files.warnings()); // shown in the summary instead of the log
     }
     appendToJobSummary(report);
   }
 
   /** Returns the written files, as paths to show the user. */
-  List<Path> written() {
-    return List.copyOf(written);
+  List<Path> written(String runId) {
+    return files.written().stream().map(file -> named(runId).resolve(file.getFileName())).toList();
   }
 
   List<String> troubles() {

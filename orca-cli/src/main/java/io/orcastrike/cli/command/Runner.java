@@ -10,12 +10,12 @@ import io.orcastrike.cli.process.TestErrorExplainer;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.cli.terminal.GitHubAnnotations;
 import io.orcastrike.cli.terminal.LiveTerminal;
-import io.orcastrike.cli.terminal.ProgressLog;
-import io.orcastrike.cli.terminal.Summary;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.TestEnvironment;
 import io.orcastrike.core.config.JvmWarmUp;
+import io.orcastrike.result.ProgressLog;
+import io.orcastrike.result.TextSummary;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.RunReport;
@@ -69,7 +69,7 @@ final class Runner {
       live = Optional.of(LiveTerminal.open(console.screen(), console.screenCapabilities()));
       builder.sink(live.get());
     } else if (!output.quiet) {
-      builder.sink(new ProgressLog(console.screen()));
+      builder.sink(new ProgressLog(console.screen()::line));
     }
     Optional<LivePageLauncher> view = LivePageLauncher.open(console, output);
     view.ifPresent(seen -> builder.sink(seen.page()));
@@ -108,7 +108,7 @@ final class Runner {
   }
 
   /** Starts a run, or throws with the reason. */
-  static Run start(Orca.Builder builder, String test) throws CliException {
+  private static Run start(Orca.Builder builder, String test) throws CliException {
     try {
       return builder.jvmWarmUp(JvmWarmUp.CODE_AND_HEAP).start();
     } catch (TestNotFoundException e) {
@@ -125,16 +125,14 @@ final class Runner {
       console.print(ResultJson.text(report));
       files.troubles().forEach(trouble -> console.screen().line("warning: " + trouble));
     } else {
-      String text =
-          output.quiet
-              ? Summary.brief(report, console.outCapabilities(), files.written())
-              : Summary.text(
-                  report,
-                  console.outCapabilities(),
-                  files.troubles(),
-                  lesson,
-                  files.written(),
-                  next);
+      TextSummary summary =
+          console
+              .summary(report)
+              .warnings(files.troubles())
+              .explanation(lesson)
+              .files(files.written(report.info().runId()))
+              .next(next);
+      String text = output.quiet ? summary.brief() : summary.text();
       console.print(onGitHub() ? GitHubAnnotations.inert(text) : text);
     }
     if (onGitHub()) {

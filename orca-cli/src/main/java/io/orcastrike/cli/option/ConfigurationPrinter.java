@@ -1,8 +1,8 @@
 package io.orcastrike.cli.option;
 
-import io.orcastrike.cli.terminal.TerminalCapabilities;
-import io.orcastrike.cli.terminal.TextStyle;
-import io.orcastrike.cli.terminal.TextTable;
+import io.orcastrike.report.internal.text.TerminalCapabilities;
+import io.orcastrike.report.internal.text.TextStyle;
+import io.orcastrike.report.internal.text.TextTable;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.orcastrike.cli.option;
 
 import io.orcastrike.api.ParameterException;
 import io.orcastrike.api.Parameters;
+import io.orcastrike.report.internal.text.TerminalText;
 import java.time.Duration;
 import java.util.Map;
 import picocli.CommandLine.ITypeConverter;
@@ -11,11 +12,7 @@ import picocli.CommandLine.TypeConversionException;
 public final class DurationConverter implements ITypeConverter<Duration> {
   /** Formats a duration in parsable form. */
   public static String text(Duration time) {
-    if (time.toNanosPart() == 0) {
-      return time.toSeconds() + "s";
-    }
-    boolean wholeMillis = time.toNanosPart() % 1_000_000 == 0;
-    return wholeMillis ? time.toMillis() + "ms" : time.toString();
+    return TerminalText.duration(time);
   }
 
   @Override

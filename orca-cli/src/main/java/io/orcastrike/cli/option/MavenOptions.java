@@ -2,7 +2,7 @@ package io.orcastrike.cli.option;
 
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.cli.terminal.TerminalText;
+import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.maven.MavenLoader;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

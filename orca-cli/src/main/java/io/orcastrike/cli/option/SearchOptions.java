@@ -1,14 +1,10 @@
 package io.orcastrike.cli.option;
 
-import io.orcastrike.api.Metric;
-import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.cli.option.PercentConverter.ShareConverter;
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.cli.terminal.TerminalText;
-import io.orcastrike.core.config.SteadyLoad;
-import io.orcastrike.report.capacity.CapacitySearch;
-import io.orcastrike.report.capacity.TrialLength;
+import io.orcastrike.report.CapacityFinder;
+import io.orcastrike.report.InvalidSearchException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,9 +14,6 @@ import picocli.CommandLine.Option;
 
 /** Options for the capacity search. */
 public final class SearchOptions {
-  /** How far below the first rate the search may go. */
-  private static final double MAX_DOWN = 64;
-
   private static final double MAX_PER_SECOND = 10_000_000;
 
   @Option(
@@ -77,89 +70,11 @@ public final class SearchOptions {
       description = "Trials at each bound of the result; 3 by default.")
   private int repeats = 3;
 
-  /** Returns the thresholds to meet. */
-  public List<Threshold> thresholds(Plan plan) throws CliException {
-    List<Threshold> kept = thresholds.isEmpty() ? plan.thresholds() : thresholds;
-    if (kept.isEmpty()) {
-      throw usageError(
-          "no threshold to search for: the plan defines none", "--threshold \"errorRate < 1%\"");
-    }
-    for (Threshold threshold : kept) {
-      Optional<String> scenario = scenarioWithoutUnit(threshold, plan);
-      if (scenario.isPresent()) {
-        throw usageError(
-            "a time limit for scenario \"%s\" must have a unit, was \"%s\""
-                .formatted(scenario.get(), threshold),
-            "--threshold \"%s ms\"".formatted(threshold));
-      }
-    }
-    return kept;
-  }
-
-  private static Optional<String> scenarioWithoutUnit(Threshold threshold, Plan plan) {
-    return threshold.metric() instanceof Metric.Distribution distribution
-        ? plan.workloads().stream()
-            .flatMap(workload -> workload.scenarios().stream())
-            .map(scenario -> scenario.name())
-            .filter(distribution.name()::equals)
-            .findFirst()
-        : Optional.empty();
-  }
-
-  /** Returns a plan's capacity search. */
-  public CapacitySearch search(Plan plan) throws CliException {
-    double planned = SteadyLoad.highest(plan);
-    if (planned == 0) {
-      throw usageError(
-          ("plan \"%s\" has no workload with an arrival rate; a fixed number of users has no rate"
-               + " to search for")
-              .formatted(plan.name()),
-          "a workload with arrivalRate(...)");
-    }
-    double enough = new TrialLength(hold, thresholds(plan)).minRate(plan);
-    double begin = from == null ? Math.min(to, Math.max(planned, enough)) : from;
-    if (begin < enough) {
-      throw usageError(
-          "%s/s yields too few samples for the percentiles in %s; at least %s/s is required"
-              .formatted(
-                  TerminalText.rate(begin),
-                  DurationConverter.text(hold),
-                  TerminalText.rate(Math.ceil(enough))),
-          "a longer --hold");
-    }
-    try {
-      double min = Math.max(enough, begin / MAX_DOWN);
-      return new CapacitySearch(begin, min, to, precision, repeats, trials);
-    } catch (IllegalArgumentException e) {
-      throw usageError(String.valueOf(e.getMessage()), "orca find --help");
-    }
-  }
-
-  /** Returns a trial's load at a rate. */
-  public SteadyLoad load(double rate) throws CliException {
-    try {
-      return new SteadyLoad(rate, settle, hold);
-    } catch (IllegalArgumentException e) {
-      throw usageError(String.valueOf(e.getMessage()), "--settle 5s --hold 30s");
-    }
-  }
-
-  /** Returns a warning if the trials may miss an overload. */
-  public Optional<String> warning(Plan plan) throws CliException {
-    double overshoot = new TrialLength(hold, thresholds(plan)).overshoot();
-    if (overshoot <= precision) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        Double.isInfinite(overshoot)
-            ? "no latency threshold: an overloaded target is detected only when requests fail"
-            : "in %s a rate %s above the target's capacity may still pass; use --hold %s to detect this"
-                .formatted(
-                    DurationConverter.text(hold),
-                    TerminalText.percent(overshoot),
-                    DurationConverter.text(
-                        Duration.ofSeconds(
-                            (long) Math.ceil(hold.toSeconds() * overshoot / precision)))));
+  /** Hands these options to a search. */
+  public void applyTo(CapacityFinder.Builder search) {
+    search.thresholds(thresholds).to(to).precision(precision);
+    search.hold(hold).settle(settle).maxTrials(trials).repeats(repeats);
+    Optional.ofNullable(from).ifPresent(search::from);
   }
 
   /** Returns these options as flags. */
@@ -167,7 +82,16 @@ public final class SearchOptions {
     return Flags.of(this, new SearchOptions());
   }
 
-  private static CliException usageError(String rule, String remedy) {
-    return LoadOptions.slip(rule, remedy);
+  /** Returns the error for invalid settings, with the options to try. */
+  public static CliException explain(InvalidSearchException thrown) {
+    return LoadOptions.slip(
+        String.valueOf(thrown.getMessage()),
+        switch (thrown.subject()) {
+          case THRESHOLDS -> "--threshold \"p95 < 800 ms\"";
+          case PLAN -> "a workload with arrivalRate(...)";
+          case SAMPLES -> "a longer --hold";
+          case DURATIONS -> "--settle 5s --hold 30s";
+          case RANGE -> "orca find --help";
+        });
   }
 }

@@ -7,15 +7,30 @@ import io.orcastrike.spi.ErrorMessage;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Explains what is wrong with a test, and where in its code. */
 public final class TestErrorExplainer {
+  /** The options for the remedies that the Maven loader suggests. */
+  private static final Map<String, String> OPTIONS =
+      Map.of(
+          "try: allow snapshots", "--snapshots",
+          "try: add the repository", "--repository ID=URL",
+          "without offline mode", "omit --offline");
+
   private TestErrorExplainer() {}
 
   /** Says what was not found. */
   public static CliException of(TestNotFoundException thrown) {
-    return new CliException(Verdict.USAGE, String.valueOf(thrown.getMessage()), thrown);
+    String message = String.valueOf(thrown.getMessage());
+    String hint =
+        OPTIONS.entrySet().stream()
+            .filter(option -> message.contains(option.getKey()))
+            .map(option -> "%n  option: %s".formatted(option.getValue()))
+            .collect(Collectors.joining());
+    return new CliException(Verdict.USAGE, message + hint, thrown);
   }
 
   /** Explains why a test did not start. Rethrows what neither author nor user caused. */

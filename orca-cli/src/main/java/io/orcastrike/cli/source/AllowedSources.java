@@ -54,7 +54,7 @@ public record AllowedSources(List<Path> paths, List<String> groups) {
     return test -> {
       if (InlineAddress.parse(test).isPresent()) {
         throw new TestNotFoundException(
-            "this drone takes no test from a leader without --accept-inline; it may run "
+            "this drone does not accept tests sent by a leader without --accept-inline; it may run "
                 + allowed);
       }
       return (Coordinates.isCoordinates(test) ? maven : allowedFiles).find(test);

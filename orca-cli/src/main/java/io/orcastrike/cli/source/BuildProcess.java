@@ -2,7 +2,7 @@ package io.orcastrike.cli.source;
 
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.cli.terminal.TerminalText;
+import io.orcastrike.report.internal.text.TerminalText;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.Charset;

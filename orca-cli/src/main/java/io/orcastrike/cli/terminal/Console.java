@@ -1,5 +1,8 @@
 package io.orcastrike.cli.terminal;
 
+import io.orcastrike.report.TextSummary;
+import io.orcastrike.report.internal.text.TerminalCapabilities;
+import io.orcastrike.result.RunReport;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -44,6 +47,14 @@ public record Console(
         ? new Console(
             out, screen, environment, directory, outCapabilities.whole(), screenCapabilities)
         : this;
+  }
+
+  /** Returns a run's summary in the style that {@code out} supports. */
+  public TextSummary summary(RunReport report) {
+    return TextSummary.of(report)
+        .color(outCapabilities.color())
+        .unicode(outCapabilities.unicode())
+        .truncate(outCapabilities.terminal());
   }
 
   /** Prints a result. Write errors are checked at the end. */

@@ -1,4 +1,5 @@
 package io.orcastrike.cli.terminal;
+import io.orcastrike.report.internal.text.TerminalText;
 
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;

@@ -1,4 +1,7 @@
 package io.orcastrike.cli.terminal;
+import io.orcastrike.report.internal.text.TerminalCapabilities;
+import io.orcastrike.report.internal.text.TerminalLine;
+import io.orcastrike.report.internal.text.TextStyle;
 
 import io.orcastrike.core.Run;
 import io.orcastrike.result.Progress;

@@ -1,4 +1,5 @@
 package io.orcastrike.cli.terminal;
+import io.orcastrike.report.internal.text.TerminalCapabilities;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

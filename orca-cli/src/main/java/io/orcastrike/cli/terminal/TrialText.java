@@ -1,4 +1,8 @@
 package io.orcastrike.cli.terminal;
+import io.orcastrike.report.internal.text.TerminalCapabilities;
+import io.orcastrike.report.internal.text.TerminalText;
+import io.orcastrike.report.internal.text.TextStyle;
+import io.orcastrike.report.internal.text.TextTable;
 
 import io.orcastrike.api.Rate;
 import io.orcastrike.cli.terminal.TextChart.Bar;

@@ -1,4 +1,6 @@
 package io.orcastrike.cli.terminal;
+import io.orcastrike.report.internal.text.TerminalCapabilities;
+import io.orcastrike.report.internal.text.TerminalText;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,6 @@
 package io.orcastrike.cli.terminal;
+import io.orcastrike.report.internal.text.Summary;
+import io.orcastrike.report.internal.text.TerminalCapabilities;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

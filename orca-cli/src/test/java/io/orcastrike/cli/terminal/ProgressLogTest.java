@@ -4,16 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.Examples;
 import io.orcastrike.cli.TestConsole;
+import io.orcastrike.report.ProgressLog;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.ProgressBuilder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ProgressLogTest {
   @Test
-  void formatsKeyValueLine() {
-    assertThat(ProgressLog.line(Examples.progress()))
+void formatsKeyValueLine() { assertThat(line(Examples.progress()))
         .isEqualTo(
             "t=72s target=2000/s started=1998/s err=0.20% p50=320ms p95=608ms p99=634ms"
                 + " thresholds=1/3 drones=2/2 valid=yes");
@@ -22,7 +23,7 @@ class ProgressLogTest {
   @Test
   void printsALineEveryTenSeconds() {
     TestConsole console = new TestConsole();
-    ProgressLog lines = new ProgressLog(console.console().screen());
+    ProgressLog lines = new ProgressLog(console.console().screen()::line);
     for (int second = 0; second <= 30; second++) {
       lines.progressed(at(second));
     }
@@ -38,7 +39,13 @@ class ProgressLogTest {
                 drone -> new Progress.DroneStatus(drone.name(), false, false, 0, drone.health(), 0))
             .toList();
 
-    assertThat(ProgressLog.line(at(10, silent))).endsWith(" drones=0/2 valid=unknown");
+    assertThat(line(at(10, silent))).endsWith(" drones=0/2 valid=unknown");
+  }
+
+  private static String line(Progress progress) {
+    List<String> lines = new ArrayList<>();
+    new ProgressLog(lines::add).progressed(progress);
+    return lines.getFirst();
   }
 
   private static Progress at(int second) {

@@ -54,7 +54,7 @@ public final class AllowListLoader implements TestLoader {
     try {
       file = TestAddress.parse(test).file();
     } catch (InvalidPathException e) {
-      throw new TestNotFoundException("this drone loads tests from files, was told " + test, e);
+      throw new TestNotFoundException("this drone loads tests only from files, but was asked to load " + test, e);
     }
     if (!isAllowed(file)) {
       throw new TestNotFoundException(
@@ -62,7 +62,7 @@ public final class AllowListLoader implements TestLoader {
     }
     if (!Files.isRegularFile(file)) {
       throw new TestNotFoundException(
-          "this drone runs jars and .java files, and has none at %s".formatted(file));
+          "no jar or .java file at %s on this drone".formatted(file));
     }
     return files.find(test);
   }

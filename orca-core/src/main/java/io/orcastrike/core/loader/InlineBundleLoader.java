@@ -88,7 +88,7 @@ public final class InlineBundleLoader implements TestLoader {
         "invalid inline test address; expected inline:NAME:SIZE:SHA-256",
         test,
         "the address was not announced by a leader",
-        "orca lead with a source file, such as ShopTest.java");
+        "start the run from the test's source file");
   }
 
   private static TestBundle unpack(InlineAddress address, byte[] content, Path folder)

@@ -64,9 +64,7 @@ final class TestInstantiator {
       throw notFound(
           "class not found: %s".formatted(name),
           tests.isEmpty()
-              ? "the wrong file: it contains no load tests"
-              : "a typo in the name; available load tests: " + some(tests),
-          tests.isEmpty() ? "another file" : command(tests.get(0)),
+? "the wrong file: it contains no load tests" : "a typo in the name; available load tests: " + some(tests), tests.isEmpty() ? "another file" : address(tests.get(0)),
           e);
     } catch (LinkageError | SecurityException e) {
       throw unlinked(name, e);
@@ -82,10 +80,7 @@ final class TestInstantiator {
       return tests.get(0);
     }
     if (!tests.isEmpty()) {
-      throw notFound(
-          "found %s load tests; specify which one to run".formatted(tests.size()),
-          "the file contains several tests: " + some(tests),
-          command(tests.get(0)),
+throw notFound( "found %s load tests; specify which one to run".formatted(tests.size()), "the file contains several tests: " + some(tests), address(tests.get(0)),
           null);
     }
     checkUnpacked();
@@ -128,7 +123,7 @@ final class TestInstantiator {
           tests.isEmpty()
               ? "declare it \"public final class %s implements LoadTest\""
                   .formatted(type.getSimpleName())
-              : command(tests.get(0)),
+              : address(tests.get(0)),
           null);
     }
     if (!isInstantiable(type)) {
@@ -186,8 +181,8 @@ final class TestInstantiator {
     return TestNotFoundException.of(what, files.main(), cause, remedy, thrown);
   }
 
-  private String command(String className) {
-    return "orca check %s#%s".formatted(files.main(), className);
+  private String address(String className) {
+    return "%s#%s".formatted(files.main(), className);
   }
 
   private static String some(List<String> names) {

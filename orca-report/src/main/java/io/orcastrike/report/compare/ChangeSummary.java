@@ -1,6 +1,7 @@
 package io.orcastrike.report.compare;
 
-import static io.orcastrike.report.format.NumberFormatter.threeDigits;
+import static io.orcastrike.report.internal.format.NumberFormatter.threeDigits;
+import static io.orcastrike.report.internal.format.NumberFormatter.withBlanks;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;

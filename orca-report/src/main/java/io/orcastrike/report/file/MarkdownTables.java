@@ -1,11 +1,11 @@
 package io.orcastrike.report.file;
 
-import static io.orcastrike.report.format.MarkdownFormatter.place;
-import static io.orcastrike.report.format.MarkdownFormatter.plain;
-import static io.orcastrike.report.format.MarkdownFormatter.row;
-import static io.orcastrike.report.format.NumberFormatter.millis;
-import static io.orcastrike.report.format.NumberFormatter.percent;
-import static io.orcastrike.report.format.NumberFormatter.threeDigits;
+import static io.orcastrike.report.internal.format.MarkdownFormatter.place;
+import static io.orcastrike.report.internal.format.MarkdownFormatter.plain;
+import static io.orcastrike.report.internal.format.MarkdownFormatter.row;
+import static io.orcastrike.report.internal.format.NumberFormatter.millis;
+import static io.orcastrike.report.internal.format.NumberFormatter.percent;
+import static io.orcastrike.report.internal.format.NumberFormatter.threeDigits;
 
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ErrorGroup;

@@ -37,8 +37,8 @@ public final class Replay {
     if (!Files.exists(result)) {
       throw new IOException(
           recorded
-              ? "the run in %s has no result yet; run orca report %s after its leader has exited"
-                  .formatted(folder, folder)
+              ? "the run in %s has no result yet; recover its report after its leader has exited"
+                  .formatted(folder)
               : "%s not found in %s".formatted(ResultJson.NAME, folder));
     }
     if (!recorded) {

@@ -1,10 +1,10 @@
 package io.orcastrike.report.file;
 
-import static io.orcastrike.report.format.MarkdownFormatter.plain;
-import static io.orcastrike.report.format.NumberFormatter.percent;
+import static io.orcastrike.report.internal.format.MarkdownFormatter.plain;
+import static io.orcastrike.report.internal.format.NumberFormatter.percent;
 
-import io.orcastrike.report.format.MarkdownFormatter;
-import io.orcastrike.report.format.NumberFormatter;
+import io.orcastrike.report.internal.format.MarkdownFormatter;
+import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.RunReport;

@@ -1,12 +1,12 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.report.capacity.Capacity;
-import io.orcastrike.report.chart.Axis;
-import io.orcastrike.report.chart.ChartColor;
-import io.orcastrike.report.chart.SvgChart;
-import io.orcastrike.report.format.HtmlWriter;
-import io.orcastrike.report.format.NumberFormatter;
-import io.orcastrike.report.format.StatusStyle;
+import io.orcastrike.report.internal.chart.Axis;
+import io.orcastrike.report.internal.chart.ChartColor;
+import io.orcastrike.report.internal.chart.SvgChart;
+import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.format.NumberFormatter;
+import io.orcastrike.report.internal.format.StatusStyle;
 import java.util.Comparator;
 import java.util.List;
 

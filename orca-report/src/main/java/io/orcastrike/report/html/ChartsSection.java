@@ -1,14 +1,14 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.chart.Chart;
-import io.orcastrike.report.chart.ChartColor;
-import io.orcastrike.report.chart.ChartTimeline;
-import io.orcastrike.report.chart.HeatMap;
-import io.orcastrike.report.chart.PercentileCurve;
-import io.orcastrike.report.chart.StaticCharts;
-import io.orcastrike.report.format.HtmlWriter;
-import io.orcastrike.report.format.NumberFormatter;
-import io.orcastrike.report.format.StepSummary;
+import io.orcastrike.report.internal.chart.Chart;
+import io.orcastrike.report.internal.chart.ChartColor;
+import io.orcastrike.report.internal.chart.ChartTimeline;
+import io.orcastrike.report.internal.chart.HeatMap;
+import io.orcastrike.report.internal.chart.PercentileCurve;
+import io.orcastrike.report.internal.chart.StaticCharts;
+import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.format.NumberFormatter;
+import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.RunReport;

@@ -1,9 +1,9 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.report.compare.Comparison;
-import io.orcastrike.report.format.HtmlWriter;
-import io.orcastrike.report.format.NumberFormatter;
-import io.orcastrike.report.format.StatusStyle;
+import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.format.NumberFormatter;
+import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import java.util.List;

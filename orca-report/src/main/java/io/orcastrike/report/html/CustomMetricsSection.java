@@ -1,6 +1,6 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.format.HtmlWriter;
+import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.RunReport;

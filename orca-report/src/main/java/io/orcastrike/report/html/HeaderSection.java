@@ -1,9 +1,9 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.format.HtmlWriter;
-import io.orcastrike.report.format.NumberFormatter;
-import io.orcastrike.report.format.StatusStyle;
-import io.orcastrike.report.format.StepSummary;
+import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.format.NumberFormatter;
+import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;

@@ -1,6 +1,6 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.chart.ChartPoint;
+import io.orcastrike.report.internal.chart.ChartPoint;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IntervalBuilder;
 import java.util.ArrayList;

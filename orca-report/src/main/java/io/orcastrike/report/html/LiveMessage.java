@@ -3,7 +3,7 @@ package io.orcastrike.report.html;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import io.orcastrike.report.format.HtmlWriter;
+import io.orcastrike.report.internal.format.HtmlWriter;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;

@@ -1,9 +1,9 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.chart.ChartTimeline;
-import io.orcastrike.report.chart.PackedTimeSeries;
-import io.orcastrike.report.format.HtmlWriter;
-import io.orcastrike.report.format.StepSummary;
+import io.orcastrike.report.internal.chart.ChartTimeline;
+import io.orcastrike.report.internal.chart.PackedTimeSeries;
+import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;

@@ -1,6 +1,6 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.format.NumberFormatter;
+import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Totals;

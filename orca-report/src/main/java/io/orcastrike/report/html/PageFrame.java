@@ -1,6 +1,6 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.format.HtmlWriter;
+import io.orcastrike.report.internal.format.HtmlWriter;
 
 /**
  * The frame around the sections of a page: its head, the bar at its top, its data and scripts.

@@ -2,8 +2,8 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.compare.Comparison;
-import io.orcastrike.report.format.HtmlWriter;
-import io.orcastrike.report.format.StepSummary;
+import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.format.HtmlWriter;
+import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.RunInfo;
 import java.util.ArrayList;
 import java.util.List;

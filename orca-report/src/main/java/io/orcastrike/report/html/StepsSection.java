@@ -1,8 +1,8 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.format.HtmlWriter;
-import io.orcastrike.report.format.NumberFormatter;
-import io.orcastrike.report.format.StepSummary;
+import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.format.NumberFormatter;
+import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Rates;
 import java.util.List;

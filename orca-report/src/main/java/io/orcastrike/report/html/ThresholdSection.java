@@ -1,9 +1,9 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.chart.ChartColor;
-import io.orcastrike.report.format.HtmlWriter;
-import io.orcastrike.report.format.NumberFormatter;
-import io.orcastrike.report.format.ThresholdFormatter;
+import io.orcastrike.report.internal.chart.ChartColor;
+import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.format.NumberFormatter;
+import io.orcastrike.report.internal.format.ThresholdFormatter;
 import io.orcastrike.result.ThresholdResult;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.chart.ChartColor;
-import io.orcastrike.report.format.StepSummary;
+import io.orcastrike.report.internal.chart.ChartColor;
+import io.orcastrike.report.internal.format.StepSummary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

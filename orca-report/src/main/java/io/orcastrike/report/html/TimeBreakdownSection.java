@@ -1,7 +1,7 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.format.HtmlWriter;
-import io.orcastrike.report.format.NumberFormatter;
+import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.format.NumberFormatter;
 import java.util.List;
 
 /** Shows each scenario's time breakdown as a stacked bar. */

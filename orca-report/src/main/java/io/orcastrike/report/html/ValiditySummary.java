@@ -1,8 +1,8 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.format.HtmlWriter;
-import io.orcastrike.report.format.NumberFormatter;
-import io.orcastrike.report.format.StatusStyle;
+import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.format.NumberFormatter;
+import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Validity;

@@ -1,4 +1,5 @@
 package io.orcastrike.report.capacity;
+import io.orcastrike.report.internal.capacity.TrialEvaluator;
 
 import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.users;

@@ -105,8 +105,7 @@ class ReplayTest {
     assertThatThrownBy(() -> Replay.of(folder))
         .isInstanceOf(IOException.class)
         .hasMessage(
-            "the run in %s has no result yet; run orca report %s after its leader has exited",
-            folder, folder);
+            "the run in %s has no result yet; recover its report after its leader has exited", folder);
   }
 
   @Test

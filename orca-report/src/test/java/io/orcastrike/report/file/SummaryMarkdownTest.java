@@ -2,7 +2,7 @@ package io.orcastrike.report.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.report.format.MarkdownFormatter;
+import io.orcastrike.report.internal.format.MarkdownFormatter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package io.orcastrike.report.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.report.chart.BucketScale;
-import io.orcastrike.report.format.NumberFormatter;
+import io.orcastrike.report.internal.chart.BucketScale;
+import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TimeSeries;

@@ -2,7 +2,7 @@ package io.orcastrike.report.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.report.format.HtmlWriter;
+import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.RunReport;
 import java.nio.file.Path;
 import java.util.List;

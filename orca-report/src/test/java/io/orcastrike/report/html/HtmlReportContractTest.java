@@ -17,12 +17,12 @@ class HtmlReportContractTest extends ResultSinkContract {
 
   @Override
   protected ResultSink sink() {
-    return new HtmlReport(folder.resolve("run"));
+    return new HtmlReportSink(folder.resolve("run"));
   }
 
   @Override
   protected ResultSink brokenSink() throws Exception {
-    return new HtmlReport(Files.createFile(folder.resolve("file")).resolve("run"));
+    return new HtmlReportSink(Files.createFile(folder.resolve("file")).resolve("run"));
   }
 
   @Override

@@ -2,7 +2,7 @@ package io.orcastrike.report.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.report.format.NumberFormatter;
+import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.ProgressBuilder;
 import io.orcastrike.result.RunReport;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.orcastrike.report.chart.ChartPoint;
+import io.orcastrike.report.internal.chart.ChartPoint;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;

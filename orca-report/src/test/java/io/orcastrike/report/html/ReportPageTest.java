@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.TrialBuilder;
-import io.orcastrike.report.format.NumberFormatter;
+import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.RunReportBuilder;

@@ -41,7 +41,7 @@ public final class LimitRules {
     }
     if (plan.targets().isEmpty()) {
       violations.add(
-          "plan \"%s\" declares no targets, but the drone was started with --target; add .target(\"https://…\") to the plan"
+          "plan \"%s\" declares no targets, but the drone restricts them; add .target(\"https://…\") to the plan"
               .formatted(plan.name()));
     }
     List<Target> others =
@@ -50,7 +50,7 @@ public final class LimitRules {
       String named =
           others.stream().limit(MAX_NAMED).map(Target::toString).collect(Collectors.joining(", "));
       violations.add(
-          "the drone's --target allows only %s, but the plan targets %s%s; add the target to the drone to allow it"
+          "the drone allows only %s, but the plan targets %s%s; add the target to the drone to allow it"
               .formatted(limits.targetsText(), named, others.size() > MAX_NAMED ? ", …" : ""));
     }
   }
@@ -61,13 +61,12 @@ public final class LimitRules {
       double rate = plan.highestRate();
       if (rate > max * ROUNDING) {
         violations.add(
-            "the drone's --max-rate is %s, but the plan reaches %s; reduce it with --scale"
+            "the drone's rate limit is %s, but the plan reaches %s; reduce the scale"
                 .formatted(DroneLimits.text(max), DroneLimits.text(rate)));
       }
     } else if (limits.maxUsers().isPresent() && plan.hasArrivals()) {
       violations.add(
-          "the plan has an arrival rate, but the drone limits only users (--max-users); set"
-              + " --max-rate as well");
+          "the plan has an arrival rate, but the drone limits only users; give it a rate limit as well");
     }
   }
 
@@ -78,15 +77,13 @@ public final class LimitRules {
         violations.add(
             String.format(
                 Locale.ROOT,
-                "the drone's --max-users is %,d, but the plan has %,d users; reduce them with"
-                    + " --scale",
+                "the drone's user limit is %,d, but the plan has %,d users; reduce the scale",
                 max,
                 plan.maxUsers()));
       }
     } else if (limits.maxRate().isPresent() && plan.maxUsers() > 0) {
       violations.add(
-          "the plan has users, whose rate is not known in advance, but the drone limits only the"
-              + " rate (--max-rate); set --max-users as well");
+          "the plan has users, whose rate is not known in advance, but the drone limits only the rate; give it a user limit as well");
     }
   }
 

@@ -99,8 +99,7 @@ public final class UnsentBatches {
         journal.sync();
       }
       LOG.warn(
-          "{} batches of run {} were not acknowledged and have been saved to {}; copy the file to"
-              + " the run folder and run orca report",
+          "{} batches of run {} were not acknowledged and have been saved to {}; copy the file to the run folder and recover the report",
           held.size(),
           run,
           file);

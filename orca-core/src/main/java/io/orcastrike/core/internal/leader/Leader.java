@@ -127,7 +127,7 @@ public final class Leader {
     try {
       Optional<String> refusal = sinks.check();
       if (refusal.isPresent()) {
-        reports.fail(Verdict.NO_QUORUM, refusal.get());
+        reports.fail(Verdict.NOT_PREPARED, refusal.get());
       } else {
         run(test.announce(test.setUp(() -> !endings.isEmpty()), deadline()));
       }

@@ -411,7 +411,7 @@ final class DroneSession {
         lapse(
             String.format(
                 Locale.ROOT,
-                "it was asked for %s times the planned rate, but its --max-rate allows %.3g times",
+                "it was asked for %s times the planned rate, but its rate limit allows %.3g times",
                 change.factor(),
                 maxFactor));
       }

@@ -76,7 +76,7 @@ final class Team {
         throw new IllegalArgumentException(
             String.format(
                 Locale.ROOT,
-                "rate factor must be at most %.3g (--max-rate of drone %s), was %s",
+                "rate factor must be at most %.3g (rate limit of drone %s), was %s",
                 peer.maxFactor,
                 peer.name,
                 factor));

@@ -63,7 +63,7 @@ class LimitRulesTest {
     assertThat(broken(limits, plan(HUNDRED), 1.1)).isEmpty();
     assertThat(broken(limits, plan(HUNDRED), 1.11))
         .containsExactly(
-            "the drone's --max-rate is 110/s, but the plan reaches 111/s; reduce it with --scale");
+            "the drone's rate limit is 110/s, but the plan reaches 111/s; reduce the scale");
     LoadProfile late =
         arrivalRate(perSecond(1)).hold(MINUTE).spike(perSecond(11), Duration.ofMillis(1));
     assertThat(broken(limits, plan(HUNDRED, arrivalRate(perSecond(10)).hold(MINUTE)), 1)).isEmpty();
@@ -81,7 +81,7 @@ class LimitRulesTest {
     assertThat(broken(limits, plan, 1)).isEmpty();
     assertThat(broken(limits, plan, 2))
         .containsExactly(
-            "the drone's --max-users is 10, but the plan has 16 users; reduce them with --scale");
+            "the drone's user limit is 10, but the plan has 16 users; reduce the scale");
   }
 
   @Test
@@ -104,8 +104,7 @@ class LimitRulesTest {
     assertThat(broken(limits(0, 0, MINUTE.plusMillis(500)), plan, 1)).isEmpty();
     assertThat(broken(limits(0, 0, MINUTE), plan, 1))
         .containsExactly(
-            "the plan lasts 60.5 s, which exceeds the drone's --max-duration of 60 s; shorten the"
-                + " plan");
+            "the plan lasts 60.5 s, which exceeds the drone's --max-duration of 60 s; shorten the plan");
   }
 
   @Test
@@ -114,14 +113,12 @@ class LimitRulesTest {
     Plan.Builder plan = plan(HUNDRED);
     assertThat(broken(limits, plan, 1))
         .containsExactly(
-            "plan \"plan\" declares no targets, but the drone was started with --target; add"
-                + " .target(\"https://…\") to the plan");
+            "plan \"plan\" declares no targets, but the drone restricts them; add .target(\"https://…\") to the plan");
     plan.target("https://a.test.example").target("http://localhost");
     assertThat(broken(limits, plan, 1)).isEmpty();
     assertThat(broken(limits, plan.target("https://example").target("localhost:81"), 1))
         .containsExactly(
-            "the drone's --target allows only *.test.example, localhost:80, but the plan targets"
-                + " example:443, localhost:81; add the target to the drone to allow it");
+            "the drone allows only *.test.example, localhost:80, but the plan targets example:443, localhost:81; add the target to the drone to allow it");
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.orcastrike.samples.embedded;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.report.ResultFiles;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
@@ -27,7 +28,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class Runs {
   private static final int MAX_REMEMBERED = 100;
-  private static final Duration MAX_ABORTING = Duration.ofSeconds(10);
 
   private final OrcaProperties settings;
   private final TestLoader tests;
@@ -56,7 +56,7 @@ final class Runs {
           Orca.test(tests, asked.test())
               .parameters(asked.parametersOrNone())
               .drones(asked.dronesOrOne())
-              .sink(new ResultFolder(settings.folder()));
+              .sink(ResultFiles.under(settings.folder()));
       swarm.ifPresent(builder::on);
       run = builder.start();
       return run;
@@ -160,8 +160,6 @@ final class Runs {
         run.abort(Verdict.INTERRUPTED, "the application shut down before the run finished");
       }
     }
-    for (Run run : left) {
-      run.await(MAX_ABORTING);
-    }
+    left.forEach(Run::close);
   }
 }

@@ -1,0 +1,118 @@
+package io.orcastrike.report;
+
+import io.orcastrike.report.compare.CompareSettings;
+import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.compare.RunComparer;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Compares runs with earlier good runs of the same plan and load, which it stores in a folder.
+ *
+ * <pre>{@code
+ * Baseline.Result result = Baseline.in(Path.of("baseline")).check(report);
+ * assertTrue(result.passed());
+ * }</pre>
+ *
+ * <p>A run is compared with the median of the last twenty stored runs. Several processes can share
+ * a folder. Immutable.
+ */
+public final class Baseline {
+  private final Path folder;
+  private final CompareSettings settings;
+
+  private Baseline(Path folder, CompareSettings settings) {
+    this.folder = folder;
+    this.settings = settings;
+  }
+
+  /** Returns the baseline in a folder, which is created when the first run is stored. */
+  public static Baseline in(Path folder) {
+    return in(folder, CompareSettings.DEFAULT);
+  }
+
+  /** Like {@link #in(Path)}, with other limits for the changes that matter. */
+  public static Baseline in(Path folder, CompareSettings settings) {
+    return new Baseline(folder, settings);
+  }
+
+  /** Whether a run became part of the baseline. */
+  public enum Storage {
+    /** It was stored. */
+    STORED,
+    /** It did not pass, was incomplete, or was steered. */
+    INELIGIBLE,
+    /** It is worse than the baseline, or not comparable. */
+    REJECTED,
+    /** It could not be written; the warnings say why. */
+    WRITE_FAILED
+  }
+
+  /**
+   * The result of a check.
+   *
+   * @param verdict the run's own
+   * @param reference the stored run that it was compared with; empty if there was none
+   * @param comparison what changed; empty if there was no stored run
+   * @param storage whether the run was stored
+   * @param warnings about files that could not be read or written
+   */
+  public record Result(
+      Verdict verdict,
+      Optional<RunReport> reference,
+      Optional<Comparison> comparison,
+      Storage storage,
+      List<String> warnings) {
+    /** Copies the warnings. */
+    public Result {
+      warnings = List.copyOf(warnings);
+    }
+
+    /** Tells whether the run passed and is no worse than the baseline, if there is one. */
+    public boolean passed() {
+      return exitCode() == 0;
+    }
+
+    /** Returns the run's exit code, unless it passed and is worse or not comparable. */
+    public int exitCode() {
+      return verdict == Verdict.PASSED && comparison.isPresent()
+          ? comparison.get().outcome().exitCode()
+          : verdict.exitCode();
+    }
+  }
+
+  /** Compares a run with the baseline, and stores it if it passed and is no worse. */
+  public Result check(RunReport report) {
+    BaselineFolder runs = new BaselineFolder(folder);
+    Optional<RunReport> reference = runs.measureOf(report);
+    List<String> warnings = new ArrayList<>(runs.troubles());
+    Optional<Comparison> comparison =
+        reference.map(before -> RunComparer.runs(before, report, settings));
+    Storage storage;
+    if (!BaselineFolder.isGood(report)) {
+      storage = Storage.INELIGIBLE;
+    } else if (comparison.isPresent() && comparison.get().outcome().exitCode() != 0) {
+      storage = Storage.REJECTED;
+    } else {
+      try {
+        runs.keep(report);
+        storage = Storage.STORED;
+      } catch (IOException e) {
+        warnings.add("cannot save the run to %s: %s".formatted(folder, e));
+        storage = Storage.WRITE_FAILED;
+      }
+    }
+    return new Result(report.verdict(), reference, comparison, storage, warnings);
+  }
+
+  /** Returns the prefix of the names of a plan's files. Deleting them resets its baseline. */
+  public static String filePrefix(RunInfo info) {
+    return BaselineFolder.prefix(info);
+  }
+}

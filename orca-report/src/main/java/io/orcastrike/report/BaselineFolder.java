@@ -1,0 +1,151 @@
+package io.orcastrike.report;
+
+import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.Outcome;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.SteeringEvent;
+import io.orcastrike.result.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Earlier good runs of a plan, stored in a folder. A new run is compared with the median run. That
+ * way one lucky run cannot set an unreachable standard, and a slow drift still shows against the
+ * median of twenty.
+ *
+ * <p>Files are written atomically under unique names, so several jobs can share a folder.
+ */
+final class BaselineFolder {
+  /** The number of runs kept per plan and load. */
+  static final int MAX_RUNS = 20;
+
+  /** How many files are looked at, the latest first. */
+  private static final int MAX_FILES = 200;
+
+  private static final int MAX_NAME_LENGTH = 60;
+
+  private record StoredRun(Path file, RunReport report) {}
+
+  private final Path folder;
+  private final List<String> troubles = new ArrayList<>();
+
+  BaselineFolder(Path folder) {
+    this.folder = folder;
+  }
+
+  /** Returns the median stored run with the same plan and load, if any. */
+  Optional<RunReport> baselineFor(RunReport report) {
+    List<RunReport> runs =
+        kept(report).stream()
+            .map(StoredRun::report)
+            .sorted(Comparator.comparingLong(BaselineFolder::slowness))
+            .toList();
+    return runs.isEmpty() ? Optional.empty() : Optional.of(runs.get((runs.size() - 1) / 2));
+  }
+
+  /** Tells whether a run can be a baseline: passed, complete and not steered. */
+  static boolean isGood(RunReport report) {
+    return report.verdict() == Verdict.PASSED
+        && report.complete()
+        && report.steering().stream().noneMatch(SteeringEvent::accepted);
+  }
+
+  /** Stores a run, and prunes the oldest runs with the same plan and load. */
+  void keep(RunReport report) throws IOException {
+    String run = safe(report.info().runId());
+    ResultJson.write(folder.resolve(prefix(report.info()) + run + ".json"), report);
+    List<StoredRun> kept = kept(report);
+    for (StoredRun tooMany : kept.subList(Math.min(MAX_RUNS, kept.size()), kept.size())) {
+      Files.deleteIfExists(tooMany.file);
+    }
+  }
+
+  /** Returns what could not be read, in plain words. */
+  List<String> troubles() {
+    return troubles.stream().distinct().toList();
+  }
+
+  /** Returns the runs of the same plan and load, the latest first. */
+  private List<StoredRun> kept(RunReport like) {
+    List<StoredRun> kept = new ArrayList<>();
+    for (Path file : files(like.info())) {
+      read(file)
+          .filter(report -> isGood(report) && isSameLoad(report, like))
+          .ifPresent(report -> kept.add(new StoredRun(file, report)));
+    }
+    kept.sort(Comparator.comparing((StoredRun each) -> each.report.info().startedAt()).reversed());
+    return kept;
+  }
+
+  private List<Path> files(RunInfo info) {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(folder)) {
+      return files
+          .filter(file -> name(file).startsWith(prefix(info)) && name(file).endsWith(".json"))
+          .sorted(Comparator.comparing(BaselineFolder::name).reversed())
+          .limit(MAX_FILES)
+          .toList();
+    } catch (IOException e) {
+      troubles.add("cannot list the baseline runs in %s: %s".formatted(folder, e));
+      return List.of();
+    }
+  }
+
+  private Optional<RunReport> read(Path file) {
+    try {
+      return Optional.of(ResultJson.read(file));
+    } catch (NoSuchFileException e) {
+      return Optional.empty(); // another job has removed it
+    } catch (IOException e) {
+      troubles.add("skipping a baseline run: " + e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private static boolean isSameLoad(RunReport one, RunReport other) {
+    return one.info().plan().equals(other.info().plan())
+        && one.info().parameters().equals(other.info().parameters())
+        && one.info().scale() == other.info().scale()
+        && one.info().planned().equals(other.info().planned())
+        && one.workloads().keySet().equals(other.workloads().keySet());
+  }
+
+  private static long slowness(RunReport report) {
+    DistributionBuilder all = new DistributionBuilder();
+    for (SeriesStats series : report.series()) {
+      if (series.key().isIteration()
+          && series.key().outcome() == Outcome.SUCCEEDED
+          && !series.key().warmUp()) {
+        all.add(series.response());
+      }
+    }
+    Distribution values = all.build();
+    return values.percentile(95);
+  }
+
+  static String prefix(RunInfo info) {
+    return safe(info.plan()) + "--";
+  }
+
+  private static String safe(String text) {
+    String safe = text.replaceAll("[^A-Za-z0-9_-]", "_");
+    return safe.substring(0, Math.min(MAX_NAME_LENGTH, safe.length()));
+  }
+
+  private static String name(Path file) {
+    return String.valueOf(file.getFileName());
+  }
+}

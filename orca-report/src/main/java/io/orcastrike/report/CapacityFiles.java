@@ -1,0 +1,128 @@
+package io.orcastrike.report;
+
+import io.orcastrike.report.capacity.CapacitySearchResult;
+import io.orcastrike.report.file.CapacityJson;
+import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.result.RunReport;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The files of a search: a folder named after its first run, with a subfolder per trial.
+ *
+ * <p>Used by one thread at a time, but any thread may get a trial's folder.
+ */
+final class CapacityFiles {
+  private final @Nullable Path parent;
+  private final List<Path> written = new ArrayList<>();
+  private final List<String> troubles = new ArrayList<>();
+  private volatile @Nullable Path base;
+  private volatile int trial;
+
+  /**
+   * @param given the folder, where one was asked for
+   * @param parent where to create a folder otherwise; without either, nothing is written
+   */
+  CapacityFiles(@Nullable Path given, @Nullable Path parent) {
+    this.parent = parent;
+    this.base = given;
+  }
+
+  /** Moves away what an earlier search has left in the folder that was asked for. */
+  void begin() {
+    Path folder = base;
+    if (folder != null) {
+      EarlierFiles.moveAway(folder);
+    }
+  }
+
+  /** Tells whether files are written at all. */
+  boolean isEnabled() {
+    return base != null || parent != null;
+  }
+
+  /** Begins a trial. */
+  void begin(int number) {
+    trial = number;
+  }
+
+  /** Returns the folder of the trial that runs. */
+  Path folder(String runId) {
+    return base(runId).resolve(name(trial));
+  }
+
+  private synchronized Path base(String runId) {
+    Path folder = base;
+    if (folder == null) {
+      if (parent == null) {
+        throw new IllegalStateException("the search has no folder");
+      }
+      folder = parent.resolve("find-" + runId);
+      base = folder;
+    }
+    return folder;
+  }
+
+  private static String name(int number) {
+    return String.format(Locale.ROOT, "trial-%02d", number);
+  }
+
+  /**
+   * Writes the search result, unless no trial ran.
+   *
+   * @param best the trial to show in the report
+   */
+  void write(CapacitySearchResult result, Optional<RunReport> best) {
+    Path folder = base;
+    if (folder == null) {
+      return;
+    }
+    write(folder.resolve(CapacityJson.NAME), file -> CapacityJson.write(folder, result));
+    best.ifPresent(
+        report ->
+            write(
+                folder.resolve(ReportPage.NAME),
+                ReportPage.of(report).capacity(result.capacity())::writeTo));
+  }
+
+  /** Writes the result of the current trial. */
+  void writeTrial(RunReport report) {
+    if (!isEnabled()) {
+      return;
+    }
+    Path folder = folder(report.info().runId());
+    try {
+      ResultJson.write(folder.resolve(ResultJson.NAME), report);
+    } catch (IOException e) {
+      troubles.add("cannot write %s: %s".formatted(folder, e));
+    }
+  }
+
+  private interface Writer {
+    void write(Path file) throws IOException;
+  }
+
+  private void write(Path named, Writer writer) {
+    try {
+      writer.write(named);
+      written.add(named);
+    } catch (IOException e) {
+      troubles.add("cannot write %s: %s".formatted(named, e));
+    }
+  }
+
+  /** Returns the written files. */
+  List<Path> written() {
+    return List.copyOf(written);
+  }
+
+  List<String> troubles() {
+    return List.copyOf(troubles);
+  }
+}

@@ -1,0 +1,270 @@
+package io.orcastrike.report;
+
+import io.orcastrike.api.Threshold;
+import io.orcastrike.core.Orca;
+import io.orcastrike.core.Run;
+import io.orcastrike.report.capacity.Capacity;
+import io.orcastrike.report.capacity.CapacitySearch;
+import io.orcastrike.report.capacity.CapacitySearchResult;
+import io.orcastrike.report.capacity.SearchOutcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.TestNotFoundException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the highest arrival rate at which a test meets its thresholds. Each trial is a run at a
+ * steady rate; {@link CapacitySearch} chooses the rates.
+ *
+ * <pre>{@code
+ * CapacityFinder.Result result = CapacityFinder.of(() -> Orca.test(ShopTest::new)).build().find();
+ * OptionalDouble perSecond = result.capacity().low();
+ * }</pre>
+ *
+ * <p>A finder searches once. Any thread may stop it.
+ */
+public final class CapacityFinder {
+  private final String test;
+  private final SearchSettings settings;
+  private final CapacityFiles files;
+  private final TrialRunner trials;
+  private final AtomicBoolean used = new AtomicBoolean();
+
+  private CapacityFinder(Builder asked, String test, SearchSettings settings) {
+    this.test = test;
+    this.settings = settings;
+    this.files = new CapacityFiles(asked.folder, asked.parent);
+    this.trials = new TrialRunner(settings, asked.runs, files);
+  }
+
+  /**
+   * Returns a builder for a search.
+   *
+   * @param runs returns a new builder on each call, with the test, its parameters and its drones.
+   *     It is called for each trial, and once before to read the plan; that builder is never
+   *     started, so add sinks that must be closed in {@link Listener#starting}.
+   */
+  public static Builder of(Supplier<Orca.Builder> runs) {
+    return new Builder(runs);
+  }
+
+  /** Observes the trials, on the thread that called {@link #find(Listener)}. */
+  public interface Listener {
+    /** Receives a trial's run before it starts, for example to add sinks. */
+    default void starting(Orca.Builder run) {}
+
+    /** Receives a trial's run once it has started. */
+    default void started(Run run) {}
+
+    /** Receives a trial's result. Trials are numbered from 1. */
+    default void finished(int number, Capacity.Trial trial) {}
+  }
+
+  /**
+   * The result of a search.
+   *
+   * @param search its settings and findings, as in {@code capacity.json}
+   * @param verdict passed if a passing rate was found, failed if no rate passed, inconclusive if
+   *     the drones or the trials did not suffice; or that of whatever ended the search early
+   * @param best the run at the highest passing rate, or the last trial if none passed
+   * @param failed the run that did not take place as planned, and so ended the search
+   * @param files the files of the search that were written, without those of its trials
+   * @param warnings about files that could not be written
+   */
+  public record Result(
+      CapacitySearchResult search,
+      Verdict verdict,
+      Optional<RunReport> best,
+      Optional<RunReport> failed,
+      List<Path> files,
+      List<String> warnings) {
+    /** Copies the lists. */
+    public Result {
+      files = List.copyOf(files);
+      warnings = List.copyOf(warnings);
+    }
+
+    /** Returns what was found. */
+    public Capacity capacity() {
+      return search.capacity();
+    }
+  }
+
+  /** Returns a warning if the trials may miss an overload. */
+  public Optional<String> warning() {
+    return settings.warning();
+  }
+
+  /** Like {@link #find(Listener)}, without a listener. */
+  public Result find() throws TestNotFoundException, InterruptedException {
+    return find(new Listener() {});
+  }
+
+  /**
+   * Runs trials until the search is complete or stopped. Throws what {@link Orca.Builder#start()}
+   * throws if a trial cannot start.
+   *
+   * @throws InterruptedException if the calling thread is interrupted; the current run has ended
+   * @throws IllegalStateException if this finder has searched before
+   */
+  public Result find(Listener listener) throws TestNotFoundException, InterruptedException {
+    if (used.getAndSet(true)) {
+      throw new IllegalStateException("the search has already been started");
+    }
+    files.begin();
+    trials.run(listener);
+    CapacitySearch search = settings.search();
+    List<String> thresholds = settings.thresholds().stream().map(Threshold::toString).toList();
+    CapacitySearchResult result =
+        new CapacitySearchResult(
+            settings.plan().name(),
+            test,
+            search,
+            settings.settle(),
+            settings.hold(),
+            search.ending(trials.trials()),
+            search.conclude(thresholds, trials.trials()));
+    files.write(result, trials.best());
+    return new Result(
+        result,
+        verdict(result.outcome()),
+        trials.best(),
+        trials.failed(),
+        files.written(),
+        files.troubles());
+  }
+
+  private Verdict verdict(SearchOutcome outcome) {
+    Optional<Verdict> ended = trials.ended().or(() -> trials.failed().map(RunReport::verdict));
+    return ended.orElse(
+        switch (outcome) {
+          case FOUND, NEVER_BROKEN -> Verdict.PASSED;
+          case NEVER_KEPT -> Verdict.FAILED;
+          case OUT_OF_REACH, UNFINISHED -> Verdict.INCONCLUSIVE;
+        });
+  }
+
+  /**
+   * Returns the folder of the current trial, for sinks that write files.
+   *
+   * @throws IllegalStateException if the search has no folder
+   */
+  public Path trialFolder(String runId) {
+    return files.folder(runId);
+  }
+
+  /** Ends the search without waiting, and stops the current trial as {@link Run#stop} does. */
+  public void stop(Verdict verdict, String reason) {
+    trials.stop(verdict, reason);
+  }
+
+  /** Like {@link #stop}, but interrupts running iterations. */
+  public void abort(Verdict verdict, String reason) {
+    trials.abort(verdict, reason);
+  }
+
+  /**
+   * Configures a search. Rates are arrivals per second, of all workloads together.
+   *
+   * <p>Used by one thread at a time.
+   */
+  public static final class Builder {
+    final Supplier<Orca.Builder> runs;
+    List<Threshold> thresholds = List.of();
+    OptionalDouble from = OptionalDouble.empty();
+    double to = 10_000_000;
+    double precision = 0.05;
+    Duration hold = Duration.ofSeconds(30);
+    Duration settle = Duration.ofSeconds(5);
+    int maxTrials = 20;
+    int repeats = 3;
+    @Nullable Path folder;
+    @Nullable Path parent;
+
+    private Builder(Supplier<Orca.Builder> runs) {
+      this.runs = runs;
+    }
+
+    /** Sets the thresholds to meet; by default, or if empty, the plan's. */
+    public Builder thresholds(List<Threshold> others) {
+      thresholds = List.copyOf(others);
+      return this;
+    }
+
+    /** Sets the first rate; by default the plan's highest. */
+    public Builder from(double perSecond) {
+      from = OptionalDouble.of(perSecond);
+      return this;
+    }
+
+    /** Sets the highest rate to try. */
+    public Builder to(double perSecond) {
+      to = perSecond;
+      return this;
+    }
+
+    /** Sets the maximum gap between the result's bounds, 0.01 to 1; 0.05 by default. */
+    public Builder precision(double share) {
+      precision = share;
+      return this;
+    }
+
+    /** Sets how long each rate is measured; 30 s by default. */
+    public Builder hold(Duration time) {
+      hold = time;
+      return this;
+    }
+
+    /** Sets the ramp-up time of each trial, and the pause between trials; 5 s by default. */
+    public Builder settle(Duration time) {
+      settle = time;
+      return this;
+    }
+
+    /** Sets the maximum number of trials; 20 by default. */
+    public Builder maxTrials(int count) {
+      maxTrials = count;
+      return this;
+    }
+
+    /** Sets how many trials must confirm each bound of the result; 3 by default. */
+    public Builder repeats(int count) {
+      repeats = count;
+      return this;
+    }
+
+    /**
+     * Writes {@code capacity.json}, {@code report.html} and a subfolder per trial into a folder,
+     * after moving an earlier search's files away. By default no files are written.
+     */
+    public Builder folder(Path path) {
+      folder = path;
+      return this;
+    }
+
+    /** Like {@link #folder}, with a new subfolder {@code find-<id of the first run>}. */
+    public Builder folderUnder(Path path) {
+      folder = null;
+      parent = path;
+      return this;
+    }
+
+    /**
+     * Reads the test's plan and checks the settings against it.
+     *
+     * @throws TestNotFoundException if there is no such test
+     * @throws InvalidSearchException if the settings are invalid or do not fit the plan
+     */
+    public CapacityFinder build() throws TestNotFoundException {
+      Orca.Builder run = runs.get();
+      return new CapacityFinder(this, run.address(), SearchSettings.of(this, run.plan()));
+    }
+  }
+}

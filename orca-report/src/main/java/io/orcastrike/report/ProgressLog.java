@@ -1,0 +1,110 @@
+package io.orcastrike.report;
+
+import io.orcastrike.report.internal.text.ProgressSummary;
+import io.orcastrike.report.internal.text.TerminalText;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.spi.ResultSink;
+import java.util.Locale;
+import java.util.function.Consumer;
+
+/**
+ * Logs a run's progress as one line of {@code key=value} every ten seconds.
+ *
+ * <pre>{@code
+ * Orca.test(ShopTest::new).sink(new ProgressLog(log::info)).start();
+ * }</pre>
+ *
+ * <p>Used by one thread at a time.
+ */
+public final class ProgressLog implements ResultSink {
+  private static final long SECONDS = 10;
+
+  private final Consumer<String> lines;
+  private long printed;
+
+  /** Creates a sink that passes each line, without a line break, to a consumer. */
+  public ProgressLog(Consumer<String> lines) {
+    this.lines = lines;
+  }
+
+  @Override
+  public String name() {
+    return "progress log";
+  }
+
+  @Override
+  public void started(RunInfo info) {
+    lines.accept(
+        "run=%s plan=%s drones=%s planned=%ss"
+            .formatted(
+                info.runId(),
+                value(info.plan()),
+                info.drones().size(),
+                info.planned().toSeconds()));
+  }
+
+  @Override
+  public void progressed(Progress progress) {
+    long tens = progress.elapsed().toSeconds() / SECONDS;
+    if (tens > printed) {
+      printed = tens;
+      lines.accept(line(progress));
+    }
+  }
+
+  @Override
+  public void ended(RunReport report) {
+    // left to the summary
+  }
+
+  private static String line(Progress progress) {
+    ProgressSummary now = new ProgressSummary(progress);
+    Distribution response = now.response();
+    return "t=%ss target=%s/s started=%s/s err=%s%% p50=%s p95=%s p99=%s thresholds=%s/%s drones=%s/%s valid=%s%s"
+        .formatted(
+            progress.elapsed().toSeconds(),
+            rate(now.target()),
+            rate(now.started()),
+            String.format(Locale.ROOT, "%.2f", now.errorRate() * 100),
+            millis(response, 50),
+            millis(response, 95),
+            millis(response, 99),
+            now.thresholdsPassed(),
+            progress.thresholds().size(),
+            now.working(),
+            progress.drones().size(),
+            valid(progress),
+            steered(progress.steering()));
+  }
+
+  /** Validity is unknown while no drone reports, e.g. if Redis is down. */
+  private static String valid(Progress progress) {
+    if (progress.drones().stream().noneMatch(Progress.DroneStatus::working)) {
+      return "unknown";
+    }
+    return progress.invalid().isEmpty() ? "yes" : "no";
+  }
+
+  /** Describes the load change; empty if none. */
+  private static String steered(Progress.Steering load) {
+    String rate = load.factor() == 1 ? "" : " rate=" + TerminalText.factor(load.factor());
+    return load.paused() ? rate + " load=paused" : rate;
+  }
+
+  private static String rate(double perSecond) {
+    return TerminalText.ungrouped(TerminalText.rate(perSecond));
+  }
+
+  private static String millis(Distribution distribution, double percent) {
+    return distribution.isEmpty()
+        ? "-"
+        : TerminalText.ungrouped(TerminalText.millis(distribution.percentile(percent))) + "ms";
+  }
+
+  private static String value(String text) {
+    return TerminalText.harmless(text).replace(' ', '_');
+  }
+}

@@ -1,0 +1,109 @@
+package io.orcastrike.report;
+
+import io.orcastrike.report.file.JUnitXml;
+import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.report.file.SummaryMarkdown;
+import io.orcastrike.report.html.HtmlReportSink;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.spi.ResultSink;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+
+/**
+ * A sink that writes all result files of a run: {@code result.json}, {@code report.html}, {@code
+ * junit.xml} and {@code summary.md}.
+ *
+ * <pre>{@code
+ * Orca.test(ShopTest::new).sink(ResultFiles.in(Path.of("target/shop"))).start();
+ * }</pre>
+ *
+ * <p>Serves one run. Safe for use by many threads.
+ */
+public final class ResultFiles implements ResultSink {
+  private final Function<String, Path> folders;
+  private final List<Path> written = new CopyOnWriteArrayList<>();
+  private final List<String> warnings = new CopyOnWriteArrayList<>();
+
+  private ResultFiles(Function<String, Path> folders) {
+    this.folders = folders;
+  }
+
+  /** Returns a sink that writes into a folder, creating it if needed. */
+  public static ResultFiles in(Path folder) {
+    return new ResultFiles(runId -> folder);
+  }
+
+  /** Returns a sink that writes into a subfolder named after the run's id. */
+  public static ResultFiles under(Path parent) {
+    return new ResultFiles(parent::resolve);
+  }
+
+  /** Returns the folder of a run. */
+  public Path folder(String runId) {
+    return folders.apply(runId);
+  }
+
+  /**
+   * Returns the folder of a run, after moving an earlier run's files to a sibling folder with the
+   * suffix {@code .1}, or the next free number. With {@code builder.folder(files::prepare)}, the
+   * leader's journal is kept there too. Without this call, earlier files are overwritten.
+   *
+   * @throws java.io.UncheckedIOException if a run still writes there, or a file cannot be moved
+   */
+  public Path prepare(String runId) {
+    EarlierFiles.moveAway(folder(runId));
+    return folder(runId);
+  }
+
+  @Override
+  public String name() {
+    return "files";
+  }
+
+  /**
+   * Writes the files. One that cannot be written does not prevent the others.
+   *
+   * @throws IOException if any could not be written
+   */
+  @Override
+  public void ended(RunReport report) throws IOException {
+    Path folder = folder(report.info().runId());
+    ResultJson json = new ResultJson(folder);
+    HtmlReportSink html = new HtmlReportSink(folder);
+    JUnitXml xml = new JUnitXml(folder);
+    SummaryMarkdown markdown = new SummaryMarkdown(folder);
+    write(folder.resolve(json.name()), () -> json.ended(report));
+    write(folder.resolve(html.name()), () -> html.ended(report));
+    write(folder.resolve(xml.name()), () -> xml.ended(report));
+    write(folder.resolve(markdown.name()), () -> markdown.ended(report));
+    if (!warnings.isEmpty()) {
+      throw new IOException(String.join("; ", warnings));
+    }
+  }
+
+  private interface Writer {
+    void write() throws IOException;
+  }
+
+  private void write(Path file, Writer writer) {
+    try {
+      writer.write();
+      written.add(file);
+    } catch (IOException e) {
+      warnings.add("cannot write %s: %s".formatted(file, e));
+    }
+  }
+
+  /** Returns the files that were written. */
+  public List<Path> written() {
+    return List.copyOf(written);
+  }
+
+  /** Returns a message for each file that could not be written. */
+  public List<String> warnings() {
+    return List.copyOf(warnings);
+  }
+}

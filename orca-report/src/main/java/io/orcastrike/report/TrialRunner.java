@@ -1,0 +1,135 @@
+package io.orcastrike.report;
+
+import io.orcastrike.api.Rate;
+import io.orcastrike.core.Orca;
+import io.orcastrike.core.Run;
+import io.orcastrike.report.capacity.Capacity.Outcome;
+import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.report.internal.capacity.TrialEvaluator;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.TestNotFoundException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the trials of a search in sequence. */
+final class TrialRunner {
+  private final SearchSettings settings;
+  private final Supplier<Orca.Builder> runs;
+  private final TrialEvaluator reading;
+  private final CapacityFiles files;
+  private final List<Trial> trials = new ArrayList<>();
+  private final CountDownLatch stopped = new CountDownLatch(1);
+  private Optional<RunReport> best = Optional.empty();
+  private double bestKept;
+  private Optional<RunReport> failed = Optional.empty();
+  private volatile @Nullable Run current;
+  private volatile @Nullable Verdict end;
+
+  TrialRunner(SearchSettings settings, Supplier<Orca.Builder> runs, CapacityFiles files) {
+    this.settings = settings;
+    this.runs = runs;
+    this.reading = new TrialEvaluator(settings.arrivals());
+    this.files = files;
+  }
+
+  /** Runs trials until the search is complete or stopped. */
+  void run(CapacityFinder.Listener listener) throws TestNotFoundException, InterruptedException {
+    OptionalDouble next = settings.search().next(trials);
+    while (next.isPresent() && shouldContinue()) {
+      execute(next.getAsDouble(), listener);
+      next = settings.search().next(trials);
+    }
+  }
+
+  /** Pauses to let the target recover, then tells whether to continue. */
+  private boolean shouldContinue() throws InterruptedException {
+    return failed.isEmpty()
+        && !stopped.await(
+            trials.isEmpty() ? 0 : settings.settle().toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private void execute(double rate, CapacityFinder.Listener listener)
+      throws TestNotFoundException, InterruptedException {
+    int number = trials.size() + 1;
+    files.begin(number);
+    Orca.Builder builder = runs.get();
+    builder.steady(Rate.perSecond(rate), settings.settle(), settings.hold());
+    builder.thresholds(settings.thresholds());
+    if (files.isEnabled()) {
+      builder.folder(files::folder);
+    }
+    listener.starting(builder);
+    RunReport report;
+    try (Run run = builder.start()) {
+      current = run;
+      listener.started(run);
+      Verdict asked = end;
+      if (asked != null) {
+        run.stop(asked, "stopped before it started");
+      }
+      report = run.await();
+    }
+    files.writeTrial(report);
+    Optional<Trial> trial = reading.of(rate, report);
+    if (trial.isEmpty()) {
+      failed = Optional.of(report);
+      return;
+    }
+    trials.add(trial.get());
+    listener.finished(number, trial.get());
+    keep(trial.get(), report);
+  }
+
+  /** Keeps the report of the highest passing rate, or the latest if none has passed. */
+  private void keep(Trial trial, RunReport report) {
+    if (trial.outcome() == Outcome.KEPT && trial.rate() >= bestKept) {
+      bestKept = trial.rate();
+      best = Optional.of(report);
+    } else if (bestKept == 0) {
+      best = Optional.of(report);
+    }
+  }
+
+  List<Trial> trials() {
+    return List.copyOf(trials);
+  }
+
+  /** The report of the trial to show. */
+  Optional<RunReport> best() {
+    return best;
+  }
+
+  /** The report of the run that did not take place as planned, and ended the search. */
+  Optional<RunReport> failed() {
+    return failed;
+  }
+
+  /** What ended the search from outside. */
+  Optional<Verdict> ended() {
+    return Optional.ofNullable(end);
+  }
+
+  void stop(Verdict verdict, String reason) {
+    end = verdict;
+    stopped.countDown();
+    Run run = current;
+    if (run != null) {
+      run.stop(verdict, reason);
+    }
+  }
+
+  void abort(Verdict verdict, String reason) {
+    stop(verdict, reason);
+    Run run = current;
+    if (run != null) {
+      run.abort(verdict, reason);
+    }
+  }
+}

@@ -1,5 +1,0 @@
-/** Charts of a run, and their data. */
-@NullMarked
-package io.orcastrike.report.chart;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Numbers, thresholds and steps as text, the same on the page, in Markdown and on the terminal. */
-@NullMarked
-package io.orcastrike.report.format;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,30 @@
+package io.orcastrike.report.html;
+
+import io.orcastrike.result.RunReport;
+import io.orcastrike.spi.ResultSink;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/**
+ * Writes {@code report.html}: the result for people, as one page.
+ *
+ * <p>Used by one thread at a time.
+ */
+public final class HtmlReportSink implements ResultSink {
+  private final Path folder;
+
+  /** Creates a sink that writes into a folder, creating the folder if needed. */
+  public HtmlReportSink(Path folder) {
+    this.folder = folder;
+  }
+
+  @Override
+  public String name() {
+    return ReportPage.NAME;
+  }
+
+  @Override
+  public void ended(RunReport report) throws IOException {
+    ReportPage.of(report).writeTo(folder.resolve(ReportPage.NAME));
+  }
+}

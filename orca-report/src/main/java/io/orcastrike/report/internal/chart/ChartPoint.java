@@ -1,0 +1,41 @@
+package io.orcastrike.report.internal.chart;
+
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Interval;
+
+/**
+ * The precomputed values of an interval for the scripted charts.
+ *
+ * @param interval its counts
+ * @param percentiles of the response time in microseconds; negative if nothing ended
+ * @param service99 of the service time in microseconds; negative if nothing ended
+ * @param heat its response times for the heatmap
+ */
+public record ChartPoint(Interval interval, Percentiles percentiles, long service99, Buckets heat) {
+  /** Percentiles of the response time. */
+  public record Percentiles(long p50, long p95, long p99, long max) {
+    static Percentiles of(Distribution times) {
+      return new Percentiles(at(times, 50), at(times, 95), at(times, 99), at(times, 100));
+    }
+  }
+
+  public static ChartPoint of(Interval interval) {
+    return new ChartPoint(
+        interval,
+        Percentiles.of(interval.response()),
+        at(interval.service(), 99),
+        Buckets.of(interval.response(), BucketScale.COARSE));
+  }
+
+  private static long at(Distribution times, double percent) {
+    return times.isEmpty() ? -1 : times.percentile(percent);
+  }
+
+  public int fromSecond() {
+    return interval.fromSecond();
+  }
+
+  public int toSecond() {
+    return interval.toSecond();
+  }
+}

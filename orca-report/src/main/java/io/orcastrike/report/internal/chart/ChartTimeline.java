@@ -1,0 +1,98 @@
+package io.orcastrike.report.internal.chart;
+
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DroneLoss;
+import io.orcastrike.result.Interval;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SteeringEvent;
+import io.orcastrike.result.ThresholdResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+
+/** How a run went over time, as charts show it. */
+public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
+  /** An event that is marked in the charts. */
+  public record Mark(long second, ChartColor ink, String text) {}
+
+  public static ChartTimeline of(RunReport report) {
+    List<Mark> marks = marks(report.losses(), report.thresholds());
+    for (SteeringEvent steering : report.steering()) {
+      String came = "%s, by %s: %s".formatted(steering.command(), steering.by(), steering.text());
+      String label = steering.accepted() ? came : "refused: " + came;
+      marks.add(new Mark(steering.second(), ChartColor.PURPLE, label));
+    }
+    return new ChartTimeline(report.timeline(), marks);
+  }
+
+  public static List<Mark> marks(List<DroneLoss> losses, List<ThresholdResult> thresholds) {
+    List<Mark> marks = new ArrayList<>();
+    for (DroneLoss loss : losses) {
+      String text = "drone %s lost: %s".formatted(loss.drone(), loss.reason());
+      marks.add(new Mark(loss.second(), ChartColor.RED, text));
+    }
+    for (ThresholdResult threshold : thresholds) {
+      threshold
+          .firstBreach()
+          .ifPresent(
+              second ->
+                  marks.add(
+                      new Mark(
+                          second, ChartColor.ORANGE, "first failed: " + threshold.expression())));
+    }
+    return marks;
+  }
+
+  /** Returns a timeline of at most {@code max} intervals, merging neighbours as needed. */
+  ChartTimeline atMost(int max) {
+    int each = (intervals.size() + max - 1) / max;
+    if (each <= 1) {
+      return this;
+    }
+    List<Interval> joined = new ArrayList<>();
+    for (int i = 0; i < intervals.size(); i += each) {
+      intervals.subList(i, Math.min(i + each, intervals.size())).stream()
+          .reduce(Interval::join)
+          .ifPresent(joined::add);
+    }
+    return new ChartTimeline(joined, marks);
+  }
+
+  public List<ChartPoint> moments() {
+    return intervals.stream().map(ChartPoint::of).toList();
+  }
+
+  boolean isEmpty() {
+    return intervals.isEmpty();
+  }
+
+  public int from() {
+    return intervals.get(0).fromSecond();
+  }
+
+  public int to() {
+    return intervals.get(intervals.size() - 1).toSecond();
+  }
+
+  /** Returns the middle of each interval. */
+  double[] middles() {
+    return each(interval -> (interval.fromSecond() + interval.toSecond()) / 2.0);
+  }
+
+  double[] perSecond(ToDoubleFunction<Interval> count) {
+    return each(interval -> count.applyAsDouble(interval) / Math.max(1, interval.seconds()));
+  }
+
+  /** Returns a percentile of each interval in milliseconds; NaN where nothing ended. */
+  double[] millis(double percent, boolean isResponse) {
+    return each(
+        interval -> {
+          Distribution times = isResponse ? interval.response() : interval.service();
+          return times.isEmpty() ? Double.NaN : times.percentile(percent) / 1e3;
+        });
+  }
+
+  double[] each(ToDoubleFunction<Interval> figure) {
+    return intervals.stream().mapToDouble(figure).toArray();
+  }
+}

@@ -1,0 +1,150 @@
+package io.orcastrike.report.internal.chart;
+
+import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.result.Interval;
+import java.util.Arrays;
+
+/** A run's charts as static SVG. The scripts replace them with their own. */
+public final class StaticCharts {
+  /** More points would be indistinguishable and only enlarge the page. */
+  private static final int MAX_POINTS = 150;
+
+  private static final int SHADES = 8;
+
+  private final ChartTimeline timeline;
+  private final Axis time;
+
+  /** The timeline must not be empty. */
+  public StaticCharts(ChartTimeline whole) {
+    this.timeline = whole.atMost(MAX_POINTS);
+    this.time = Axis.time(timeline.from(), timeline.to());
+  }
+
+  public HtmlWriter load() {
+    double[] target = timeline.perSecond(Interval::target);
+    double[] started = timeline.perSecond(Interval::started);
+    double[] dropped = timeline.perSecond(Interval::dropped);
+    double[] inFlight = timeline.each(Interval::inFlight);
+    SvgChart plot =
+        new SvgChart(
+                "Load over time: target, started and dropped iterations per second, in flight",
+                time,
+                Axis.upTo(max(target, started, dropped, inFlight)))
+            .line("in flight", ChartColor.GREY, false, timeline.middles(), inFlight)
+            .line("target /s", ChartColor.ORANGE, true, timeline.middles(), target)
+            .line("started /s", ChartColor.BLUE, false, timeline.middles(), started);
+    if (max(dropped) > 0) {
+      plot.line("dropped /s", ChartColor.RED, false, timeline.middles(), dropped);
+    }
+    return marked(plot);
+  }
+
+  public HtmlWriter latency() {
+    double[] p50 = timeline.millis(50, true);
+    double[] p95 = timeline.millis(95, true);
+    double[] p99 = timeline.millis(99, true);
+    double[] service = timeline.millis(99, false);
+    double[] at = timeline.middles();
+    return marked(
+        new SvgChart(
+                "Percentiles over time in milliseconds, logarithmic: response p50, p95 and p99,"
+                    + " service p99",
+                time,
+                Axis.latency(min(p50, service), max(p99, service)))
+            .line("response p99", ChartColor.RED, false, at, p99)
+            .line("response p95", ChartColor.ORANGE, false, at, p95)
+            .line("response p50", ChartColor.BLUE, false, at, p50)
+            .line("service p99", ChartColor.GREEN, true, at, service));
+  }
+
+  public HtmlWriter heat(HeatMap map) {
+    double low = map.lowest() / 1e3;
+    double high = map.highest() / 1e3;
+    Axis latency = Axis.latency(low, high).within(low, high);
+    SvgChart plot =
+        new SvgChart(
+                "Latency heatmap: iterations by response time, over time; in milliseconds,"
+                    + " logarithmic",
+                time,
+                latency)
+            .legend("darker means more iterations", ChartColor.BLUE);
+    for (int shade = 1; shade <= SHADES; shade++) {
+      StringBuilder cells = new StringBuilder();
+      for (HeatMap.Column column : map.columns()) {
+        for (int i = 0; i < column.buckets().size(); i++) {
+          int index = column.buckets().index(i);
+          if (Math.ceil(SHADES * map.darkness(column.buckets().count(i))) == shade) {
+            cells.append(
+                plot.box(
+                    column.fromSecond(),
+                    column.toSecond(),
+                    BucketScale.COARSE.lower(index) / 1e3,
+                    BucketScale.COARSE.upper(index) / 1e3));
+          }
+        }
+      }
+      plot.boxes(ChartColor.BLUE, (double) shade / SHADES, cells.toString());
+    }
+    return plot.svg();
+  }
+
+  public HtmlWriter throughput() {
+    double[] rates = timeline.perSecond(interval -> interval.succeeded() + interval.failed());
+    double[] p99 = timeline.millis(99, true);
+    double[] p50 = timeline.millis(50, true);
+    Axis rate = Axis.upTo(max(rates));
+    SvgChart plot =
+        new SvgChart(
+                "Throughput vs. latency: one dot per interval; response p50 and p99 in"
+                    + " milliseconds, logarithmic, by iterations finished per second",
+                rate,
+                Axis.latency(min(p50), max(p99)))
+            .legend("response p99, by finished /s", ChartColor.RED)
+            .legend("response p50", ChartColor.BLUE);
+    for (int i = 0; i < rates.length; i++) {
+      if (Double.isFinite(p99[i])) {
+        plot.dot(ChartColor.RED, rates[i], p99[i]).dot(ChartColor.BLUE, rates[i], p50[i]);
+      }
+    }
+    return plot.svg();
+  }
+
+  public HtmlWriter errors() {
+    double[] failed = timeline.perSecond(Interval::failed);
+    double[] dropped = timeline.perSecond(Interval::dropped);
+    Axis rate = Axis.upTo(max(failed, dropped));
+    SvgChart plot =
+        new SvgChart("Errors over time: failed and dropped iterations per second", time, rate)
+            .legend("failed /s", ChartColor.RED)
+            .line("dropped /s", ChartColor.PURPLE, false, timeline.middles(), dropped);
+    StringBuilder bars = new StringBuilder();
+    for (int i = 0; i < failed.length; i++) {
+      Interval interval = timeline.intervals().get(i);
+      if (failed[i] > 0) {
+        bars.append(plot.box(interval.fromSecond(), interval.toSecond(), 0, failed[i]));
+      }
+    }
+    return marked(plot.boxes(ChartColor.RED, 0.8, bars.toString()));
+  }
+
+  private HtmlWriter marked(SvgChart plot) {
+    timeline.marks().forEach(mark -> plot.mark(mark.ink(), (double) mark.second(), mark.text()));
+    return plot.svg();
+  }
+
+  private static double max(double[]... figures) {
+    return Arrays.stream(figures)
+        .flatMapToDouble(Arrays::stream)
+        .filter(Double::isFinite)
+        .max()
+        .orElse(0);
+  }
+
+  private static double min(double[]... figures) {
+    return Arrays.stream(figures)
+        .flatMapToDouble(Arrays::stream)
+        .filter(figure -> figure > 0)
+        .min()
+        .orElse(1);
+  }
+}

@@ -1,0 +1,115 @@
+package io.orcastrike.report.internal.format;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * Builds HTML and inline SVG. Text and attributes are escaped, and long text is truncated.
+ *
+ * <p>Used by one thread at a time.
+ */
+public final class HtmlWriter {
+  /** Longer text is truncated to limit the page size. */
+  static final int MAX_CHARACTERS = 1_000;
+
+  private final StringBuilder written = new StringBuilder();
+  private final Deque<String> open = new ArrayDeque<>();
+
+  /**
+   * Opens an element.
+   *
+   * @param attributes names and values in turn; one whose value is empty is left out
+   */
+  public HtmlWriter begin(String tag, String... attributes) {
+    written.append('<').append(tag);
+    for (int i = 0; i < attributes.length; i += 2) {
+      if (!attributes[i + 1].isEmpty()) {
+        written.append(' ').append(attributes[i]).append("=\"");
+        escape(attributes[i + 1]);
+        written.append('"');
+      }
+    }
+    written.append('>');
+    open.push(tag);
+    return this;
+  }
+
+  /** Closes the element opened last. */
+  public HtmlWriter end() {
+    written.append("</").append(open.pop()).append('>');
+    return this;
+  }
+
+  /** Writes a text. */
+  public HtmlWriter text(String text) {
+    escape(brief(text));
+    return this;
+  }
+
+  /** Writes an element with a text in it. */
+  public HtmlWriter element(String tag, String text, String... attributes) {
+    return begin(tag, attributes).text(text).end();
+  }
+
+  /** Writes an element that has no end tag, such as {@code meta}. */
+  public HtmlWriter single(String tag, String... attributes) {
+    begin(tag, attributes);
+    open.pop();
+    return this;
+  }
+
+  /** Appends the HTML of another writer. */
+  public HtmlWriter add(HtmlWriter other) {
+    written.append(other.written);
+    return this;
+  }
+
+  /**
+   * Writes trusted content without escaping: a script, a style or safe JSON. Never pass text from a
+   * test.
+   */
+  public HtmlWriter verbatim(String own) {
+    written.append(own);
+    return this;
+  }
+
+  @Override
+  public String toString() {
+    return written.toString();
+  }
+
+  public static String brief(String text) {
+    if (text.length() <= MAX_CHARACTERS) {
+      return text;
+    }
+    int end = MAX_CHARACTERS - 1;
+    return text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end) + "…";
+  }
+
+  private void escape(String text) {
+    text.codePoints()
+        .forEach(
+            character -> {
+              switch (character) {
+                case '&' -> written.append("&amp;");
+                case '<' -> written.append("&lt;");
+                case '>' -> written.append("&gt;");
+                case '"' -> written.append("&quot;");
+                case '\'' -> written.append("&#39;");
+                case '\n', '\t' -> written.appendCodePoint(character);
+                default -> written.appendCodePoint(shown(character));
+              }
+            });
+  }
+
+  /** Replaces a character that HTML forbids with a visible symbol. */
+  private static int shown(int character) {
+    if (character < 0x20) {
+      return 0x2400 + character;
+    }
+    int type = Character.getType(character);
+    boolean isWrong =
+        type == Character.CONTROL || type == Character.SURROGATE || (character & 0xfffe) == 0xfffe;
+    return isWrong ? 0xfffd : character;
+  }
+}

@@ -1,0 +1,36 @@
+package io.orcastrike.report.internal.format;
+
+import io.orcastrike.result.ThresholdResult;
+
+/** Formats a threshold's values in the unit of its expression. */
+public record ThresholdFormatter(ThresholdResult result) {
+  public String observed() {
+    return result.observedText();
+  }
+
+  String bound() {
+    return result.text(result.bound());
+  }
+
+  public String marginText() {
+    return result.marginText();
+  }
+
+  public StatusStyle tone() {
+    return switch (result.state()) {
+      case PASSED -> StatusStyle.GOOD;
+      case FAILED -> StatusStyle.BAD;
+      case NO_DATA, UNDECIDED, INCONCLUSIVE -> StatusStyle.DOUBTFUL;
+    };
+  }
+
+  public String state() {
+    return switch (result.state()) {
+      case PASSED -> "passed";
+      case FAILED -> "failed";
+      case NO_DATA -> "no data";
+      case UNDECIDED -> "undecided";
+      case INCONCLUSIVE -> "inconclusive";
+    };
+  }
+}

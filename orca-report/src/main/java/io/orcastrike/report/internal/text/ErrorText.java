@@ -1,0 +1,36 @@
+package io.orcastrike.report.internal.text;
+
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.ErrorKey;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Formats an error group. On a terminal, lines are truncated to {@code columns}. */
+public record ErrorText(ErrorGroup group, TerminalCapabilities capabilities, int columns) {
+
+  /** Returns where in a test errors came from. */
+  public static String where(ErrorKey key) {
+    String step = key.step().isEmpty() ? "" : " / " + key.step();
+    String place = key.place().isEmpty() ? "" : ", " + key.place();
+    return key.scenario() + step + place;
+  }
+
+  public String message() {
+    return capabilities.brief(group.message(), columns);
+  }
+
+  /** Returns the other messages and the response: one line each on a terminal, else in full. */
+  public List<String> more() {
+    List<String> lines = new ArrayList<>();
+    group.samples().stream()
+        .skip(1)
+        .forEach(each -> lines.add(capabilities.brief("or: " + each, columns)));
+    if (capabilities.terminal()) {
+      lines.add(capabilities.brief(group.response().replaceAll("\\s+", " "), columns));
+    } else {
+      group.response().lines().map(TerminalText::harmless).forEach(lines::add);
+    }
+    lines.removeIf(String::isBlank);
+    return lines;
+  }
+}

@@ -1,0 +1,244 @@
+package io.orcastrike.report.internal.text;
+
+import io.orcastrike.report.internal.format.NumberFormatter;
+import io.orcastrike.result.Delivery;
+import io.orcastrike.result.Rates;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Totals;
+import io.orcastrike.result.Verdict;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Formats a run's result as text. */
+public final class Summary {
+  private static final int MAX_ROWS = 20;
+
+  private final RunReport report;
+  private final TerminalCapabilities capabilities;
+  private final List<String> lines = new ArrayList<>();
+
+  private Summary(RunReport report, TerminalCapabilities capabilities) {
+    this.report = report;
+    this.capabilities = capabilities;
+  }
+
+  /**
+   * Returns the whole summary.
+   *
+   * @param warnings of the caller, beside those of the report
+   * @param lesson what there is to learn from the run; may be empty
+   * @param files that were written
+   * @param next the command to type next; may be empty
+   */
+  public static String text(
+      RunReport report,
+      TerminalCapabilities capabilities,
+      List<String> warnings,
+      String lesson,
+      List<Path> files,
+      String next) {
+    Summary summary = new Summary(report, capabilities);
+    SummaryHead head = new SummaryHead(report, capabilities);
+    summary.lines.addAll(head.verdict());
+    summary.lines.addAll(head.drones());
+    summary.lines.addAll(head.timeShares());
+    summary.addThresholds();
+    summary.addLoad();
+    summary.addLatency();
+    SummaryTables tables = new SummaryTables(report, capabilities);
+    summary.add("errors", tables.errors());
+    summary.add("checks", tables.checks());
+    summary.add("custom metrics", tables.own());
+    summary.add("drones", tables.drones());
+    summary.addWarnings(warnings);
+    if (!lesson.isEmpty()) {
+      summary.title(lesson.lines().findFirst().orElse(""));
+      lesson.lines().skip(1).forEach(summary.lines::add);
+    }
+    summary.addDeliveries();
+    summary.addFiles(files);
+    if (!next.isEmpty()) {
+      summary.title("next");
+      summary.lines.add("  " + next);
+    }
+    return summary.text();
+  }
+
+  /** Returns the verdict and the files only. */
+  public static String brief(
+      RunReport report, TerminalCapabilities capabilities, List<Path> files) {
+    Summary summary = new Summary(report, capabilities);
+    summary.lines.addAll(new SummaryHead(report, capabilities).verdict());
+    files.forEach(file -> summary.lines.add(file.toString()));
+    return summary.text();
+  }
+
+  private String text() {
+    return String.join(System.lineSeparator(), lines) + System.lineSeparator();
+  }
+
+  private void addThresholds() {
+    if (report.thresholds().isEmpty()) {
+      return;
+    }
+    title("thresholds");
+    TextTable table = new TextTable(capabilities, "", "", "", "").left(1, 3);
+    List<ThresholdResult> folded =
+        report.thresholds().stream().filter(Summary::isPassedDefault).toList();
+    for (ThresholdResult threshold : report.thresholds()) {
+      if (isPassedDefault(threshold)) {
+        continue;
+      }
+      ThresholdMark mark = new ThresholdMark(threshold);
+      String breach =
+          threshold.firstBreach().isPresent()
+              ? "first failed at " + NumberFormatter.clock(threshold.firstBreach().getAsLong())
+              : "";
+      boolean isReason =
+          report.reasons().stream().anyMatch(reason -> reason.contains(threshold.expression()));
+      table.row(
+          style(mark),
+          mark.mark(capabilities),
+          capabilities.brief(threshold.expression(), 72),
+          mark.observed(),
+          joined(threshold.marginText(), breach, isReason ? "" : threshold.explanation()));
+    }
+    if (!folded.isEmpty()) {
+      ThresholdMark passed = new ThresholdMark(folded.getFirst());
+      String text = NumberFormatter.plural(folded.size(), "default threshold") + " passed";
+      table.row(style(passed), passed.mark(capabilities), text, "", "");
+    }
+    lines.addAll(table.lines());
+  }
+
+  private static boolean isPassedDefault(ThresholdResult threshold) {
+    return threshold.state() == ThresholdResult.State.PASSED
+        && threshold.expression().endsWith(" by default");
+  }
+
+  private TextStyle style(ThresholdMark mark) {
+    return report.verdict() == Verdict.INVALID ? TextStyle.DIM : mark.paint();
+  }
+
+  private void addLoad() {
+    Totals totals = report.totals();
+    title("load");
+    lines.add(
+        "  planned %s  started %s  finished %s  dropped %s"
+            .formatted(
+                TerminalText.count(totals.planned()),
+                TerminalText.count(totals.started()),
+                TerminalText.count(totals.succeeded() + totals.failed()),
+                TerminalText.count(totals.dropped().total())));
+    List<String> rest = new ArrayList<>();
+    addCount(rest, "failed", totals.failed());
+    addCount(rest, "interrupted", totals.interrupted());
+    addCount(rest, "dropped at the in-flight limit", totals.dropped().limit());
+    addCount(rest, "dropped by generator lag", totals.dropped().generator());
+    addCount(rest, "dropped by late commands", totals.dropped().late());
+    addCount(rest, "not reached", totals.notReached());
+    addCount(rest, "undelivered by lost drones", totals.undelivered());
+    if (!rest.isEmpty()) {
+      lines.add("  " + String.join("  ", rest));
+    }
+    if (report.rates().seconds() > 0) {
+      addRates(report.rates());
+    }
+  }
+
+  private void addRates(Rates rates) {
+    lines.add(
+        "  planned %s/s  started %s/s  throughput %s/s, over %s s of measured load"
+            .formatted(
+                TerminalText.rate(rates.planned()),
+                TerminalText.rate(rates.started()),
+                TerminalText.rate(rates.throughput()),
+                TerminalText.threeDigits(rates.seconds())));
+  }
+
+  private static void addCount(List<String> to, String name, long count) {
+    if (count > 0) {
+      to.add(name + " " + TerminalText.count(count));
+    }
+  }
+
+  private void addLatency() {
+    List<LatencyRow> rows = LatencyRow.of(report);
+    if (rows.isEmpty()) {
+      return;
+    }
+    title("latency in ms (successful only)");
+    TextTable table =
+        new TextTable(
+                capabilities,
+                "",
+                "",
+                "count",
+                "per s",
+                "errors",
+                "p50",
+                "p90",
+                "p95",
+                "p99",
+                "p99.9",
+                "max")
+            .left(0, 1);
+    List<LatencyRow> shown = LatencyRow.slowest(rows, MAX_ROWS);
+    shown.forEach(row -> row.addTo(table, capabilities));
+    lines.addAll(table.lines());
+    if (rows.size() > MAX_ROWS) {
+      lines.add("  and %s more in result.json".formatted(rows.size() - MAX_ROWS));
+    }
+  }
+
+  private void addWarnings(List<String> others) {
+    List<String> all = new ArrayList<>(report.otherWarnings());
+    all.addAll(others);
+    if (all.isEmpty()) {
+      return;
+    }
+    title("warnings");
+    lines.addAll(SummaryHead.texts(all, TextStyle.DOUBTFUL, capabilities));
+  }
+
+  private void addDeliveries() {
+    if (!report.deliveries().isEmpty()) {
+      title("sinks");
+      for (Delivery delivery : report.deliveries()) {
+        boolean isReason = report.reasons().stream().anyMatch(r -> r.endsWith(delivery.text()));
+        TextStyle paint = delivery.complete() ? TextStyle.PLAIN : TextStyle.DOUBTFUL;
+        String text = isReason ? "is missing data: see the verdict" : delivery.text();
+        lines.add(
+            "  "
+                + paint.on(
+                    "%s  %s".formatted(delivery.sink(), TerminalText.harmless(text)),
+                    capabilities));
+      }
+    }
+  }
+
+  private void addFiles(List<Path> files) {
+    if (!files.isEmpty()) {
+      title("files");
+      files.forEach(file -> lines.add("  " + file));
+    }
+  }
+
+  private void add(String title, List<String> section) {
+    if (!section.isEmpty()) {
+      title(title);
+      lines.addAll(section);
+    }
+  }
+
+  private void title(String text) {
+    lines.add("");
+    lines.add(TextStyle.BOLD.on(text, capabilities));
+  }
+
+  private static String joined(String... texts) {
+    return String.join("  ", List.of(texts).stream().filter(text -> !text.isEmpty()).toList());
+  }
+}

@@ -1,0 +1,113 @@
+package io.orcastrike.report.internal.text;
+
+import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.DroneResult.State;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.TimeShare;
+import io.orcastrike.result.Validity;
+import io.orcastrike.result.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** The top of the summary: verdict, validity and where the time went. */
+record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
+  private static final int MAX_TEXTS = 10;
+  private static final int MAX_SHARES = 5;
+  private static final int MAX_COLUMNS = 98;
+
+  /** The verdict and its reasons. */
+  List<String> verdict() {
+    int drones = report.info().drones().size();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "%s  %s  run %s  %s s, %s drone%s"
+            .formatted(
+                paint(report.verdict()).on(report.verdict().name().replace('_', ' '), capabilities),
+                TerminalText.harmless(report.info().plan()),
+                report.info().runId(),
+                TerminalText.threeDigits(report.elapsed().toNanos() / 1e9),
+                drones,
+                drones == 1 ? "" : "s"));
+    lines.addAll(texts(report.reasons(), TextStyle.PLAIN, capabilities));
+    return lines;
+  }
+
+  /** Returns one line per text, up to a limit. */
+  static List<String> texts(
+      List<String> texts, TextStyle paint, TerminalCapabilities capabilities) {
+    List<String> lines = new ArrayList<>();
+    texts.stream()
+        .limit(MAX_TEXTS)
+        .forEach(text -> lines.add("  " + paint.on(TerminalText.harmless(text), capabilities)));
+    if (texts.size() > MAX_TEXTS) {
+      lines.add("  and %s more in result.json".formatted(texts.size() - MAX_TEXTS));
+    }
+    return lines;
+  }
+
+  /** How well the load was made. */
+  List<String> drones() {
+    if (report.drones().isEmpty()) {
+      return List.of();
+    }
+    long complete =
+        report.drones().stream().filter(drone -> drone.state() == State.COMPLETE).count();
+    long lag = report.drones().stream().mapToLong(drone -> drone.lagMicros(99)).max().orElse(0);
+    DroneHealth worst =
+        report.drones().stream()
+            .map(DroneResult::health)
+            .reduce(DroneHealth.UNKNOWN, DroneHealth::worst);
+    String figures =
+        String.format(
+            Locale.ROOT,
+            "  drones  %s of %s complete  lag p99 %s ms  cpu max %.0f%%  gc max %.1f%%",
+            complete,
+            report.drones().size(),
+            TerminalText.millis(lag),
+            worst.cpuShare() * 100,
+            worst.gcShare() * 100);
+    Validity validity = Validity.of(report);
+    return List.of(
+        figures + paint(validity).on(capabilities.text("  → ", "  -> ") + validity, capabilities));
+  }
+
+  private static TextStyle paint(Validity validity) {
+    return switch (validity) {
+      case AS_PLANNED -> TextStyle.GOOD;
+      case LATE, UNDECIDED, INCOMPLETE, PARTIAL, NO_LOAD -> TextStyle.DOUBTFUL;
+      case NOT_AS_PLANNED -> TextStyle.BAD;
+    };
+  }
+
+  /** Where the time went: the largest shares that fit in a line. */
+  List<String> timeShares() {
+    TerminalLine line = new TerminalLine(capabilities, MAX_COLUMNS).add("  time    ");
+    String separator = "";
+    for (TimeShare share : TimeShare.of(report.series()).stream().limit(MAX_SHARES).toList()) {
+      String place = share.step().isEmpty() ? "outside of steps" : share.step();
+      String piece =
+          "%s%s / %s %s"
+              .formatted(
+                  separator,
+                  TerminalText.brief(share.scenario(), 24),
+                  TerminalText.brief(place, 24),
+                  TerminalText.percent(share.share()));
+      if (!line.fits(piece)) {
+        break;
+      }
+      line.add(piece);
+      separator = capabilities.text(" · ", " | ");
+    }
+    return separator.isEmpty() ? List.of() : List.of(line.toString());
+  }
+
+  private static TextStyle paint(Verdict verdict) {
+    return switch (verdict) {
+      case PASSED -> TextStyle.GOOD;
+      case INTERNAL_ERROR, USAGE, NO_QUORUM, NOT_PREPARED, NOT_COMPLETED, FAILED -> TextStyle.BAD;
+      case INVALID, INCONCLUSIVE, INTERRUPTED, TERMINATED -> TextStyle.DOUBTFUL;
+    };
+  }
+}

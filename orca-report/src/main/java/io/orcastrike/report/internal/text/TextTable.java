@@ -1,0 +1,63 @@
+package io.orcastrike.report.internal.text;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Text in columns as wide as they need to be; numbers to the right.
+ *
+ * <p>Used by one thread at a time.
+ */
+public final class TextTable {
+  private record Row(TextStyle paint, List<String> cells) {}
+
+  private final TerminalCapabilities capabilities;
+  private final int columns;
+  private final List<Row> rows = new ArrayList<>();
+  private final Set<Integer> left = new HashSet<>();
+
+  public TextTable(TerminalCapabilities capabilities, String... titles) {
+    this.capabilities = capabilities;
+    this.columns = titles.length;
+    if (Arrays.stream(titles).anyMatch(title -> !title.isEmpty())) {
+      row(TextStyle.DIM, titles);
+    }
+  }
+
+  /** Sets columns flush left. */
+  public TextTable left(int... which) {
+    Arrays.stream(which).forEach(left::add);
+    return this;
+  }
+
+  /** Adds a row; one with a single cell spans all columns. */
+  public TextTable row(TextStyle paint, String... cells) {
+    rows.add(new Row(paint, Arrays.stream(cells).map(TerminalText::harmless).toList()));
+    return this;
+  }
+
+  public List<String> lines() {
+    int[] widths = new int[columns];
+    for (Row row : rows) {
+      for (int i = 0; row.cells().size() > 1 && i < columns; i++) {
+        widths[i] = Math.max(widths[i], TerminalText.columns(row.cells().get(i)));
+      }
+    }
+    return rows.stream()
+        .map(row -> row.paint().on(line(row.cells(), widths), capabilities))
+        .toList();
+  }
+
+  private String line(List<String> cells, int[] widths) {
+    StringBuilder line = new StringBuilder();
+    for (int i = 0; i < cells.size(); i++) {
+      String cell = cells.get(i);
+      String pad = " ".repeat(cells.size() == 1 ? 0 : widths[i] - TerminalText.columns(cell));
+      line.append("  ").append(left.contains(i) ? cell + pad : pad + cell);
+    }
+    return line.toString().stripTrailing();
+  }
+}

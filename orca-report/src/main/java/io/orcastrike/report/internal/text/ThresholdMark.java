@@ -1,0 +1,27 @@
+package io.orcastrike.report.internal.text;
+
+import io.orcastrike.result.ThresholdResult;
+
+/** How a terminal shows whether a threshold was kept. */
+public record ThresholdMark(ThresholdResult result) {
+  public String observed() {
+    return result.observedText();
+  }
+
+  public String mark(TerminalCapabilities capabilities) {
+    return switch (result.state()) {
+      case PASSED -> capabilities.text("✓", "ok");
+      case FAILED -> capabilities.text("✗", "FAILED");
+      case NO_DATA -> capabilities.text("∅", "no data");
+      case UNDECIDED, INCONCLUSIVE -> "?";
+    };
+  }
+
+  public TextStyle paint() {
+    return switch (result.state()) {
+      case PASSED -> TextStyle.GOOD;
+      case FAILED -> TextStyle.BAD;
+      case NO_DATA, UNDECIDED, INCONCLUSIVE -> TextStyle.DOUBTFUL;
+    };
+  }
+}

@@ -1,0 +1,122 @@
+package io.orcastrike.report;
+
+import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.Rate.perSecond;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.orcastrike.api.Metric;
+import io.orcastrike.core.Orca;
+import io.orcastrike.core.Run;
+import io.orcastrike.core.Script;
+import io.orcastrike.report.capacity.Capacity;
+import io.orcastrike.report.compare.SimulatedRun;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.testkit.SampleReports;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The calls that an application makes. */
+@Timeout(60)
+class EmbeddingTest {
+  @TempDir Path folder;
+
+  @Test
+  void writesAllResultFilesAndLogsProgress() throws Exception {
+    ResultFiles files = ResultFiles.under(folder);
+    List<String> log = new CopyOnWriteArrayList<>();
+
+    try (Run run =
+        test(Duration.ofMillis(200)).sink(files).sink(new ProgressLog(log::add)).start()) {
+      run.await();
+
+      assertThat(folder.resolve(run.id()).toFile().list())
+          .containsExactlyInAnyOrder("result.json", "report.html", "junit.xml", "summary.md");
+      assertThat(files.written()).hasSize(4);
+      assertThat(log.getFirst()).startsWith("run=" + run.id());
+    }
+  }
+
+  @Test
+  void writesOtherFilesWhenOneFails() throws Exception {
+    Files.createDirectories(folder.resolve("report.html/occupied"));
+    ResultFiles files = ResultFiles.in(folder);
+
+    assertThatIOException().isThrownBy(() -> files.ended(SampleReports.passed()));
+
+    assertThat(files.written()).hasSize(3);
+    assertThat(files.warnings()).singleElement().asString().contains("report.html");
+  }
+
+  @Test
+  void summarizesReportAsText() {
+    assertThat(TextSummary.of(SampleReports.failed()).text())
+        .startsWith("FAILED")
+        .contains("thresholds")
+        .doesNotContain("\u001b", "next");
+  }
+
+  @Test
+  void baselineStoresFirstRunAndRejectsSlowerRun() {
+    Baseline baseline = Baseline.in(folder);
+
+    Baseline.Result first = baseline.check(new SimulatedRun(1).report());
+    Baseline.Result slower = baseline.check(new SimulatedRun(2).day(2).slower(2).report());
+
+    assertThat(first.passed()).isTrue();
+    assertThat(first.storage()).isEqualTo(Baseline.Storage.STORED);
+    assertThat(slower.passed()).isFalse();
+    assertThat(slower.storage()).isEqualTo(Baseline.Storage.REJECTED);
+  }
+
+  @Test
+  void searchesCapacityUpToMaximumRate() throws Exception {
+    CapacityFinder.Result result =
+        CapacityFinder.of(() -> test(Duration.ofHours(1)).maxLag(Duration.ofSeconds(30)))
+            .thresholds(List.of(Metric.errorRate().below(0.5)))
+            .to(40)
+            .settle(Duration.ofMillis(100))
+            .hold(Duration.ofSeconds(1))
+            .repeats(1)
+            .build()
+            .find();
+
+    assertThat(result.verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(result.capacity().trials())
+        .extracting(Capacity.Trial::rate)
+        .containsExactly(20.0, 40.0);
+    assertThat(result.capacity().low()).hasValue(40);
+    assertThat(result.files()).isEmpty();
+  }
+
+  @Test
+  void closingStopsRunAndWaitsForReport() throws Exception {
+    Run run = test(Duration.ofHours(1)).start();
+
+    run.close();
+
+    assertThat(run.report().map(RunReport::verdict)).contains(Verdict.INTERRUPTED);
+  }
+
+  @Test
+  void closingKeepsInterruptStatus() throws Exception {
+    Run run = test(Duration.ofHours(1)).start();
+
+    Thread.currentThread().interrupt();
+    run.close();
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(run.report()).isPresent();
+  }
+
+  private static Orca.Builder test(Duration length) {
+    return new Script().load(arrivalRate(perSecond(20)).hold(length), it -> {}).run();
+  }
+}
