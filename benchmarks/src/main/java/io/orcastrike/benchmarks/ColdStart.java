@@ -11,7 +11,7 @@ import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
@@ -92,7 +92,7 @@ public final class ColdStart {
 
   private static Distribution orca(LoadTest test) throws Exception {
     RunReport report = Orca.test(() -> test).jvmWarmUp(JvmWarmUp.CODE_AND_HEAP).start().await();
-    SeriesKey key = new SeriesKey("load", "scenario", "", Outcome.SUCCEEDED, false);
+    SeriesKey key = new SeriesKey("load", "scenario", "", IterationOutcome.SUCCEEDED, false);
     return report.find(key).map(SeriesStats::response).orElse(Distribution.EMPTY);
   }
 

@@ -4,7 +4,7 @@ import io.orcastrike.core.internal.metrics.RunAggregator;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
 import io.orcastrike.result.DroneHealth;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -52,7 +52,8 @@ final class RecordedRun {
   }
 
   private static void record(ScenarioRecorder scenario, KnownTarget.Answer answer) {
-    Outcome outcome = answer.failed() ? Outcome.FAILED : Outcome.SUCCEEDED;
+    IterationOutcome outcome =
+        answer.failed() ? IterationOutcome.FAILED : IterationOutcome.SUCCEEDED;
     long end = end(answer);
     for (int i = 0; i < answer.stepNanos().size(); i++) {
       scenario.step("step " + i, outcome, false, end, answer.stepNanos().get(i));

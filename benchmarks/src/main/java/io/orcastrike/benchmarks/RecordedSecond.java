@@ -2,7 +2,7 @@ package io.orcastrike.benchmarks;
 
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -31,10 +31,10 @@ final class RecordedSecond {
     ScenarioRecorder scenario = recorder.scenario("load", "scenario");
     for (int i = 0; i < PER_SERIES; i++) {
       for (String step : steps) {
-        scenario.step(step, Outcome.SUCCEEDED, false, from + i, nanos());
+        scenario.step(step, IterationOutcome.SUCCEEDED, false, from + i, nanos());
       }
       long nanos = nanos();
-      scenario.ended(Outcome.SUCCEEDED, false, from + i, nanos, nanos, 0);
+      scenario.ended(IterationOutcome.SUCCEEDED, false, from + i, nanos, nanos, 0);
     }
   }
 

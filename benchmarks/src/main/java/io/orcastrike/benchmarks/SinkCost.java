@@ -10,7 +10,7 @@ import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.DroneIntervalBuilder;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.ProgressBuilder;
 import io.orcastrike.result.Rates;
@@ -160,7 +160,7 @@ public final class SinkCost {
       String step = i % 2 == 0 ? "" : "step";
       series.add(
           new SeriesStats(
-              new SeriesKey("load", "scenario-" + i, step, Outcome.SUCCEEDED, false),
+              new SeriesKey("load", "scenario-" + i, step, IterationOutcome.SUCCEEDED, false),
               step.isEmpty() ? times(each) : Distribution.EMPTY,
               times(each),
               0));

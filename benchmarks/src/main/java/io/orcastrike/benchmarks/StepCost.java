@@ -1,7 +1,7 @@
 package io.orcastrike.benchmarks;
 
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
@@ -71,7 +71,7 @@ public class StepCost {
 
   @Benchmark
   public void stepWithoutClock(Own own, BorrowedIterations all) {
-    recorder.step("step", Outcome.SUCCEEDED, false, all.now(), own.next());
+    recorder.step("step", IterationOutcome.SUCCEEDED, false, all.now(), own.next());
   }
 
   @Benchmark

@@ -2,7 +2,7 @@ package io.orcastrike.benchmarks;
 
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ public final class StepOnAllCores {
   private record Steps(ScenarioRecorder recorder) {
     void record(long begin) {
       long end = System.nanoTime();
-      recorder.step("step", Outcome.SUCCEEDED, false, end, end - begin);
+      recorder.step("step", IterationOutcome.SUCCEEDED, false, end, end - begin);
     }
   }
 

@@ -45,10 +45,7 @@ public final class Parameters {
    */
   public String text(String name) {
     return given(name)
-        .orElseThrow(
-            () ->
-                new ParameterException(
-                    "parameter \"%s\" is required".formatted(name)));
+        .orElseThrow(() -> new ParameterException("parameter \"%s\" is required".formatted(name)));
   }
 
   /** Returns a string, or the default if none was given. */

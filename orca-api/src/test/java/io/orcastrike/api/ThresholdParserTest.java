@@ -71,7 +71,8 @@ class ThresholdParserTest {
   }
 
   @Test
-void parsesHandwrittenVariants() { assertThat(Threshold.parse("p95(checkout)<0.8s"))
+  void parsesHandwrittenVariants() {
+    assertThat(Threshold.parse("p95(checkout)<0.8s"))
         .isEqualTo(Metric.p95("checkout").below(Duration.ofMillis(800)));
     assertThat(Threshold.parse("  errorRate <1% over 1m or abort "))
         .isEqualTo(Metric.errorRate().below(0.01).over(Duration.ofMinutes(1)).abort());
@@ -84,7 +85,34 @@ void parsesHandwrittenVariants() { assertThat(Threshold.parse("p95(checkout)<0.8
   }
 
   @Test
-void explainsInvalidInput() { refused("", "expected a metric, < or >, and a limit, such as p95(checkout) < 800 ms"); refused("p95 =< 800 ms", "expected a metric first"); refused("p95 = 800 ms", "expected a metric, < or >, and a limit"); refused("p95 < fast", "expected a metric, < or >, and a limit"); refused("p95 < 800 ms sometimes", "expected a metric, < or >, and a limit"); refused("p95 < 800 ms over long", "expected a metric, < or >, and a limit"); refused("< 800 ms", "expected a metric, < or >, and a limit"); refused("95% < 800 ms", "expected a metric first, such as p95(checkout), errorRate"); refused("p95(checkout < 800 ms", "expected a metric first"); refused( "latency < 800 ms", "unknown metric; expected p50, p95, p99.9, mean, max, errorRate, checkRate"); refused("p95 < 800", "expected a limit in ms or s for p95"); refused("p95(checkout) < 800 min", "expected a limit in ms or s for p95"); refused("p95 > 800 ms", "p95 must be compared with <"); refused("errorRate < 0.01", "expected a limit in % for errorRate"); refused("errorRate > 1%", "errorRate must be compared with <"); refused("checkRate > 99%", "missing name, as in checkRate(name)"); refused("checkRate(ok) < 99%", "checkRate must be compared with >"); refused("throughput > 100", "expected a limit in /s for throughput"); refused("counter(a) > 1 ms", "expected a limit without a unit for counter"); refused("errorRate >= 1%", "errorRate must be compared with <"); refused("failedTime < 20%", "missing name, as in failedTime(name)"); refused("failedTime(a) > 20%", "failedTime must be compared with <"); refused("slowdown < 2 s", "expected a limit without a unit for slowdown"); refused("slowdown > 2", "slowdown must be compared with <"); refused("errorRate including failures < 1%", "\"including failures\" applies only");
+  void explainsInvalidInput() {
+    refused("", "expected a metric, < or >, and a limit, such as p95(checkout) < 800 ms");
+    refused("p95 =< 800 ms", "expected a metric first");
+    refused("p95 = 800 ms", "expected a metric, < or >, and a limit");
+    refused("p95 < fast", "expected a metric, < or >, and a limit");
+    refused("p95 < 800 ms sometimes", "expected a metric, < or >, and a limit");
+    refused("p95 < 800 ms over long", "expected a metric, < or >, and a limit");
+    refused("< 800 ms", "expected a metric, < or >, and a limit");
+    refused("95% < 800 ms", "expected a metric first, such as p95(checkout), errorRate");
+    refused("p95(checkout < 800 ms", "expected a metric first");
+    refused(
+        "latency < 800 ms",
+        "unknown metric; expected p50, p95, p99.9, mean, max, errorRate, checkRate");
+    refused("p95 < 800", "expected a limit in ms or s for p95");
+    refused("p95(checkout) < 800 min", "expected a limit in ms or s for p95");
+    refused("p95 > 800 ms", "p95 must be compared with <");
+    refused("errorRate < 0.01", "expected a limit in % for errorRate");
+    refused("errorRate > 1%", "errorRate must be compared with <");
+    refused("checkRate > 99%", "missing name, as in checkRate(name)");
+    refused("checkRate(ok) < 99%", "checkRate must be compared with >");
+    refused("throughput > 100", "expected a limit in /s for throughput");
+    refused("counter(a) > 1 ms", "expected a limit without a unit for counter");
+    refused("errorRate >= 1%", "errorRate must be compared with <");
+    refused("failedTime < 20%", "missing name, as in failedTime(name)");
+    refused("failedTime(a) > 20%", "failedTime must be compared with <");
+    refused("slowdown < 2 s", "expected a limit without a unit for slowdown");
+    refused("slowdown > 2", "slowdown must be compared with <");
+    refused("errorRate including failures < 1%", "\"including failures\" applies only");
   }
 
   private static void refused(String text, String rule) {

@@ -98,7 +98,10 @@ class CliTest {
   }
 
   @Test
-void rejectsInvalidValues() { refused("drones must be between 1 and 1,000, was 0", "run", shop(), "--drones", "0"); refused("scale must be positive, was -1.0", "run", shop(), "--scale=-1"); refused("must be a duration such as", "run", shop(), "--max-duration", "soon");
+  void rejectsInvalidValues() {
+    refused("drones must be between 1 and 1,000, was 0", "run", shop(), "--drones", "0");
+    refused("scale must be positive, was -1.0", "run", shop(), "--scale=-1");
+    refused("must be a duration such as", "run", shop(), "--max-duration", "soon");
     refused("--max-lag", "run", shop(), "--max-lag", "little");
     refused("was \"-1ms\"", "run", shop(), "--max-lag=-1ms");
     refused("scale must be positive, was 0.0", "check", shop(), "--scale", "0");
@@ -184,7 +187,8 @@ void rejectsInvalidValues() { refused("drones must be between 1 and 1,000, was 0
   @Test
   void rejectsNullPlan() throws Exception {
     write("Null.java", Sources.test("Null", "return null;"));
-refused("plan() returned null", "run", "Null.java"); refused("try: fix it, then orca check Null.java", "check", "Null.java");
+    refused("plan() returned null", "run", "Null.java");
+    refused("try: fix it, then orca check Null.java", "check", "Null.java");
   }
 
   @Test

@@ -82,7 +82,8 @@ public class ElasticsearchUsageTest {
     String nobody = nobody();
     ends(3, "setup failed: ", "es", "setup", nobody);
     assertThat(console.err()).contains(nobody);
-refused("--retention: retention must be a duration", "es", "setup", nobody, "--retention", "x"); ends(3, "import failed: Kibana refused the connection", "kibana", "install", nobody);
+    refused("--retention: retention must be a duration", "es", "setup", nobody, "--retention", "x");
+    ends(3, "import failed: Kibana refused the connection", "kibana", "install", nobody);
   }
 
   @Test

@@ -10,7 +10,7 @@ import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IntervalBuilder;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.Progress.DroneStatus;
 import io.orcastrike.result.ProgressBuilder;
@@ -89,12 +89,12 @@ public final class Examples {
               .beganMicros(41_300_000)
               .responseMicros(1_900_000)
               .serviceMicros(1_850_000)
-              .outcome(Outcome.FAILED)
+              .outcome(IterationOutcome.FAILED)
               .trace("")
               .steps(
                   List.of(
                       new SlowIteration.Step(
-                          "card", Outcome.FAILED, 20_000, 1_810_000, "4bf92f35")))
+                          "card", IterationOutcome.FAILED, 20_000, 1_810_000, "4bf92f35")))
               .build());
 
   /** Latencies from 1 ms in equal steps, so that percentiles are plain. */
@@ -108,15 +108,16 @@ public final class Examples {
 
   private static List<SeriesStats> series() {
     return List.of(
-        series("browse", "", Outcome.SUCCEEDED, 640),
-        series("browse", "search", Outcome.SUCCEEDED, 61),
-        series("browse", "search > first byte", Outcome.SUCCEEDED, 5_900),
-        series("browse", "login", Outcome.SUCCEEDED, 22),
-        series("pay", "", Outcome.FAILED, 900),
-        series("pay", "card", Outcome.SUCCEEDED, 96));
+        series("browse", "", IterationOutcome.SUCCEEDED, 640),
+        series("browse", "search", IterationOutcome.SUCCEEDED, 61),
+        series("browse", "search > first byte", IterationOutcome.SUCCEEDED, 5_900),
+        series("browse", "login", IterationOutcome.SUCCEEDED, 22),
+        series("pay", "", IterationOutcome.FAILED, 900),
+        series("pay", "card", IterationOutcome.SUCCEEDED, 96));
   }
 
-  private static SeriesStats series(String scenario, String step, Outcome outcome, long millis) {
+  private static SeriesStats series(
+      String scenario, String step, IterationOutcome outcome, long millis) {
     SeriesKey key = new SeriesKey("shoppers", scenario, step, outcome, false);
     Distribution response = step.isEmpty() ? upTo(millis) : Distribution.EMPTY;
     return new SeriesStats(key, response, upTo(step.isEmpty() ? millis / 2 : millis), 0);

@@ -147,7 +147,11 @@ class FindTest {
   @Test
   void rejectsInvalidSearchOptions() throws Exception {
     write("", "");
-refused("no threshold to search for: the plan defines none"); refused( "invalid threshold \"p95 > 1 ms\": p95 must be compared with <", "--threshold", "p95 > 1 ms");
+    refused("no threshold to search for: the plan defines none");
+    refused(
+        "invalid threshold \"p95 > 1 ms\": p95 must be compared with <",
+        "--threshold",
+        "p95 > 1 ms");
     refused(
         "a time limit for scenario \"call\" must have a unit, was \"p95(call) < 1\"",
         "--threshold",

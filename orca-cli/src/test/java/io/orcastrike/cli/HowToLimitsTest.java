@@ -44,7 +44,7 @@ class HowToLimitsTest {
       swarm.leadRefused(1, page.blocks("").get(2).lines().toList().get(1).strip());
       swarm.leads("Undeclared.java");
       Files.writeString(folder.resolve("Undeclared.java"), Sources.once("Undeclared"));
-swarm.leadRefused(1, "declares no targets, but the drone restricts them");
+      swarm.leadRefused(1, "declares no targets, but the drone restricts them");
     }
   }
 

@@ -40,7 +40,9 @@ class ProcessTest {
     assertThat(Files.readString(folder.resolve("err"))).contains("printed by the test");
   }
 
-@Test void reportsNotCompletedWhenTestExits() throws Exception { Process process = start("Exits", Sources.body("Exits", "System.exit(0);"));
+  @Test
+  void reportsNotCompletedWhenTestExits() throws Exception {
+    Process process = start("Exits", Sources.body("Exits", "System.exit(0);"));
     assertThat(out(process)).startsWith("NOT COMPLETED").contains("System.exit");
     assertThat(process.waitFor()).isEqualTo(5);
   }

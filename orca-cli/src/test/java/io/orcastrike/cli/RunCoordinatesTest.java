@@ -95,7 +95,8 @@ class RunCoordinatesTest {
   }
 
   @Test
-void runsSnapshotWhenAllowed() throws Exception { refused("option: --snapshots", there("run", "com.acme:shop:2-SNAPSHOT"));
+  void runsSnapshotWhenAllowed() throws Exception {
+    refused("option: --snapshots", there("run", "com.acme:shop:2-SNAPSHOT"));
     console = console.again();
     assertThat(console.run(there("run", "com.acme:shop:2-SNAPSHOT", "--snapshots", "--json")))
         .as(console.err())
@@ -112,7 +113,9 @@ void runsSnapshotWhenAllowed() throws Exception { refused("option: --snapshots",
   }
 
   @Test
-void rejectsInvalidCoordinates() { refused("version ranges are not supported: \"[1,2)\"", there("run", "com.acme:shop:[1,2)")); refused("LATEST is not a fixed version", there("check", "com.acme:shop:LATEST"));
+  void rejectsInvalidCoordinates() {
+    refused("version ranges are not supported: \"[1,2)\"", there("run", "com.acme:shop:[1,2)"));
+    refused("LATEST is not a fixed version", there("check", "com.acme:shop:LATEST"));
     refused("the version is empty", there("run", "com.acme:shop:"));
   }
 
@@ -127,7 +130,8 @@ void rejectsInvalidCoordinates() { refused("version ranges are not supported: \"
   }
 
   @Test
-void reportsMissingSettingsFile() { refused("settings file not found", "run", TEST, "--settings", "gone.xml");
+  void reportsMissingSettingsFile() {
+    refused("settings file not found", "run", TEST, "--settings", "gone.xml");
   }
 
   private String[] there(String... command) {

@@ -116,7 +116,7 @@ class SwarmElasticsearchTest {
     assertThat(away.awaitEnd()).as(away.out()).isZero();
     assertThat(away.out())
         .startsWith("PASSED")
-.containsPattern("sinks\\R  elasticsearch  0 documents, the rest pending: ");
+        .containsPattern("sinks\\R  elasticsearch  0 documents, the rest pending: ");
     Matcher replay = REPLAY.matcher(away.out());
     assertThat(replay.find()).as(away.out()).isTrue();
     assertThat(replay.group(2)).isEqualTo(nobody);

@@ -83,7 +83,7 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
     }
     for (SeriesStats series : all) {
       SeriesKey key = series.key();
-      if (key.isIteration() && key.outcome() == Outcome.SUCCEEDED && !key.warmUp()) {
+      if (key.isIteration() && key.outcome() == IterationOutcome.SUCCEEDED && !key.warmUp()) {
         long p95 = series.response().percentile(95);
         long estimate =
             lateStart(series.response(), series.service(), 95)

@@ -14,7 +14,7 @@ import io.orcastrike.api.Iteration;
  * @param warmUp whether it was due during warm-up, which is shown but never evaluated
  */
 public record SeriesKey(
-    String workload, String scenario, String step, Outcome outcome, boolean warmUp) {
+    String workload, String scenario, String step, IterationOutcome outcome, boolean warmUp) {
 
   /** The step name for time spent waiting for the in-flight limit. */
   public static final String WAITING = "(in-flight limit)";
@@ -36,7 +36,7 @@ public record SeriesKey(
   }
 
   /** Returns a copy with the given outcome and warm-up flag. */
-  public SeriesKey with(Outcome otherOutcome, boolean ofWarmUp) {
+  public SeriesKey with(IterationOutcome otherOutcome, boolean ofWarmUp) {
     return new SeriesKey(workload, scenario, step, otherOutcome, ofWarmUp);
   }
 

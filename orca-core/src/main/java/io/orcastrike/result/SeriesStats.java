@@ -25,7 +25,9 @@ public record SeriesStats(
   public static List<SeriesStats> slowest(List<SeriesStats> all, int max) {
     List<SeriesStats> succeeded =
         all.stream()
-            .filter(series -> series.key.outcome() == Outcome.SUCCEEDED && !series.key.warmUp())
+            .filter(
+                series ->
+                    series.key.outcome() == IterationOutcome.SUCCEEDED && !series.key.warmUp())
             .filter(series -> series.count() > 0 && !series.key.isPart())
             .toList();
     boolean steps = succeeded.stream().anyMatch(series -> !series.key.isIteration());

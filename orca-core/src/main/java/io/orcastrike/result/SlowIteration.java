@@ -34,7 +34,7 @@ public record SlowIteration(
     long beganMicros,
     long responseMicros,
     long serviceMicros,
-    Outcome outcome,
+    IterationOutcome outcome,
     String trace,
     List<Step> steps,
     long moreSteps) {
@@ -84,7 +84,7 @@ public record SlowIteration(
    * @param trace the trace id; empty if none
    */
   public record Step(
-      String name, Outcome outcome, long beganMicros, long tookMicros, String trace) {
+      String name, IterationOutcome outcome, long beganMicros, long tookMicros, String trace) {
     /** Validates the values, which may come from the network. */
     public Step {
       checkLength("name", name);

@@ -104,7 +104,8 @@ class LimitedDroneTest {
     assertThat(report.drones().getFirst().results())
         .containsEntry(
             "refused",
-            "target www.example:443 is not allowed; this drone's --target allows only *.test.example");
+            "target www.example:443 is not allowed; this drone's --target allows only"
+                + " *.test.example");
   }
 
   @Test
@@ -115,7 +116,9 @@ class LimitedDroneTest {
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons())
         .containsExactly(
-            "0 of 1 drones joined; d1 refused: the drone allows only *.test.example, but the plan targets shop.example:443; add the target to the drone to allow it; the drone's rate limit is 60/s, but the plan reaches 90/s; reduce the scale");
+            "0 of 1 drones joined; d1 refused: the drone allows only *.test.example, but the plan"
+                + " targets shop.example:443; add the target to the drone to allow it; the drone's"
+                + " rate limit is 60/s, but the plan reaches 90/s; reduce the scale");
     assertThat(prepared).hasValue(0);
   }
 
@@ -150,7 +153,8 @@ class LimitedDroneTest {
       assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
       assertThat(report.reasons())
           .containsExactly(
-              "drone d2 was lost: it was asked for 3.0 times the planned rate, but its rate limit allows 2.00 times");
+              "drone d2 was lost: it was asked for 3.0 times the planned rate, but its rate limit"
+                  + " allows 2.00 times");
       deceived.close();
       assertThat(deceived.await()).isFalse();
     }

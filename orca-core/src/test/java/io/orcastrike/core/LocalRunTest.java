@@ -13,7 +13,7 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.Totals;
@@ -74,7 +74,7 @@ class LocalRunTest {
         .extracting(DroneResult::name)
         .containsExactly("drone-1", "drone-2", "drone-3");
     assertThat(report.drones()).extracting(DroneResult::process).doesNotHaveDuplicates();
-    SeriesKey step = new SeriesKey("load", "scenario", "ask", Outcome.SUCCEEDED, false);
+    SeriesKey step = new SeriesKey("load", "scenario", "ask", IterationOutcome.SUCCEEDED, false);
     assertThat(report.find(step).orElseThrow().count()).isEqualTo(19);
     assertThat(report.checks())
         .singleElement()

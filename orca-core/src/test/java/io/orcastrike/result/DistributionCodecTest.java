@@ -47,7 +47,13 @@ class DistributionCodecTest {
   }
 
   @Test
-void rejectsInvalidHeader() { refuses(compressed(header(0x1c849303, 1, 0, 3, 1, 1_000, 1.0), 2), "not in V2 format"); refuses( compressed(header(COOKIE, 7, 0, 3, 1, 1_000, 1.0), 2), "payload length mismatch, declared: 7"); refuses(compressed(header(COOKIE, 1, 1, 3, 1, 1_000, 1.0), 2), "offset must be 0, was 1"); refuses(compressed(header(COOKIE, 1, 0, 5, 1, 1_000, 1.0), 2), "3 digits, was 5");
+  void rejectsInvalidHeader() {
+    refuses(compressed(header(0x1c849303, 1, 0, 3, 1, 1_000, 1.0), 2), "not in V2 format");
+    refuses(
+        compressed(header(COOKIE, 7, 0, 3, 1, 1_000, 1.0), 2),
+        "payload length mismatch, declared: 7");
+    refuses(compressed(header(COOKIE, 1, 1, 3, 1, 1_000, 1.0), 2), "offset must be 0, was 1");
+    refuses(compressed(header(COOKIE, 1, 0, 5, 1, 1_000, 1.0), 2), "3 digits, was 5");
     refuses(compressed(header(COOKIE, 1, 0, 3, 1L << 50, 1L << 60, 1.0), 2), "unit must be 1, was");
     refuses(compressed(header(COOKIE, 1, 0, 3, 1, 1, 1.0), 2), "highest value must be >= 2, was 1");
     refuses(compressed(header(COOKIE, 1, 0, 3, 1, -1, 1.0), 2), "must be >= 2, was -1");
@@ -57,7 +63,10 @@ void rejectsInvalidHeader() { refuses(compressed(header(0x1c849303, 1, 0, 3, 1, 
   }
 
   @Test
-void rejectsInvalidEnvelope() { refuses(new byte[0], "header is missing, length: 0"); refuses(new byte[8], "header is missing, length: 8"); refuses(new byte[100], "not in compressed V2 format, cookie: 0");
+  void rejectsInvalidEnvelope() {
+    refuses(new byte[0], "header is missing, length: 0");
+    refuses(new byte[8], "header is missing, length: 8");
+    refuses(new byte[100], "not in compressed V2 format, cookie: 0");
     byte[] valid = random(3).encoded();
     refuses(Arrays.copyOf(valid, valid.length - 1), "length mismatch");
     refuses(Arrays.copyOf(valid, valid.length + 1), "length mismatch");

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class GeneratorDelayTest {
   private static final SeriesKey CHECKOUT =
-      new SeriesKey("load", "checkout", "", Outcome.SUCCEEDED, false);
+      new SeriesKey("load", "checkout", "", IterationOutcome.SUCCEEDED, false);
 
   private final List<SeriesStats> series =
       List.of(new SeriesStats(CHECKOUT, micros(23_900), micros(12_000), 0));

@@ -12,10 +12,10 @@ class TimeShareTest {
     List<TimeShare> shares =
         TimeShare.of(
             List.of(
-                series("browse", "", Outcome.SUCCEEDED, 100, 30_000),
-                series("browse", "search", Outcome.SUCCEEDED, 200, 10_000),
-                series("pay", "", Outcome.SUCCEEDED, 10, 100_000),
-                series("pay", "card", Outcome.SUCCEEDED, 10, 100_000)));
+                series("browse", "", IterationOutcome.SUCCEEDED, 100, 30_000),
+                series("browse", "search", IterationOutcome.SUCCEEDED, 200, 10_000),
+                series("pay", "", IterationOutcome.SUCCEEDED, 10, 100_000),
+                series("pay", "card", IterationOutcome.SUCCEEDED, 10, 100_000)));
     assertThat(shares).extracting(TimeShare::step).containsExactly("search", "", "card");
     assertThat(shares).extracting(TimeShare::scenario).containsExactly("browse", "browse", "pay");
     assertThat(shares.get(0).share()).isCloseTo(0.5, within(1e-3));
@@ -24,14 +24,14 @@ class TimeShareTest {
 
   @Test
   void includesFailuresAndExcludesWarmUp() {
-    SeriesKey warm = new SeriesKey("load", "pay", "card", Outcome.SUCCEEDED, true);
+    SeriesKey warm = new SeriesKey("load", "pay", "card", IterationOutcome.SUCCEEDED, true);
     List<TimeShare> shares =
         TimeShare.of(
             List.of(
-                series("pay", "", Outcome.FAILED, 1, 40_000),
-                series("pay", "card", Outcome.FAILED, 1, 40_000),
+                series("pay", "", IterationOutcome.FAILED, 1, 40_000),
+                series("pay", "card", IterationOutcome.FAILED, 1, 40_000),
                 new SeriesStats(warm, Distribution.EMPTY, of(50, 90_000), 0),
-                series("browse", "", Outcome.SUCCEEDED, 1, 10_000)));
+                series("browse", "", IterationOutcome.SUCCEEDED, 1, 10_000)));
     assertThat(shares).extracting(TimeShare::step).containsExactly("card", "");
     assertThat(shares.get(0).share()).isCloseTo(0.8, within(1e-3));
   }
@@ -41,9 +41,9 @@ class TimeShareTest {
     List<TimeShare> shares =
         TimeShare.of(
             List.of(
-                series("pay", "", Outcome.SUCCEEDED, 1, 10_000),
-                series("pay", "left", Outcome.SUCCEEDED, 1, 9_000),
-                series("pay", "right", Outcome.SUCCEEDED, 1, 9_000)));
+                series("pay", "", IterationOutcome.SUCCEEDED, 1, 10_000),
+                series("pay", "left", IterationOutcome.SUCCEEDED, 1, 9_000),
+                series("pay", "right", IterationOutcome.SUCCEEDED, 1, 9_000)));
     assertThat(shares.stream().mapToDouble(TimeShare::share).sum()).isCloseTo(1, within(1e-9));
     assertThat(shares).extracting(TimeShare::step).containsExactlyInAnyOrder("left", "right");
   }
@@ -53,9 +53,9 @@ class TimeShareTest {
     List<TimeShare> shares =
         TimeShare.of(
             List.of(
-                series("pay", "", Outcome.SUCCEEDED, 1, 10_000),
-                series("pay", "card", Outcome.SUCCEEDED, 1, 9_000),
-                series("pay", "card > first byte", Outcome.SUCCEEDED, 1, 8_000)));
+                series("pay", "", IterationOutcome.SUCCEEDED, 1, 10_000),
+                series("pay", "card", IterationOutcome.SUCCEEDED, 1, 9_000),
+                series("pay", "card > first byte", IterationOutcome.SUCCEEDED, 1, 8_000)));
     assertThat(shares).extracting(TimeShare::step).containsExactly("card", "");
     assertThat(shares.get(0).share()).isCloseTo(0.9, within(1e-2));
   }
@@ -66,7 +66,7 @@ class TimeShareTest {
   }
 
   private static SeriesStats series(
-      String scenario, String step, Outcome outcome, int count, long micros) {
+      String scenario, String step, IterationOutcome outcome, int count, long micros) {
     Distribution times = of(count, micros);
     return new SeriesStats(
         new SeriesKey("load", scenario, step, outcome, false),

@@ -2,7 +2,7 @@ package io.orcastrike.elasticsearch;
 
 import io.orcastrike.elasticsearch.DataStreams.Dataset;
 import io.orcastrike.elasticsearch.internal.Fields;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.SeriesKey;
 import java.nio.charset.StandardCharsets;
@@ -93,7 +93,9 @@ final class RunDocuments {
         .put(Fields.SCENARIO, key.scenario())
         .put(Fields.WARM_UP, key.warmUp())
         .put(Fields.OUTCOME, key.outcome().name().toLowerCase(Locale.ROOT))
-        .put(Fields.EVENT_OUTCOME, key.outcome() == Outcome.SUCCEEDED ? "success" : "failure");
+        .put(
+            Fields.EVENT_OUTCOME,
+            key.outcome() == IterationOutcome.SUCCEEDED ? "success" : "failure");
     return key.isIteration() ? body : body.put(Fields.STEP, key.step());
   }
 

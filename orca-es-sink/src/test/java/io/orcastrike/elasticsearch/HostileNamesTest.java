@@ -8,7 +8,7 @@ import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.DroneIntervalBuilder;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
@@ -93,7 +93,7 @@ class HostileNamesTest {
     Distribution one = times.build();
     List<SeriesStats> series = new ArrayList<>();
     for (String name : NAMES) {
-      SeriesKey key = new SeriesKey(name, name, name, Outcome.SUCCEEDED, false);
+      SeriesKey key = new SeriesKey(name, name, name, IterationOutcome.SUCCEEDED, false);
       series.add(new SeriesStats(key, Distribution.EMPTY, one, 0));
     }
     return List.of(

@@ -4,6 +4,7 @@ package io.orcastrike.http;
 public final class InvalidJsonException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-InvalidJsonException(String reason) { super("invalid JSON body: " + reason);
+  InvalidJsonException(String reason) {
+    super("invalid JSON body: " + reason);
   }
 }

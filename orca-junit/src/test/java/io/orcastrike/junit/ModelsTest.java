@@ -11,7 +11,7 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.core.Run;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.testkit.StubClient;
@@ -125,7 +125,7 @@ class ModelsTest {
       assertThat(report).iterations().count().isEqualTo(200);
       // the server's first second begins a little after the run's
       assertThat(report).iterations().p90().isLessThan(Duration.ofMillis(200));
-      var shown = new SeriesKey("load", "call", "", Outcome.SUCCEEDED, true);
+      var shown = new SeriesKey("load", "call", "", IterationOutcome.SUCCEEDED, true);
       assertThat(report.find(shown))
           .hasValueSatisfying(
               series -> {

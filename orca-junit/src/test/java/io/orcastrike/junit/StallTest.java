@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.testkit.StubClient;
@@ -72,7 +72,7 @@ class StallTest {
 
   private static Distribution response(RunReport report) {
     return report
-        .find(new SeriesKey("load", "call", "", Outcome.SUCCEEDED, false))
+        .find(new SeriesKey("load", "call", "", IterationOutcome.SUCCEEDED, false))
         .orElseThrow()
         .response();
   }

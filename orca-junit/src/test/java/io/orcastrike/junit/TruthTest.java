@@ -4,7 +4,7 @@ import static io.orcastrike.testkit.OrcaAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.testkit.StubClient;
@@ -68,7 +68,7 @@ class TruthTest {
             Truth.micros(overhead, 100)));
     Distribution orca =
         report
-            .find(new SeriesKey("load", "call", "get", Outcome.SUCCEEDED, false))
+            .find(new SeriesKey("load", "call", "get", IterationOutcome.SUCCEEDED, false))
             .orElseThrow()
             .judged();
     for (double percent : PERCENTS) {

@@ -187,7 +187,8 @@ final class ArtifactResolver {
         throw TestNotFoundException.of(
             "%s depends on a snapshot, and snapshots are not allowed".formatted(wanted),
             ClassPath.path(root, each.getArtifact()),
-"snapshots change with every build, so they must be enabled explicitly", "allow snapshots, here and on every drone, or use a release");
+            "snapshots change with every build, so they must be enabled explicitly",
+            "allow snapshots, here and on every drone, or use a release");
       }
     }
   }

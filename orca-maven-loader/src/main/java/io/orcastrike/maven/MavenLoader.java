@@ -94,13 +94,16 @@ public final class MavenLoader implements TestLoader {
           "%s is not on the allow-list".formatted(wanted.withoutClass()),
           options.allowed().isEmpty()
               ? "no group is allowed"
-: "allowed groups: " + String.join(", ", options.allowed()) + ", and their subgroups", "the group is excluded on purpose, or has not been added yet", "allow the group " + wanted.group());
+              : "allowed groups: " + String.join(", ", options.allowed()) + ", and their subgroups",
+          "the group is excluded on purpose, or has not been added yet",
+          "allow the group " + wanted.group());
     }
     if (wanted.isSnapshot() && !options.snapshots()) {
       throw TestNotFoundException.of(
           "%s is a snapshot, and snapshots are not allowed".formatted(wanted.withoutClass()),
           "version " + wanted.version(),
-"snapshots change with every build, so they must be enabled explicitly", "allow snapshots, here and on every drone, or use a release");
+          "snapshots change with every build, so they must be enabled explicitly",
+          "allow snapshots, here and on every drone, or use a release");
     }
   }
 

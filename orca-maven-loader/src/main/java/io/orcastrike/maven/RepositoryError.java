@@ -34,9 +34,11 @@ record RepositoryError(RemoteRepository repository, Kind kind, String text) {
     UNREACHABLE("a wrong URL, no network, or a proxy is needed", "the repository's URL in curl"),
     OTHER("an unexpected response from the repository", "the repository's URL in curl"),
     OFFLINE(
-"it was never downloaded, or came from a repository with a different ID", "once without offline mode"),
+        "it was never downloaded, or came from a repository with a different ID",
+        "once without offline mode"),
     MISSING(
-"a typo, a version that was not deployed, or a repository that is not configured", "add the repository that has it");
+        "a typo, a version that was not deployed, or a repository that is not configured",
+        "add the repository that has it");
 
     final String cause;
     final String remedy;

@@ -66,7 +66,8 @@ class TroubleTest {
         "acme (%s): not found".formatted(server.url()),
         "no-central (file:",
         "central/): not found",
-"likely cause: a typo", "try: add the repository");
+        "likely cause: a typo",
+        "try: add the repository");
     assertThat(server.requests()).contains("/com/acme/shop/1.3/shop-1.3.pom");
   }
 
@@ -239,7 +240,8 @@ class TroubleTest {
     assertTrouble(
         loader().offline(true),
         TEST,
-"acme (%s): skipped (offline)".formatted(server.url()), "try: once without offline mode");
+        "acme (%s): skipped (offline)".formatted(server.url()),
+        "try: once without offline mode");
     assertThat(server.requests()).isEmpty();
   }
 

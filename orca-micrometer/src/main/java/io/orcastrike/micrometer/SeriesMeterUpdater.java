@@ -2,7 +2,7 @@ package io.orcastrike.micrometer;
 
 import io.micrometer.core.instrument.Tags;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 
@@ -26,7 +26,7 @@ final class SeriesMeterUpdater {
     String what = key.isIteration() ? "iterations" : "steps";
     Tags its = key.isIteration() ? tags : tags.and("step", key.step());
     meters.count(what, its.and("outcome", MeterUpdater.word(key.outcome())), series.count());
-    if (key.outcome() != Outcome.SUCCEEDED) {
+    if (key.outcome() != IterationOutcome.SUCCEEDED) {
       return; // latencies cover successes only, as in thresholds
     }
     if (key.isIteration()) {

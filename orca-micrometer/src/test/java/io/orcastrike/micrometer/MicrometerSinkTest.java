@@ -7,7 +7,7 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
@@ -64,7 +64,7 @@ class MicrometerSinkTest extends ResultSinkContract {
     String what = isIteration ? "orca.iterations" : "orca.steps";
     assertThat(count(what, its.and("outcome", MeterUpdater.word(series.key().outcome()))))
         .isEqualTo(series.count());
-    if (series.key().outcome() == Outcome.SUCCEEDED) {
+    if (series.key().outcome() == IterationOutcome.SUCCEEDED) {
       Distribution judged = series.judged();
       String times = isIteration ? "orca.iterations.response" : "orca.steps.service";
       assertThat(gauge(times, its.and("quantile", "0.99"))).isEqualTo(judged.percentile(99) / 1e6);

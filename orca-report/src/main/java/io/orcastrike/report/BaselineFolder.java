@@ -3,7 +3,7 @@ package io.orcastrike.report;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesStats;
@@ -127,7 +127,7 @@ final class BaselineFolder {
     DistributionBuilder all = new DistributionBuilder();
     for (SeriesStats series : report.series()) {
       if (series.key().isIteration()
-          && series.key().outcome() == Outcome.SUCCEEDED
+          && series.key().outcome() == IterationOutcome.SUCCEEDED
           && !series.key().warmUp()) {
         all.add(series.response());
       }

@@ -67,7 +67,8 @@ record SearchSettings(
     if (planned == 0) {
       throw new InvalidSearchException(
           Subject.PLAN,
-          ("plan \"%s\" has no workload with an arrival rate; a fixed number of users has no rate to search for")
+          ("plan \"%s\" has no workload with an arrival rate; a fixed number of users has no rate"
+                  + " to search for")
               .formatted(plan.name()));
     }
     double enough = new TrialLength(asked.hold, thresholds).minRate(plan);
@@ -106,7 +107,8 @@ record SearchSettings(
     }
     return Optional.of(
         Double.isInfinite(overshoot)
-            ? "no latency threshold: a slow target is detected only when it falls behind or requests fail"
+            ? "no latency threshold: a slow target is detected only when it falls behind or"
+                + " requests fail"
             : "in %s a rate %s above the target's capacity may still pass; hold each rate for %s to detect this"
                 .formatted(
                     TerminalText.duration(hold),

@@ -3,7 +3,7 @@ package io.orcastrike.testkit;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
@@ -103,7 +103,7 @@ final class ReportDescription {
       Map<String, Distribution> times = new TreeMap<>();
       for (SeriesStats series : report.series()) {
         SeriesKey key = series.key();
-        if (!key.warmUp() && !key.isPart() && key.outcome() == Outcome.SUCCEEDED) {
+        if (!key.warmUp() && !key.isPart() && key.outcome() == IterationOutcome.SUCCEEDED) {
           times.merge(name(key), series.judged(), Distribution::plus);
         }
       }

@@ -11,8 +11,8 @@ import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IntervalBuilder;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.LockedFile;
-import io.orcastrike.result.Outcome;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.ProgressBuilder;
 import io.orcastrike.result.Rates;
@@ -191,8 +191,9 @@ public final class SampleReports {
       Distribution service = times(EACH, 4_000 + 10L * scenario);
       return List.of(
           new SeriesStats(
-              key(scenario, "", Outcome.SUCCEEDED), times(EACH, 5_000), service, 300_000),
-          new SeriesStats(key(scenario, name, Outcome.FAILED), Distribution.EMPTY, service, 0));
+              key(scenario, "", IterationOutcome.SUCCEEDED), times(EACH, 5_000), service, 300_000),
+          new SeriesStats(
+              key(scenario, name, IterationOutcome.FAILED), Distribution.EMPTY, service, 0));
     }
 
     /** Splits each series into equal points. */
@@ -218,7 +219,7 @@ public final class SampleReports {
           .toList();
     }
 
-    private SeriesKey key(int scenario, String step, Outcome outcome) {
+    private SeriesKey key(int scenario, String step, IterationOutcome outcome) {
       return new SeriesKey(name, name + "-" + scenario, step, outcome, false);
     }
 
@@ -246,9 +247,12 @@ public final class SampleReports {
           .beganMicros(1_500_000)
           .responseMicros(9_990 + scenario)
           .serviceMicros(7_990)
-          .outcome(Outcome.SUCCEEDED)
+          .outcome(IterationOutcome.SUCCEEDED)
           .trace(clipped())
-          .steps(List.of(new SlowIteration.Step(clipped(), Outcome.FAILED, 100, 7_000, clipped())))
+          .steps(
+              List.of(
+                  new SlowIteration.Step(
+                      clipped(), IterationOutcome.FAILED, 100, 7_000, clipped())))
           .build();
     }
 

@@ -1,7 +1,7 @@
 package io.orcastrike.testkit;
 
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
@@ -88,14 +88,15 @@ public final class SeriesAssert {
 
   /** Begins assertions on how many ended, in whatever way. */
   public AbstractLongAssert<?> count() {
-    return Assertions.assertThat(count(Outcome.values())).as(() -> description("count"));
+    return Assertions.assertThat(count(IterationOutcome.values())).as(() -> description("count"));
   }
 
   /** Begins assertions on the share, 0 to 1, that failed. */
   public AbstractDoubleAssert<?> errorRate() {
-    double all = count(Outcome.SUCCEEDED, Outcome.FAILED);
+    double all = count(IterationOutcome.SUCCEEDED, IterationOutcome.FAILED);
     requireData(all > 0);
-    return Assertions.assertThat(count(Outcome.FAILED) / all).as(() -> description("error rate"));
+    return Assertions.assertThat(count(IterationOutcome.FAILED) / all)
+        .as(() -> description("error rate"));
   }
 
   /** Verifies that at least one ran and none failed. */
@@ -107,7 +108,7 @@ public final class SeriesAssert {
   private AbstractDurationAssert<?> time(String what, Function<Distribution, Long> micros) {
     Distribution times =
         report.series().stream()
-            .filter(series -> matches(series.key(), Outcome.SUCCEEDED))
+            .filter(series -> matches(series.key(), IterationOutcome.SUCCEEDED))
             .map(series -> service ? series.service() : series.judged())
             .reduce(Distribution.EMPTY, Distribution::plus);
     requireData(!times.isEmpty());
@@ -115,9 +116,9 @@ public final class SeriesAssert {
         .as(() -> description(what));
   }
 
-  private long count(Outcome... outcomes) {
+  private long count(IterationOutcome... outcomes) {
     long count = 0;
-    for (Outcome outcome : outcomes) {
+    for (IterationOutcome outcome : outcomes) {
       count +=
           report.series().stream()
               .filter(series -> matches(series.key(), outcome))
@@ -127,7 +128,7 @@ public final class SeriesAssert {
     return count;
   }
 
-  private boolean matches(SeriesKey key, Outcome outcome) {
+  private boolean matches(SeriesKey key, IterationOutcome outcome) {
     return !key.warmUp()
         && key.outcome() == outcome
         && key.step().equals(step.orElse(""))

@@ -66,7 +66,9 @@ final class BaselineCheck {
     }
   }
 
-private void printStorage(RunReport report, Baseline.Storage storage, Optional<Outcome> outcome) { if (storage == Baseline.Storage.INELIGIBLE) { note("run not saved to %s: only passed, unsteered runs can be a baseline".formatted(shown));
+  private void printStorage(RunReport report, Baseline.Storage storage, Optional<Outcome> outcome) {
+    if (storage == Baseline.Storage.INELIGIBLE) {
+      note("run not saved to %s: only passed, unsteered runs can be a baseline".formatted(shown));
       return;
     }
     Path prefix = shown.resolve(Baseline.filePrefix(report.info()));

@@ -2,14 +2,14 @@ package io.orcastrike.cli.command;
 
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
+import io.orcastrike.core.DebugRun;
+import io.orcastrike.core.DebugRun.ScenarioResult;
+import io.orcastrike.core.Orca;
 import io.orcastrike.report.internal.text.ErrorText;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.report.internal.text.TextStyle;
 import io.orcastrike.report.internal.text.TextTable;
-import io.orcastrike.core.DebugRun;
-import io.orcastrike.core.DebugRun.ScenarioResult;
-import io.orcastrike.core.Orca;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.Verdict;

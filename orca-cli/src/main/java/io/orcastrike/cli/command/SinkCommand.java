@@ -87,7 +87,10 @@ public final class SinkCommand {
             Files.isDirectory(PrivateFolder.in(place))
                 && !Files.exists(place.resolve(ResultJson.NAME));
         throw CliException.of(
-String.valueOf(e.getMessage()), place, "not a run's output folder", (unfinished ? "orca report " : "ls ") + place);
+            String.valueOf(e.getMessage()),
+            place,
+            "not a run's output folder",
+            (unfinished ? "orca report " : "ls ") + place);
       }
       try {
         sink.check();

@@ -135,7 +135,8 @@ final class SwarmConnector {
         ErrorMessage.of(
             String.valueOf(thrown.getMessage()),
             "--on " + address,
-"the server is not running, or the credentials are wrong", address.diagnosticCommand() + "; orca run TEST needs no server"),
+            "the server is not running, or the credentials are wrong",
+            address.diagnosticCommand() + "; orca run TEST needs no server"),
         thrown);
   }
 

@@ -33,7 +33,7 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
           Finding.trouble(
               "redis",
               String.valueOf(e.getMessage()),
-address.diagnosticCommand() + "; see docs/redis.md for addresses, users and TLS"));
+              address.diagnosticCommand() + "; see docs/redis.md for addresses, users and TLS"));
     }
     return found;
   }

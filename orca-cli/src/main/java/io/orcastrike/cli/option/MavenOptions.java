@@ -2,8 +2,8 @@ package io.orcastrike.cli.option;
 
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.maven.MavenLoader;
+import io.orcastrike.report.internal.text.TerminalText;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

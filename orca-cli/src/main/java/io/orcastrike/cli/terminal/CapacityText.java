@@ -1,12 +1,12 @@
 package io.orcastrike.cli.terminal;
-import io.orcastrike.report.internal.text.TerminalCapabilities;
-import io.orcastrike.report.internal.text.TerminalText;
-import io.orcastrike.report.internal.text.TextStyle;
 
 import io.orcastrike.api.Rate;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.capacity.SearchOutcome;
+import io.orcastrike.report.internal.text.TerminalCapabilities;
+import io.orcastrike.report.internal.text.TerminalText;
+import io.orcastrike.report.internal.text.TextStyle;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.orcastrike.cli.terminal;
-import io.orcastrike.report.internal.text.TerminalCapabilities;
-import io.orcastrike.report.internal.text.TerminalText;
-import io.orcastrike.report.internal.text.TextStyle;
-import io.orcastrike.report.internal.text.TextTable;
 
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Difference;
 import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.report.internal.text.TerminalCapabilities;
+import io.orcastrike.report.internal.text.TerminalText;
+import io.orcastrike.report.internal.text.TextStyle;
+import io.orcastrike.report.internal.text.TextTable;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
@@ -61,7 +61,9 @@ public record ComparisonText(
       report.series().stream()
           .map(SeriesStats::key)
           .filter(key -> key.isIteration() && !key.warmUp())
-          .forEach(key -> scenarios.add(key.with(io.orcastrike.result.Outcome.SUCCEEDED, false)));
+          .forEach(
+              key ->
+                  scenarios.add(key.with(io.orcastrike.result.IterationOutcome.SUCCEEDED, false)));
     }
     TextTable table =
         new TextTable(capabilities, "latency in ms", "p50 before", "after", "p95 before", "after")

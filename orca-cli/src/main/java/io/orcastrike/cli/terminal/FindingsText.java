@@ -1,9 +1,9 @@
 package io.orcastrike.cli.terminal;
+
+import io.orcastrike.cli.doctor.Finding;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.report.internal.text.TextStyle;
-
-import io.orcastrike.cli.doctor.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

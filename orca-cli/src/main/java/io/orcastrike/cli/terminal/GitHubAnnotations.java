@@ -1,9 +1,9 @@
 package io.orcastrike.cli.terminal;
-import io.orcastrike.report.internal.text.TerminalText;
-import io.orcastrike.report.internal.text.ThresholdMark;
 
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.format.NumberFormatter;
+import io.orcastrike.report.internal.text.TerminalText;
+import io.orcastrike.report.internal.text.ThresholdMark;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;

@@ -1,9 +1,9 @@
 package io.orcastrike.cli.terminal;
-import io.orcastrike.report.internal.text.TerminalText;
 
+import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesStats;
 import java.util.Locale;
@@ -46,7 +46,7 @@ public final class LatencyExplanation {
     DistributionBuilder sum = new DistributionBuilder();
     for (SeriesStats series : report.series()) {
       if (series.key().isIteration()
-          && series.key().outcome() == Outcome.SUCCEEDED
+          && series.key().outcome() == IterationOutcome.SUCCEEDED
           && !series.key().warmUp()) {
         sum.add(response ? series.response() : series.service());
       }

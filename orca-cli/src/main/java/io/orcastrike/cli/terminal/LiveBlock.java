@@ -1,13 +1,13 @@
 package io.orcastrike.cli.terminal;
+
+import io.orcastrike.cli.terminal.TextChart.Bar;
+import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.report.internal.text.ProgressSummary;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TerminalLine;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.report.internal.text.TextStyle;
 import io.orcastrike.report.internal.text.ThresholdMark;
-
-import io.orcastrike.cli.terminal.TextChart.Bar;
-import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.ErrorGroup;

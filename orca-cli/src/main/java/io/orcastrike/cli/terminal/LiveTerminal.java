@@ -1,9 +1,9 @@
 package io.orcastrike.cli.terminal;
+
+import io.orcastrike.core.Run;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TerminalLine;
 import io.orcastrike.report.internal.text.TextStyle;
-
-import io.orcastrike.core.Run;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;

@@ -1,6 +1,6 @@
 package io.orcastrike.cli.terminal;
-import io.orcastrike.report.internal.text.TerminalCapabilities;
 
+import io.orcastrike.report.internal.text.TerminalCapabilities;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.orcastrike.cli.terminal;
-import io.orcastrike.report.internal.text.TerminalCapabilities;
-import io.orcastrike.report.internal.text.TerminalText;
 
 import io.orcastrike.core.Preview.WorkloadPreview;
 import io.orcastrike.report.internal.format.NumberFormatter;
+import io.orcastrike.report.internal.text.TerminalCapabilities;
+import io.orcastrike.report.internal.text.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
 

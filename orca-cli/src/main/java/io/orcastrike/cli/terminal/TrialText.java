@@ -1,13 +1,13 @@
 package io.orcastrike.cli.terminal;
-import io.orcastrike.report.internal.text.TerminalCapabilities;
-import io.orcastrike.report.internal.text.TerminalText;
-import io.orcastrike.report.internal.text.TextStyle;
-import io.orcastrike.report.internal.text.TextTable;
 
 import io.orcastrike.api.Rate;
 import io.orcastrike.cli.terminal.TextChart.Bar;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.report.internal.text.TerminalCapabilities;
+import io.orcastrike.report.internal.text.TerminalText;
+import io.orcastrike.report.internal.text.TextStyle;
+import io.orcastrike.report.internal.text.TextTable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -165,7 +165,7 @@ class BaselineTest {
   void warnsAboutUnwritableFolder() throws Exception {
     Files.writeString(folder.resolve("kept"), "a file");
     assertThat(check(run(1))).isZero();
-assertThat(console.err()) .contains("warning: cannot save the run to " + folder.resolve("kept"));
+    assertThat(console.err()).contains("warning: cannot save the run to " + folder.resolve("kept"));
   }
 
   @Test

@@ -1,10 +1,10 @@
 package io.orcastrike.cli.terminal;
-import io.orcastrike.report.internal.text.TerminalCapabilities;
-import io.orcastrike.report.internal.text.TerminalText;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.Examples;
+import io.orcastrike.report.internal.text.TerminalCapabilities;
+import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.ProgressBuilder;
 import java.time.Duration;

@@ -1,6 +1,4 @@
 package io.orcastrike.cli.terminal;
-import io.orcastrike.report.internal.text.Summary;
-import io.orcastrike.report.internal.text.TerminalCapabilities;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +8,8 @@ import io.orcastrike.core.internal.verdict.model.ModelRun;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.RunComparer;
+import io.orcastrike.report.internal.text.Summary;
+import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.result.RunReport;
 import java.util.List;
 import java.util.stream.LongStream;

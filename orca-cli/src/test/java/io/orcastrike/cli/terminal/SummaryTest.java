@@ -1,10 +1,10 @@
 package io.orcastrike.cli.terminal;
-import io.orcastrike.report.internal.text.Summary;
-import io.orcastrike.report.internal.text.TerminalCapabilities;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.Examples;
+import io.orcastrike.report.internal.text.Summary;
+import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.RunReportBuilder;
@@ -32,7 +32,7 @@ class SummaryTest {
             "time   ",
             "thresholds",
             "✗  p99.9 < 200 ms",
-"212 ms  6% over the limit  first failed at 00:41",
+            "212 ms  6% over the limit  first failed at 00:41",
             "load",
             "planned 144,300  started 144,000  finished 144,000  dropped 300",
             "planned 2,004/s  started 2,000/s  throughput 1,996/s, over 72.0 s of measured load",

@@ -54,15 +54,15 @@ public final class AllowListLoader implements TestLoader {
     try {
       file = TestAddress.parse(test).file();
     } catch (InvalidPathException e) {
-      throw new TestNotFoundException("this drone loads tests only from files, but was asked to load " + test, e);
+      throw new TestNotFoundException(
+          "this drone loads tests only from files, but was asked to load " + test, e);
     }
     if (!isAllowed(file)) {
       throw new TestNotFoundException(
           "this drone may not run %s; it may run %s".formatted(file, description));
     }
     if (!Files.isRegularFile(file)) {
-      throw new TestNotFoundException(
-          "no jar or .java file at %s on this drone".formatted(file));
+      throw new TestNotFoundException("no jar or .java file at %s on this drone".formatted(file));
     }
     return files.find(test);
   }

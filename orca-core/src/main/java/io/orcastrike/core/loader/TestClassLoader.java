@@ -107,7 +107,8 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
           "%s was compiled for Java %s, but this is Java %s"
               .formatted(name, feature, Runtime.version().feature()));
     }
-packages.define(name, content.classPathEntry()); CodeSource source = new CodeSource(content.classPathEntry().location(), content.signers());
+    packages.define(name, content.classPathEntry());
+    CodeSource source = new CodeSource(content.classPathEntry().location(), content.signers());
     return defineClass(name, bytes, 0, bytes.length, source);
   }
 

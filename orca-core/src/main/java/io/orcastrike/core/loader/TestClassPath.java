@@ -62,7 +62,8 @@ final class TestClassPath implements Closeable {
    * Returns the first file or folder with this name, or null if there is none or this is closed.
    */
   @Nullable ClassPathResource find(String name) throws IOException {
-for (ClassPathEntry entry : entriesWithFolderOf(name)) { ClassPathResource content = entry.find(name);
+    for (ClassPathEntry entry : entriesWithFolderOf(name)) {
+      ClassPathResource content = entry.find(name);
       if (content != null) {
         return content;
       }
@@ -73,7 +74,8 @@ for (ClassPathEntry entry : entriesWithFolderOf(name)) { ClassPathResource conte
   /** Returns all files and folders of a name. */
   List<ClassPathResource> findAll(String name) throws IOException {
     List<ClassPathResource> found = new ArrayList<>();
-for (ClassPathEntry entry : entriesWithFolderOf(name)) { ClassPathResource content = entry.find(name);
+    for (ClassPathEntry entry : entriesWithFolderOf(name)) {
+      ClassPathResource content = entry.find(name);
       if (content != null) {
         found.add(content);
       }

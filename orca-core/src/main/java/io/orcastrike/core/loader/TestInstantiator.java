@@ -64,7 +64,9 @@ final class TestInstantiator {
       throw notFound(
           "class not found: %s".formatted(name),
           tests.isEmpty()
-? "the wrong file: it contains no load tests" : "a typo in the name; available load tests: " + some(tests), tests.isEmpty() ? "another file" : address(tests.get(0)),
+              ? "the wrong file: it contains no load tests"
+              : "a typo in the name; available load tests: " + some(tests),
+          tests.isEmpty() ? "another file" : address(tests.get(0)),
           e);
     } catch (LinkageError | SecurityException e) {
       throw unlinked(name, e);
@@ -80,7 +82,10 @@ final class TestInstantiator {
       return tests.get(0);
     }
     if (!tests.isEmpty()) {
-throw notFound( "found %s load tests; specify which one to run".formatted(tests.size()), "the file contains several tests: " + some(tests), address(tests.get(0)),
+      throw notFound(
+          "found %s load tests; specify which one to run".formatted(tests.size()),
+          "the file contains several tests: " + some(tests),
+          address(tests.get(0)),
           null);
     }
     checkUnpacked();

@@ -92,7 +92,9 @@ class TestFilesTest {
   @Test
   void listsCandidatesWhenClassIsMissing() throws Exception {
     refused(Map.of("Shop.java", SHOP), "Shpo")
-.hasMessageContaining("class not found: Shpo") .hasMessageContaining("available load tests: Shop") .hasMessageContaining("#");
+        .hasMessageContaining("class not found: Shpo")
+        .hasMessageContaining("available load tests: Shop")
+        .hasMessageContaining("#");
   }
 
   @Test

@@ -10,7 +10,7 @@ import io.orcastrike.elasticsearch.RealRun;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SwarmInterval;
@@ -202,7 +202,7 @@ class PanelValuesTest {
   }
 
   private static boolean isFailure(SeriesStats series) {
-    return series.key().outcome() != Outcome.SUCCEEDED;
+    return series.key().outcome() != IterationOutcome.SUCCEEDED;
   }
 
   private double count(Predicate<SeriesStats> which) {

@@ -1,7 +1,6 @@
 package io.orcastrike.report.compare;
 
 import static io.orcastrike.report.internal.format.NumberFormatter.threeDigits;
-import static io.orcastrike.report.internal.format.NumberFormatter.withBlanks;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;

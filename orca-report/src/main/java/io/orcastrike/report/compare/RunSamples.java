@@ -4,7 +4,7 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.GeneratorDelay;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
@@ -46,8 +46,8 @@ final class RunSamples {
     Set<SeriesKey> scenarios = new LinkedHashSet<>();
     for (SeriesStats each : report.series()) {
       SeriesKey key = each.key();
-      if (key.isIteration() && !key.warmUp() && key.outcome() != Outcome.INTERRUPTED) {
-        scenarios.add(key.with(Outcome.SUCCEEDED, false));
+      if (key.isIteration() && !key.warmUp() && key.outcome() != IterationOutcome.INTERRUPTED) {
+        scenarios.add(key.with(IterationOutcome.SUCCEEDED, false));
       }
     }
     return scenarios;
@@ -57,7 +57,7 @@ final class RunSamples {
   Set<SeriesKey> steps(SeriesKey scenario) {
     Set<SeriesKey> steps = new LinkedHashSet<>();
     for (SeriesStats each : report.series()) {
-      SeriesKey key = each.key().with(Outcome.SUCCEEDED, false);
+      SeriesKey key = each.key().with(IterationOutcome.SUCCEEDED, false);
       if (key.workload().equals(scenario.workload())
           && key.scenario().equals(scenario.scenario())
           && !key.isIteration()
@@ -80,7 +80,7 @@ final class RunSamples {
   }
 
   private long failed(SeriesKey key) {
-    return series(key.with(Outcome.FAILED, false)).count();
+    return series(key.with(IterationOutcome.FAILED, false)).count();
   }
 
   EventShare errors(SeriesKey scenario) {
@@ -167,7 +167,7 @@ final class RunSamples {
     Duration planned = report.info().planned();
     Duration time = report.elapsed().compareTo(planned) < 0 ? report.elapsed() : planned;
     double seconds = time.toNanos() / SECOND;
-    SeriesKey warmUp = scenario.with(Outcome.SUCCEEDED, true);
+    SeriesKey warmUp = scenario.with(IterationOutcome.SUCCEEDED, true);
     return new EventRate(endedBy(seconds, scenario) + endedBy(seconds, warmUp), seconds);
   }
 

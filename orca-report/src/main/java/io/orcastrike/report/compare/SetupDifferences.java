@@ -1,8 +1,8 @@
 package io.orcastrike.report.compare;
 
 import io.orcastrike.report.compare.Comparison.Difference;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.LockedFile;
-import io.orcastrike.result.Outcome;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesStats;
@@ -102,7 +102,7 @@ final class SetupDifferences {
   private static Set<String> series(RunReport report) {
     return report.series().stream()
         .map(SeriesStats::key)
-        .filter(key -> key.outcome() == Outcome.SUCCEEDED && !key.warmUp())
+        .filter(key -> key.outcome() == IterationOutcome.SUCCEEDED && !key.warmUp())
         .map(ChangeSummary::name)
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }

@@ -4,7 +4,7 @@ import static io.orcastrike.report.compare.ChangeSummary.digits;
 
 import io.orcastrike.report.compare.OfferedLoad.Range;
 import io.orcastrike.result.CheckResult;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
@@ -126,7 +126,8 @@ final class Shortfalls {
 
   private void addCheck(CheckResult check) {
     Predicate<SeriesKey> scenario = key -> key.scenario().equals(check.scenario());
-    Predicate<SeriesKey> succeeded = scenario.and(key -> key.outcome() == Outcome.SUCCEEDED);
+    Predicate<SeriesKey> succeeded =
+        scenario.and(key -> key.outcome() == IterationOutcome.SUCCEEDED);
     double now = is.failed(check).all();
     double earlier = check.passed() + (now == 0 ? check.failed() : 0);
     addIfRarer(
@@ -137,7 +138,7 @@ final class Shortfalls {
   }
 
   private static Predicate<SeriesKey> isOf(SeriesKey scenario) {
-    return key -> key.with(Outcome.SUCCEEDED, false).equals(scenario);
+    return key -> key.with(IterationOutcome.SUCCEEDED, false).equals(scenario);
   }
 
   private static double iterations(RunReport run, Predicate<SeriesKey> which) {

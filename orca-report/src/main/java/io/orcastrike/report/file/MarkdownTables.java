@@ -9,7 +9,7 @@ import static io.orcastrike.report.internal.format.NumberFormatter.threeDigits;
 
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ErrorGroup;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
@@ -88,7 +88,7 @@ record MarkdownTables(RunReport report) {
   }
 
   private long failed(SeriesKey of) {
-    SeriesKey key = of.with(Outcome.FAILED, of.warmUp());
+    SeriesKey key = of.with(IterationOutcome.FAILED, of.warmUp());
     return report.find(key).map(SeriesStats::count).orElse(0L);
   }
 

@@ -3,7 +3,7 @@ package io.orcastrike.report.html;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SlowIteration;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ final class SlowestSection {
     html.end();
   }
 
-  private static String word(Outcome outcome) {
+  private static String word(IterationOutcome outcome) {
     return outcome.name().toLowerCase(Locale.ROOT);
   }
 
@@ -104,7 +104,7 @@ final class SlowestSection {
 
     private static String text(SlowIteration.Step step) {
       String failed =
-          step.outcome() == Outcome.SUCCEEDED
+          step.outcome() == IterationOutcome.SUCCEEDED
               ? ""
               : ", " + step.outcome().name().toLowerCase(Locale.ROOT);
       String trace = step.trace().isEmpty() ? "" : ", trace " + step.trace();

@@ -1,5 +1,4 @@
 package io.orcastrike.report.capacity;
-import io.orcastrike.report.internal.capacity.TrialEvaluator;
 
 import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.users;
@@ -23,7 +22,8 @@ import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.Header;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.report.capacity.Capacity.Trial;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.report.internal.capacity.TrialEvaluator;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.ThresholdResult;
@@ -75,7 +75,7 @@ class SteadyRunTest {
   }
 
   private static SeriesKey key(boolean warmUp) {
-    return new SeriesKey("load", "scenario", "", Outcome.SUCCEEDED, warmUp);
+    return new SeriesKey("load", "scenario", "", IterationOutcome.SUCCEEDED, warmUp);
   }
 
   @Test
@@ -163,7 +163,8 @@ class SteadyRunTest {
   }
 
   @Test
-void includesAllOverridesInAnnouncement() throws Exception { for (PlanOverrides overrides :
+  void includesAllOverridesInAnnouncement() throws Exception {
+    for (PlanOverrides overrides :
         List.of(
             new PlanOverrides(7, 0.5, Optional.of(HOLD)),
             new PlanOverrides(

@@ -5,7 +5,7 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IntervalBuilder;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -101,7 +101,7 @@ final class ModelledRun {
   private double iterate(String workload, double start, double lag) {
     boolean search = random.nextDouble() < searching;
     SeriesKey key =
-        new SeriesKey(workload, search ? "search" : "visit", "", Outcome.SUCCEEDED, false);
+        new SeriesKey(workload, search ? "search" : "visit", "", IterationOutcome.SUCCEEDED, false);
     double end = step(key.withStep("list"), start + lag) + pauseSeconds;
     if (!search && random.nextDouble() < buying) {
       for (int i = 0; i < purchases; i++) {

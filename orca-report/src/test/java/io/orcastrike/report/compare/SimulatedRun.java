@@ -6,8 +6,8 @@ import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.DroneResultBuilder;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.LockedFile;
-import io.orcastrike.result.Outcome;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -222,12 +222,18 @@ public final class SimulatedRun {
       int to = Math.min(end, from + grain);
       double times = slower * Math.exp(level) * Math.pow(1 + leak, from);
       for (String step : steps) {
-        add(timeSeries, key(step, Outcome.SUCCEEDED, from), from, to, count(from, to), times);
+        add(
+            timeSeries,
+            key(step, IterationOutcome.SUCCEEDED, from),
+            from,
+            to,
+            count(from, to),
+            times);
       }
       long count = count(from, to);
       long failed = Math.round(count * errors + (errors > 0 ? random.nextDouble() - 0.5 : 0));
-      add(timeSeries, key("", Outcome.SUCCEEDED, from), from, to, count - failed, times);
-      add(timeSeries, key("", Outcome.FAILED, from), from, to, failed, times);
+      add(timeSeries, key("", IterationOutcome.SUCCEEDED, from), from, to, count - failed, times);
+      add(timeSeries, key("", IterationOutcome.FAILED, from), from, to, failed, times);
       level = memory * level + Math.sqrt(1 - memory * memory) * wave * random.nextGaussian();
     }
     return report(timeSeries);
@@ -262,7 +268,7 @@ public final class SimulatedRun {
     }
   }
 
-  private SeriesKey key(String step, Outcome outcome, int second) {
+  private SeriesKey key(String step, IterationOutcome outcome, int second) {
     return new SeriesKey("shoppers", "browse", step, outcome, second < warmUp);
   }
 
@@ -300,7 +306,8 @@ public final class SimulatedRun {
     for (SeriesStats each : series) {
       if (each.key().isIteration() && !each.key().warmUp()) {
         started += each.count() / measured;
-        succeeded += each.key().outcome() == Outcome.SUCCEEDED ? each.count() / measured : 0;
+        succeeded +=
+            each.key().outcome() == IterationOutcome.SUCCEEDED ? each.count() / measured : 0;
       }
     }
     return new Rates(measured, Map.of("shoppers", measured), started, started, succeeded);

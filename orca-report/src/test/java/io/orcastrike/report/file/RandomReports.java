@@ -12,8 +12,8 @@ import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IntervalBuilder;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.LockedFile;
-import io.orcastrike.result.Outcome;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -103,13 +103,17 @@ final class RandomReports {
         .beganMicros(micros())
         .responseMicros(micros())
         .serviceMicros(micros())
-        .outcome(Outcome.values()[random.nextInt(3)])
+        .outcome(IterationOutcome.values()[random.nextInt(3)])
         .trace(text())
         .steps(
             list(
                 () ->
                     new SlowIteration.Step(
-                        text(), Outcome.values()[random.nextInt(3)], micros(), micros(), text())))
+                        text(),
+                        IterationOutcome.values()[random.nextInt(3)],
+                        micros(),
+                        micros(),
+                        text())))
         .moreSteps(whole())
         .build();
   }
@@ -202,7 +206,7 @@ final class RandomReports {
         text(),
         text(),
         iteration ? "" : text() + "step",
-        Outcome.values()[random.nextInt(3)],
+        IterationOutcome.values()[random.nextInt(3)],
         random.nextBoolean());
   }
 

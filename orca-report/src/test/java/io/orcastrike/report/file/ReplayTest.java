@@ -105,7 +105,8 @@ class ReplayTest {
     assertThatThrownBy(() -> Replay.of(folder))
         .isInstanceOf(IOException.class)
         .hasMessage(
-            "the run in %s has no result yet; recover its report after its leader has exited", folder);
+            "the run in %s has no result yet; recover its report after its leader has exited",
+            folder);
   }
 
   @Test

@@ -5,7 +5,7 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.SeriesKey;
@@ -50,8 +50,10 @@ final class Reports {
         .workloads(Map.of("shoppers", totals))
         .series(
             List.of(
-                new SeriesStats(key("", Outcome.SUCCEEDED), millis(5, 7, 9), millis(4, 4, 5), 1500),
-                new SeriesStats(key("card", Outcome.FAILED), Distribution.EMPTY, millis(3), 0)))
+                new SeriesStats(
+                    key("", IterationOutcome.SUCCEEDED), millis(5, 7, 9), millis(4, 4, 5), 1500),
+                new SeriesStats(
+                    key("card", IterationOutcome.FAILED), Distribution.EMPTY, millis(3), 0)))
         .thresholds(
             List.of(
                 threshold(
@@ -78,7 +80,7 @@ final class Reports {
         .build();
   }
 
-  private static SeriesKey key(String step, Outcome outcome) {
+  private static SeriesKey key(String step, IterationOutcome outcome) {
     return new SeriesKey("shoppers", "pay", step, outcome, false);
   }
 

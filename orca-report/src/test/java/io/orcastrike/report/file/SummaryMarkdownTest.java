@@ -16,11 +16,11 @@ class SummaryMarkdownTest {
     new SummaryMarkdown(folder).ended(Reports.full());
     assertThat(Files.readString(folder.resolve("summary.md")))
         .startsWith(
-            """
+"""
             ## ❌ Orca: shop: FAILED
 
 **1 of 4 thresholds passed** · **load generated as planned** (lag p99 0.08 ms) · 8 iterations, 25% failed, 1 dropped · 20.0 s · 3 drones
-            """)
+""")
         .containsSubsequence(
             "| ❌ **FAILED** | p95(pay) &lt; 5 ms | 9.00 ms | 3 s |",
             "Where the time went: pay, outside of steps 86% · pay / card 14%",

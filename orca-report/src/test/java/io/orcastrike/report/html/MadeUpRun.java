@@ -7,7 +7,7 @@ import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IntervalBuilder;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunInfoBuilder;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.RunReportBuilder;
@@ -90,15 +90,15 @@ public final class MadeUpRun {
 
   private RunReport report() {
     for (int i = 0; i < names.size(); i++) {
-      addSeries(names.get(i), "", i, Outcome.SUCCEEDED, valuesEach);
-      addSeries(names.get(i), "", i, Outcome.FAILED, 1);
+      addSeries(names.get(i), "", i, IterationOutcome.SUCCEEDED, valuesEach);
+      addSeries(names.get(i), "", i, IterationOutcome.FAILED, 1);
       for (int step = 0; step < stepsEach; step++) {
         String name = stepsEach == 1 ? names.get(i) : names.get(i) + " " + step;
-        addSeries(names.get(i), name, i + step, Outcome.SUCCEEDED, valuesEach);
+        addSeries(names.get(i), name, i + step, IterationOutcome.SUCCEEDED, valuesEach);
       }
     }
-    long succeeded = count(Outcome.SUCCEEDED);
-    long failed = count(Outcome.FAILED);
+    long succeeded = count(IterationOutcome.SUCCEEDED);
+    long failed = count(IterationOutcome.FAILED);
     Totals totals =
         TotalsBuilder.builder()
             .planned(succeeded + failed + 7)
@@ -129,14 +129,15 @@ public final class MadeUpRun {
     return DroneResultBuilder.builder(drone).lag(series.get(0).service()).build();
   }
 
-  private long count(Outcome outcome) {
+  private long count(IterationOutcome outcome) {
     return series.stream()
         .filter(one -> one.key().isIteration() && one.key().outcome() == outcome)
         .mapToLong(SeriesStats::count)
         .sum();
   }
 
-  private void addSeries(String scenario, String step, int number, Outcome outcome, int each) {
+  private void addSeries(
+      String scenario, String step, int number, IterationOutcome outcome, int each) {
     SplittableRandom random = new SplittableRandom(31L * number + outcome.ordinal());
     boolean isIteration = step.isEmpty();
     DistributionBuilder allResponse = new DistributionBuilder();
@@ -157,7 +158,7 @@ public final class MadeUpRun {
         if (isIteration) {
           blockResponse.record(served + waited);
         }
-        if (isIteration && outcome == Outcome.SUCCEEDED) {
+        if (isIteration && outcome == IterationOutcome.SUCCEEDED) {
           int place = Math.min(cells - 1, (int) at / cell);
           response[place].record(served + waited);
           service[place].record(served);
@@ -233,7 +234,8 @@ public final class MadeUpRun {
 
   private SlowIteration slow(String name) {
     String text = name.substring(0, Math.min(name.length(), SlowIteration.MAX_TEXT_LENGTH));
-    SlowIteration.Step step = new SlowIteration.Step(text, Outcome.FAILED, 1_000, 1_869_000, text);
+    SlowIteration.Step step =
+        new SlowIteration.Step(text, IterationOutcome.FAILED, 1_000, 1_869_000, text);
     return SlowIterationBuilder.builder()
         .workload("load")
         .scenario(name)
@@ -243,7 +245,7 @@ public final class MadeUpRun {
         .beganMicros(seconds * 500_000L)
         .responseMicros(1_870_000 - names.indexOf(name))
         .serviceMicros(20_000)
-        .outcome(Outcome.FAILED)
+        .outcome(IterationOutcome.FAILED)
         .trace(text)
         .steps(Collections.nCopies(SlowIteration.MAX_STEPS, step))
         .moreSteps(3)

@@ -41,7 +41,8 @@ class ReportPageTest {
         .contains("FAILED")
         .contains("threshold p99(browse) < 100 ms failed");
     assertThat(sections.item(1).getTextContent())
-.startsWith("Is it valid?") .contains("Load generated with some lag")
+        .startsWith("Is it valid?")
+        .contains("Load generated with some lag")
         .contains("Worst of 2 drones: lag p99");
     assertThat(sections.item(2).getTextContent())
         .startsWith("Where did the time go?")

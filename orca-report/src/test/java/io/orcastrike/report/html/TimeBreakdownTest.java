@@ -3,9 +3,9 @@ package io.orcastrike.report.html;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.orcastrike.report.html.TimeBreakdown.Part;
 import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.report.internal.format.StepSummaryBuilder;
-import io.orcastrike.report.html.TimeBreakdown.Part;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.SeriesKey;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.recorder.CountedErrors;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
 import io.orcastrike.core.internal.recorder.StepRecorder;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -92,21 +92,21 @@ public final class IterationRun implements Iteration {
     if (ended.compareAndSet(false, true)) {
       Optional<Shortage> shortage = Shortage.of(failure);
       shortage.ifPresent(workload::recordShortage);
-      record(failure == null ? Outcome.SUCCEEDED : outcomeOf(shortage), failure);
+      record(failure == null ? IterationOutcome.SUCCEEDED : outcomeOf(shortage), failure);
     }
   }
 
   /** A resource shortage on the drone does not count as a failure of the target. */
-  private static Outcome outcomeOf(Optional<Shortage> shortage) {
+  private static IterationOutcome outcomeOf(Optional<Shortage> shortage) {
     return shortage.filter(lack -> lack != Shortage.NAME).isPresent()
-        ? Outcome.INTERRUPTED
-        : Outcome.FAILED;
+        ? IterationOutcome.INTERRUPTED
+        : IterationOutcome.FAILED;
   }
 
   /** Records a running iteration as interrupted, and interrupts it. */
   void abort() {
     if (ended.compareAndSet(false, true)) {
-      record(Outcome.INTERRUPTED, null);
+      record(IterationOutcome.INTERRUPTED, null);
     }
     interrupt();
   }
@@ -129,7 +129,8 @@ public final class IterationRun implements Iteration {
           times.service + pausedNanos.get(),
           stuck.map(StepRecorder.Mark::name).orElse(""),
           stuck.map(step -> times.end - step.begin()).orElse(0L));
-      recordIfSlow(stuck.isPresent() ? Outcome.FAILED : Outcome.INTERRUPTED, times);
+      recordIfSlow(
+          stuck.isPresent() ? IterationOutcome.FAILED : IterationOutcome.INTERRUPTED, times);
     }
     interrupt();
   }
@@ -164,7 +165,7 @@ public final class IterationRun implements Iteration {
     return new Times(end, end - from - paused, end - start - paused, paused);
   }
 
-  private void record(Outcome outcome, @Nullable Throwable failure) {
+  private void record(IterationOutcome outcome, @Nullable Throwable failure) {
     Times times = times();
     recorder.ended(outcome, isWarmUp(), times.end, times.response, times.service, times.paused);
     recordIfSlow(outcome, times);
@@ -173,7 +174,7 @@ public final class IterationRun implements Iteration {
     }
   }
 
-  private void recordIfSlow(Outcome outcome, Times times) {
+  private void recordIfSlow(IterationOutcome outcome, Times times) {
     if (recorder.isSlow(isWarmUp(), times.response)) {
       recorder.slow(
           number, user.number(), outcome, start, times.end, times.response, times.service, trail);
@@ -220,7 +221,7 @@ public final class IterationRun implements Iteration {
     StepRecorder.Mark mark = trail.begin(name, begin);
     try {
       T result = action.call();
-      recordStep(name, Outcome.SUCCEEDED, begin, mark);
+      recordStep(name, IterationOutcome.SUCCEEDED, begin, mark);
       return result;
     } catch (Throwable e) {
       String trace = recordStep(name, outcomeOf(Shortage.of(e)), begin, mark);
@@ -240,7 +241,7 @@ public final class IterationRun implements Iteration {
     }
     if (!ended.get()) {
       long end = workload.clock().nanos();
-      recorder.step(name, Outcome.SUCCEEDED, isWarmUp(), end, took.toNanos());
+      recorder.step(name, IterationOutcome.SUCCEEDED, isWarmUp(), end, took.toNanos());
       trail.timed(name, end, took.toNanos());
     }
   }
@@ -309,7 +310,8 @@ public final class IterationRun implements Iteration {
   }
 
   /** Returns the id of the step's trace, or an empty string. */
-  private String recordStep(String name, Outcome outcome, long begin, StepRecorder.Mark mark) {
+  private String recordStep(
+      String name, IterationOutcome outcome, long begin, StepRecorder.Mark mark) {
     if (ended.get()) {
       return "";
     }

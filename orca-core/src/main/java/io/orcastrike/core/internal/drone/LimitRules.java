@@ -66,7 +66,8 @@ public final class LimitRules {
       }
     } else if (limits.maxUsers().isPresent() && plan.hasArrivals()) {
       violations.add(
-          "the plan has an arrival rate, but the drone limits only users; give it a rate limit as well");
+          "the plan has an arrival rate, but the drone limits only users; give it a rate limit as"
+              + " well");
     }
   }
 
@@ -83,7 +84,8 @@ public final class LimitRules {
       }
     } else if (limits.maxRate().isPresent() && plan.maxUsers() > 0) {
       violations.add(
-          "the plan has users, whose rate is not known in advance, but the drone limits only the rate; give it a user limit as well");
+          "the plan has users, whose rate is not known in advance, but the drone limits only the"
+              + " rate; give it a user limit as well");
     }
   }
 

@@ -99,7 +99,8 @@ public final class UnsentBatches {
         journal.sync();
       }
       LOG.warn(
-          "{} batches of run {} were not acknowledged and have been saved to {}; copy the file to the run folder and recover the report",
+          "{} batches of run {} were not acknowledged and have been saved to {}; copy the file to"
+              + " the run folder and recover the report",
           held.size(),
           run,
           file);

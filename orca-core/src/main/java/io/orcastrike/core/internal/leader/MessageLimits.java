@@ -8,7 +8,7 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.ErrorKey;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
 import java.util.Collection;
@@ -133,7 +133,7 @@ final class MessageLimits {
     longest("service time", unfinished.stepTimes());
     long count = unfinished.count();
     if (!iterations.key().isIteration()
-        || iterations.key().outcome() != Outcome.INTERRUPTED
+        || iterations.key().outcome() != IterationOutcome.INTERRUPTED
         || count == 0
         || iterations.response().count() != count
         || unfinished.ages().count() != count

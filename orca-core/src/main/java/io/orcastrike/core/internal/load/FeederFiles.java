@@ -111,7 +111,7 @@ public final class FeederFiles {
       long line = 1 + IntStream.range(0, from.position()).filter(i -> text[i] == '\n').count();
       throw new IllegalArgumentException(
           ("%s, line %s: invalid UTF-8; convert the file, for example with \"iconv -f ISO-8859-1 -t"
-               + " UTF-8\"")
+                  + " UTF-8\"")
               .formatted(resource, line));
     }
   }

@@ -1,6 +1,6 @@
 package io.orcastrike.core.internal.metrics;
 
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.Totals;
@@ -112,9 +112,9 @@ public final class CountAggregator {
     return TotalsBuilder.builder()
         .planned(planned)
         .started(started)
-        .succeeded(ended(workload, Outcome.SUCCEEDED, withWarmUp))
-        .failed(ended(workload, Outcome.FAILED, withWarmUp))
-        .interrupted(ended(workload, Outcome.INTERRUPTED, withWarmUp))
+        .succeeded(ended(workload, IterationOutcome.SUCCEEDED, withWarmUp))
+        .failed(ended(workload, IterationOutcome.FAILED, withWarmUp))
+        .interrupted(ended(workload, IterationOutcome.INTERRUPTED, withWarmUp))
         .dropped(dropped)
         .build();
   }
@@ -148,7 +148,7 @@ public final class CountAggregator {
         .build();
   }
 
-  private long ended(Predicate<String> workload, Outcome outcome, boolean withWarmUp) {
+  private long ended(Predicate<String> workload, IterationOutcome outcome, boolean withWarmUp) {
     return count(
         key ->
             key.isIteration()

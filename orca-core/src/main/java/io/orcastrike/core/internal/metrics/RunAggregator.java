@@ -5,7 +5,7 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IntervalBuilder;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
@@ -258,6 +258,6 @@ public final class RunAggregator {
   }
 
   private static boolean isSuccess(SeriesKey key) {
-    return key.isIteration() && key.outcome() == Outcome.SUCCEEDED;
+    return key.isIteration() && key.outcome() == IterationOutcome.SUCCEEDED;
   }
 }

@@ -3,7 +3,7 @@ package io.orcastrike.core.internal.metrics;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.ErrorKey;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import java.util.ArrayList;
@@ -74,13 +74,13 @@ public record Unfinished(
   private static List<SeriesStats> split(SeriesStats all, long failed) {
     long interrupted = all.count() - failed;
     return Stream.of(
-            slice(all, Outcome.INTERRUPTED, 0, interrupted),
-            slice(all, Outcome.FAILED, interrupted, all.count()))
+            slice(all, IterationOutcome.INTERRUPTED, 0, interrupted),
+            slice(all, IterationOutcome.FAILED, interrupted, all.count()))
         .filter(series -> series.count() > 0)
         .toList();
   }
 
-  private static SeriesStats slice(SeriesStats all, Outcome outcome, long from, long to) {
+  private static SeriesStats slice(SeriesStats all, IterationOutcome outcome, long from, long to) {
     return new SeriesStats(
         all.key().with(outcome, all.key().warmUp()),
         slice(all.response(), from, to),

@@ -295,6 +295,6 @@ public final class MetricsRecorder {
   /** Creates a recorder for values that are not a series of the test. */
   private static SeriesRecorder ownCell(String name) {
     return new SeriesRecorder(
-        new SeriesKey("", "", name, io.orcastrike.result.Outcome.SUCCEEDED, false));
+        new SeriesKey("", "", name, io.orcastrike.result.IterationOutcome.SUCCEEDED, false));
   }
 }

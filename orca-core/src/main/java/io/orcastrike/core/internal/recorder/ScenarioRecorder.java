@@ -1,6 +1,6 @@
 package io.orcastrike.core.internal.recorder;
 
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SlowIterationBuilder;
 import java.util.Map;
@@ -36,7 +36,7 @@ public final class ScenarioRecorder {
       this.step = step;
     }
 
-    SeriesRecorder of(Outcome outcome, boolean warm) {
+    SeriesRecorder of(IterationOutcome outcome, boolean warm) {
       int index =
           switch (outcome) {
             case SUCCEEDED -> warm ? 1 : 0;
@@ -69,7 +69,7 @@ public final class ScenarioRecorder {
 
   /** Records an iteration that ended. */
   public void ended(
-      Outcome outcome,
+      IterationOutcome outcome,
       boolean warm,
       long endNanos,
       long responseNanos,
@@ -82,7 +82,7 @@ public final class ScenarioRecorder {
             responseNanos / 1_000,
             serviceNanos / 1_000,
             pausedNanos / 1_000);
-    if (outcome == Outcome.SUCCEEDED) {
+    if (outcome == IterationOutcome.SUCCEEDED) {
       longestMicros.accumulate((serviceNanos + pausedNanos) / 1_000);
     }
   }
@@ -106,7 +106,7 @@ public final class ScenarioRecorder {
     recorder
         .unfinished()
         .add(
-            new SeriesKey(workload, scenario, name, Outcome.INTERRUPTED, warm),
+            new SeriesKey(workload, scenario, name, IterationOutcome.INTERRUPTED, warm),
             responseNanos / 1_000,
             serviceNanos / 1_000,
             pausedNanos / 1_000,
@@ -116,11 +116,12 @@ public final class ScenarioRecorder {
 
   /** Records how long an iteration waited for the in-flight limit. */
   public void waited(boolean warm, long endNanos, long waitedNanos) {
-    step(SeriesKey.WAITING, Outcome.SUCCEEDED, warm, endNanos, waitedNanos);
+    step(SeriesKey.WAITING, IterationOutcome.SUCCEEDED, warm, endNanos, waitedNanos);
   }
 
   /** Records a step that ended. */
-  public void step(String name, Outcome outcome, boolean warm, long endNanos, long serviceNanos) {
+  public void step(
+      String name, IterationOutcome outcome, boolean warm, long endNanos, long serviceNanos) {
     Cells cells = steps.get(name);
     if (cells == null) {
       cells = steps.computeIfAbsent(recorder.stepNames().admit(name), Cells::new);
@@ -144,7 +145,7 @@ public final class ScenarioRecorder {
   public void slow(
       long number,
       long user,
-      Outcome outcome,
+      IterationOutcome outcome,
       long startNanos,
       long endNanos,
       long responseNanos,

@@ -1,7 +1,7 @@
 package io.orcastrike.core.internal.recorder;
 
 import io.orcastrike.core.internal.metrics.TextClipper;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SlowIteration;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -51,7 +51,7 @@ public final class StepRecorder {
     private final @Nullable Mark around;
     private final long begin;
     private long tookNanos;
-    private Outcome outcome = Outcome.INTERRUPTED;
+    private IterationOutcome outcome = IterationOutcome.INTERRUPTED;
     private String trace = "";
 
     private Mark(String name, @Nullable Mark around, long begin) {
@@ -73,7 +73,7 @@ public final class StepRecorder {
     private static Mark timed(String name, long endNanos, long tookNanos) {
       Mark mark = new Mark(name, null, endNanos - tookNanos);
       mark.tookNanos = tookNanos;
-      mark.outcome = Outcome.SUCCEEDED;
+      mark.outcome = IterationOutcome.SUCCEEDED;
       return mark;
     }
   }
@@ -161,7 +161,7 @@ public final class StepRecorder {
    *
    * @return the id of its trace, or an empty string
    */
-  public String end(Mark mark, Outcome outcome, long nanos) {
+  public String end(Mark mark, IterationOutcome outcome, long nanos) {
     mark.tookNanos = nanos - mark.begin;
     mark.outcome = outcome;
     add(mark);
@@ -230,7 +230,7 @@ public final class StepRecorder {
   }
 
   /** Returns the iteration's steps. Open steps are timed up to now. */
-  RecordedSteps recorded(Outcome outcome, long start, long now) {
+  RecordedSteps recorded(IterationOutcome outcome, long start, long now) {
     List<Mark> running = new ArrayList<>();
     for (Mark mark = (Mark) OPEN.getAcquire(this); mark != null; mark = mark.around) {
       running.add(mark);
@@ -265,7 +265,8 @@ public final class StepRecorder {
    */
   record RecordedSteps(String trace, List<SlowIteration.Step> steps, long more) {}
 
-  private static SlowIteration.Step step(Mark mark, Outcome outcome, long tookNanos, long start) {
+  private static SlowIteration.Step step(
+      Mark mark, IterationOutcome outcome, long tookNanos, long start) {
     return new SlowIteration.Step(
         clipped(mark.name),
         outcome,

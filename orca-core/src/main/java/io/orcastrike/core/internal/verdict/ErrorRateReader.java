@@ -7,7 +7,7 @@ import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.TextClipper;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -20,13 +20,17 @@ record ErrorRateReader(Selector of) implements MetricReader {
   public Sample sample(RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
     Second second = lag.second();
     MetricsAggregator counts = second.counts();
-    long failed = counts.count(Selection.series(of, Outcome.FAILED));
+    long failed = counts.count(Selection.series(of, IterationOutcome.FAILED));
     Sample sample =
-        Sample.of(failed, (double) failed + counts.count(Selection.series(of, Outcome.SUCCEEDED)));
+        Sample.of(
+            failed,
+            (double) failed + counts.count(Selection.series(of, IterationOutcome.SUCCEEDED)));
     sample.load(counts.totals(Selection.workloadNames(plan, of), false), of, lag);
     if (failed > 0) {
       sample.excused =
-          Math.min(failed, lag.timeouts(of) + lag.doubtful(Selection.series(of, Outcome.FAILED)));
+          Math.min(
+              failed,
+              lag.timeouts(of) + lag.doubtful(Selection.series(of, IterationOutcome.FAILED)));
 
       // Iterations that never finished are not a passing breach, although they end together.
       if (breaches.isPresent() && !counts.hasUnfinished()) {
@@ -77,7 +81,7 @@ record ErrorRateReader(Selector of) implements MetricReader {
             .count(
                 key ->
                     key.isIteration()
-                        && key.outcome() == Outcome.FAILED
+                        && key.outcome() == IterationOutcome.FAILED
                         && key.scenario().equals(error.key().scenario()));
     return Math.min(
         (double) error.count(), (failed + 1) * (failed + 1) / Math.max(1, error.count()));

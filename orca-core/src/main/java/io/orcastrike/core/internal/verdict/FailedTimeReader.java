@@ -4,7 +4,7 @@ import io.orcastrike.api.Scenario;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.Second;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import java.util.Optional;
@@ -50,7 +50,9 @@ final class FailedTimeReader implements MetricReader {
   }
 
   private boolean isFailure(SeriesKey key) {
-    return key.isIteration() && key.outcome() == Outcome.FAILED && key.workload().equals(workload);
+    return key.isIteration()
+        && key.outcome() == IterationOutcome.FAILED
+        && key.workload().equals(workload);
   }
 
   @Override

@@ -4,7 +4,7 @@ import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.result.CheckResult;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.ThresholdResult;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,7 +27,9 @@ record FailureCount(String name, Optional<Threshold> byDefault, long failed, lon
     List<FailureCount> counts = new ArrayList<>();
     run.whole().counts().stream()
         .map(SeriesCount::key)
-        .filter(key -> Selection.isStep(key) && key.outcome() == Outcome.FAILED && !key.warmUp())
+        .filter(
+            key ->
+                Selection.isStep(key) && key.outcome() == IterationOutcome.FAILED && !key.warmUp())
         .map(Selection::of)
         .distinct()
         .sorted(Comparator.comparing(Selector::toString))
@@ -35,8 +37,9 @@ record FailureCount(String name, Optional<Threshold> byDefault, long failed, lon
             of -> {
               String scenario = of.scenario().orElseThrow();
               String step = of.step().orElseThrow();
-              long failed = run.whole().count(Selection.series(of, Outcome.FAILED));
-              long all = failed + run.whole().count(Selection.series(of, Outcome.SUCCEEDED));
+              long failed = run.whole().count(Selection.series(of, IterationOutcome.FAILED));
+              long all =
+                  failed + run.whole().count(Selection.series(of, IterationOutcome.SUCCEEDED));
               counts.add(
                   new FailureCount(
                       Selection.name(scenario, step), defaults.step(scenario, step), failed, all));

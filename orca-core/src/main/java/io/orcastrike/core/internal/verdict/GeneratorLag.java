@@ -6,7 +6,7 @@ import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.Totals;
 import java.time.Duration;
@@ -77,7 +77,9 @@ record GeneratorLag(Second second, Duration maxLag, Map<SeriesKey, Long> doubtfu
   /** Returns how many of the selected failures may be timeouts that the drones caused. */
   long timeouts(Selector of) {
     Distribution failures =
-        second.counts().judged(key -> key.outcome() == Outcome.FAILED && of.covers(key.scenario()));
+        second
+            .counts()
+            .judged(key -> key.outcome() == IterationOutcome.FAILED && of.covers(key.scenario()));
     long delay = during(failures.max()).wakeUp();
     return Math.max(0, failures.countFrom(MIN_TIMEOUT_MICROS) - failures.countFrom(2 * delay));
   }

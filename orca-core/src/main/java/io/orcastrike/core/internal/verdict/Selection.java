@@ -3,7 +3,7 @@ package io.orcastrike.core.internal.verdict;
 import io.orcastrike.api.Selector;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,7 @@ final class Selection {
   private Selection() {}
 
   /** Matches the selected series with an outcome, excluding warm-up. */
-  static Predicate<SeriesKey> series(Selector of, Outcome outcome) {
+  static Predicate<SeriesKey> series(Selector of, IterationOutcome outcome) {
     String step = of.step().orElse("");
     return key ->
         !key.warmUp()

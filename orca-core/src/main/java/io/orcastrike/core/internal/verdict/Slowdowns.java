@@ -7,7 +7,7 @@ import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,12 +38,13 @@ final class Slowdowns {
     for (SeriesCount series : second.counts().counts()) {
       SeriesKey key = series.key();
       Schedule workload = Selection.workload(plan, key.workload());
-      if (key.outcome() != Outcome.SUCCEEDED || !(workload.profile() instanceof ArrivalRate)) {
+      if (key.outcome() != IterationOutcome.SUCCEEDED
+          || !(workload.profile() instanceof ArrivalRate)) {
         continue;
       }
       double middle = second.number() + 0.5;
       if (middle >= Selection.warmUpEnd(workload) && middle <= workload.end() / 1e9) {
-        served.merge(key.with(Outcome.SUCCEEDED, false), series.count(), Long::sum);
+        served.merge(key.with(IterationOutcome.SUCCEEDED, false), series.count(), Long::sum);
       }
       // With pauses, the time of an iteration does not tell when it began.
       if (!key.isPart() && series.pausedMicros() == 0) {
@@ -74,7 +75,8 @@ final class Slowdowns {
         (key, history) -> {
           if (!key.warmUp() && (!key.isIteration() || !withSteps.contains(key.scenario()))) {
             StepHistory warmUp =
-                histories.getOrDefault(key.with(Outcome.SUCCEEDED, true), new StepHistory());
+                histories.getOrDefault(
+                    key.with(IterationOutcome.SUCCEEDED, true), new StepHistory());
             floorMicros
                 .apply(key)
                 .ifPresent(floor -> history.slowdown(key, warmUp, floor).ifPresent(all::add));
@@ -105,8 +107,9 @@ final class Slowdowns {
 
   /** Returns the throughput per second, as {@link Metric#throughput()} defines it. */
   double throughput(Measurements run, Selector of) {
-    Predicate<SeriesKey> succeeded = Selection.series(of, Outcome.SUCCEEDED);
-    Predicate<SeriesKey> didNotFail = succeeded.or(Selection.series(of, Outcome.INTERRUPTED));
+    Predicate<SeriesKey> succeeded = Selection.series(of, IterationOutcome.SUCCEEDED);
+    Predicate<SeriesKey> didNotFail =
+        succeeded.or(Selection.series(of, IterationOutcome.INTERRUPTED));
     return run.perSecond(
         workloads(run, of),
         workload -> {

@@ -3,7 +3,7 @@ package io.orcastrike.core.internal.verdict;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -62,7 +62,7 @@ final class StallDetector {
         .filter(
             stall ->
                 stall.step.workload().equals(workload.workload().name())
-                    && stall.step.outcome() == Outcome.SUCCEEDED)
+                    && stall.step.outcome() == IterationOutcome.SUCCEEDED)
         .mapToDouble(stall -> Math.min(stall.to, workload.end() / 1e9) - stall.from)
         .sum();
   }
@@ -86,6 +86,6 @@ final class StallDetector {
   }
 
   private static long fast(Measurements run, SeriesKey step) {
-    return run.whole().judged(step.with(Outcome.SUCCEEDED, false)::equals).percentile(5);
+    return run.whole().judged(step.with(IterationOutcome.SUCCEEDED, false)::equals).percentile(5);
   }
 }

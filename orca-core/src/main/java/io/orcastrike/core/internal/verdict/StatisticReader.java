@@ -7,7 +7,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import java.util.Locale;
 import java.util.Optional;
@@ -68,9 +68,9 @@ final class StatisticReader implements MetricReader {
       Metric.Latency latency, RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
     Second second = lag.second();
     Selector of = latency.of();
-    Predicate<SeriesKey> selected = Selection.series(of, Outcome.SUCCEEDED);
+    Predicate<SeriesKey> selected = Selection.series(of, IterationOutcome.SUCCEEDED);
     if (latency.failuresToo()) {
-      selected = selected.or(Selection.series(of, Outcome.FAILED));
+      selected = selected.or(Selection.series(of, IterationOutcome.FAILED));
     }
     Distribution micros = second.counts().judged(selected);
     Sample sample = sample(micros);

@@ -8,7 +8,7 @@ import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.Second;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,7 +40,7 @@ final class TotalReader implements MetricReader {
     long count =
         threshold.metric() instanceof Metric.Counter counter
             ? counts.counters().getOrDefault(counter.name(), 0L)
-            : counts.count(Selection.series(of, Outcome.SUCCEEDED));
+            : counts.count(Selection.series(of, IterationOutcome.SUCCEEDED));
     List<Schedule> workloads = Selection.workloads(plan, of);
     boolean isMeasured =
         workloads.stream().anyMatch(each -> second.end() > Selection.warmUpEnd(each));

@@ -6,7 +6,7 @@ import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +33,7 @@ final class UnfinishedRule {
     MetricsAggregator counts = lag.second().counts();
     for (SeriesCount series : counts.counts()) {
       SeriesKey key = series.key();
-      if (key.isIteration() && key.outcome() == Outcome.SUCCEEDED) {
+      if (key.isIteration() && key.outcome() == IterationOutcome.SUCCEEDED) {
         long micros = slowest(counts, key).orElse(0);
         slowestWithoutLag.merge(
             scenario(key), micros - lag.delay(Selection.of(key), micros), Math::max);
@@ -64,11 +64,11 @@ final class UnfinishedRule {
               ? failed
               : certain;
       doubtful.merge(
-          key.withStep(iterations.step()).with(Outcome.FAILED, key.warmUp()),
+          key.withStep(iterations.step()).with(IterationOutcome.FAILED, key.warmUp()),
           failed - certain,
           Long::sum);
     }
-    doubtful.merge(key.with(Outcome.FAILED, key.warmUp()), failed - certain, Long::sum);
+    doubtful.merge(key.with(IterationOutcome.FAILED, key.warmUp()), failed - certain, Long::sum);
     return failed;
   }
 

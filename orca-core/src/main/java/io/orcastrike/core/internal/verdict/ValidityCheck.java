@@ -245,7 +245,8 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     }
     if (sum.namesOverflowed()) {
       warnings.add(
-"recorded more than %s step names; the rest are grouped under \"%s\", and names first seen late have incomplete data" .formatted(MetricLimits.MAX_NAMES, SeriesKey.OTHER));
+          "recorded more than %s step names; the rest are grouped under \"%s\", and names first seen late have incomplete data"
+              .formatted(MetricLimits.MAX_NAMES, SeriesKey.OTHER));
     }
     return warnings;
   }

@@ -4,7 +4,7 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Workload;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.Totals;
 import java.util.ArrayList;
@@ -30,12 +30,15 @@ final class Warnings {
     double all =
         micros(
             run,
-            key -> Selection.isStep(key) && (key.outcome() == Outcome.SUCCEEDED || failuresCount));
+            key ->
+                Selection.isStep(key)
+                    && (key.outcome() == IterationOutcome.SUCCEEDED || failuresCount));
     return waited * 2 > all && all > 0
         ? Optional.of(
             String.format(
                 Locale.ROOT,
-"%.0f%% of the time was spent waiting for one of Orca's own connections; raise sharedConnections or connectionsPerUser",
+                "%.0f%% of the time was spent waiting for one of Orca's own connections; raise"
+                    + " sharedConnections or connectionsPerUser",
                 Math.min(100, 100 * waited / all)))
         : Optional.empty();
   }

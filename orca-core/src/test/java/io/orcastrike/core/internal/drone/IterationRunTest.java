@@ -12,7 +12,7 @@ import io.orcastrike.core.internal.load.Bench;
 import io.orcastrike.core.internal.load.Counts;
 import io.orcastrike.core.internal.load.Plans;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
 import java.io.IOException;
@@ -154,7 +154,7 @@ class IterationRunTest {
         .singleElement()
         .satisfies(
             series -> {
-              assertThat(series.key().outcome()).isEqualTo(Outcome.SUCCEEDED);
+              assertThat(series.key().outcome()).isEqualTo(IterationOutcome.SUCCEEDED);
               assertThat(series.key().isPart()).isTrue();
               assertThat(series.service().count()).isEqualTo(1);
               assertThat(series.service().max()).isBetween(70_000L, 70_100L);
@@ -256,7 +256,7 @@ class IterationRunTest {
     assertThat(Counts.of(snapshot, 0).checkBalance().succeeded()).isEqualTo(1);
     assertThat(snapshot.series())
         .extracting(series -> series.key().outcome())
-        .containsExactly(Outcome.SUCCEEDED);
+        .containsExactly(IterationOutcome.SUCCEEDED);
   }
 
   @Test
@@ -274,7 +274,7 @@ class IterationRunTest {
         .satisfies(
             slow -> {
               assertThat(slow.scenario()).isEqualTo(snapshot.series().get(0).key().scenario());
-              assertThat(slow.outcome()).isEqualTo(Outcome.SUCCEEDED);
+              assertThat(slow.outcome()).isEqualTo(IterationOutcome.SUCCEEDED);
               assertThat(slow.trace()).isEqualTo("of all");
               assertThat(slow.steps())
                   .extracting(SlowIteration.Step::name)

@@ -104,7 +104,8 @@ class LimitRulesTest {
     assertThat(broken(limits(0, 0, MINUTE.plusMillis(500)), plan, 1)).isEmpty();
     assertThat(broken(limits(0, 0, MINUTE), plan, 1))
         .containsExactly(
-            "the plan lasts 60.5 s, which exceeds the drone's --max-duration of 60 s; shorten the plan");
+            "the plan lasts 60.5 s, which exceeds the drone's --max-duration of 60 s; shorten the"
+                + " plan");
   }
 
   @Test
@@ -113,12 +114,14 @@ class LimitRulesTest {
     Plan.Builder plan = plan(HUNDRED);
     assertThat(broken(limits, plan, 1))
         .containsExactly(
-            "plan \"plan\" declares no targets, but the drone restricts them; add .target(\"https://…\") to the plan");
+            "plan \"plan\" declares no targets, but the drone restricts them; add"
+                + " .target(\"https://…\") to the plan");
     plan.target("https://a.test.example").target("http://localhost");
     assertThat(broken(limits, plan, 1)).isEmpty();
     assertThat(broken(limits, plan.target("https://example").target("localhost:81"), 1))
         .containsExactly(
-            "the drone allows only *.test.example, localhost:80, but the plan targets example:443, localhost:81; add the target to the drone to allow it");
+            "the drone allows only *.test.example, localhost:80, but the plan targets example:443,"
+                + " localhost:81; add the target to the drone to allow it");
   }
 
   @Test

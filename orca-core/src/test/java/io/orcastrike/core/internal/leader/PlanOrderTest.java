@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.Plan;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import java.util.List;
@@ -45,7 +45,7 @@ class PlanOrderTest {
   }
 
   private static SeriesStats series(String workload, String scenario, String step) {
-    SeriesKey key = new SeriesKey(workload, scenario, step, Outcome.SUCCEEDED, false);
+    SeriesKey key = new SeriesKey(workload, scenario, step, IterationOutcome.SUCCEEDED, false);
     return new SeriesStats(key, Distribution.EMPTY, Distribution.EMPTY, 0);
   }
 }

@@ -138,7 +138,9 @@ class RecordSinkRunTest {
     sink.required = true;
     Run run = script.run().sink(sink).start();
     RunReport report = run.await();
-assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED); assertThat(report.verdict().exitCode()).isEqualTo(4); assertThat(report.reasons()).containsExactly("cannot reach required sink: elsewhere: no route");
+    assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
+    assertThat(report.verdict().exitCode()).isEqualTo(4);
+    assertThat(report.reasons()).containsExactly("cannot reach required sink: elsewhere: no route");
     assertThat(script.calls).doesNotContain("setUp", "prepare");
     assertThat(sink.order()).containsExactly("ended", "closed");
     assertThat(temporary(run.id())).isEmpty();

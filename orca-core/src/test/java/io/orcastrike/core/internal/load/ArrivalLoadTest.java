@@ -10,7 +10,7 @@ import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.result.CheckResult;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.Totals;
@@ -141,7 +141,7 @@ class ArrivalLoadTest {
 
     Counts counts = Counts.of(snapshot, sum(bench)).checkBalance();
     assertThat(counts.dropped().generator()).isZero();
-    SeriesStats responses = series(snapshot, "", Outcome.SUCCEEDED);
+    SeriesStats responses = series(snapshot, "", IterationOutcome.SUCCEEDED);
     assertThat(responses.response().max()).isGreaterThanOrEqualTo(299_000);
     assertThat(responses.service().max()).isLessThanOrEqualTo(210_000);
     assertThat(snapshot.series()).anyMatch(part -> part.key().step().equals(SeriesKey.WAITING));
@@ -321,7 +321,8 @@ class ArrivalLoadTest {
     return bench.load.notReached().values().stream().mapToLong(Long::longValue).sum();
   }
 
-  private static SeriesStats series(MetricsSnapshot snapshot, String step, Outcome outcome) {
+  private static SeriesStats series(
+      MetricsSnapshot snapshot, String step, IterationOutcome outcome) {
     return snapshot.series().stream()
         .filter(part -> part.key().step().equals(step) && part.key().outcome() == outcome)
         .findFirst()

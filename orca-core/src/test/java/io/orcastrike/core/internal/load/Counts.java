@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.Unfinished;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Totals;
 
 /** What a drone has counted, warm-up too. */
@@ -30,15 +30,15 @@ public record Counts(
     return new Counts(
         planned + notReached,
         started,
-        ended(snapshot, Outcome.SUCCEEDED),
-        ended(snapshot, Outcome.FAILED),
-        ended(snapshot, Outcome.INTERRUPTED),
+        ended(snapshot, IterationOutcome.SUCCEEDED),
+        ended(snapshot, IterationOutcome.FAILED),
+        ended(snapshot, IterationOutcome.INTERRUPTED),
         snapshot.unfinished().stream().mapToLong(Unfinished::count).sum(),
         dropped,
         notReached);
   }
 
-  private static long ended(MetricsSnapshot snapshot, Outcome outcome) {
+  private static long ended(MetricsSnapshot snapshot, IterationOutcome outcome) {
     return snapshot.series().stream()
         .filter(series -> series.key().isIteration() && series.key().outcome() == outcome)
         .mapToLong(series -> series.count())

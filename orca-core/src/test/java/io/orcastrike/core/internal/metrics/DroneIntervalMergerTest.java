@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.core.RandomCases;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,7 +41,7 @@ class DroneIntervalMergerTest {
     return Slices.of(from, to)
         .load(random.nextInt(300), random.nextInt(300), random.nextInt(30))
         .succeeded(1 + random.nextInt(20), 1 + random.nextInt(150))
-        .series(Slices.key("b", "step", Outcome.FAILED), 5, 1 + random.nextInt(9_000))
+        .series(Slices.key("b", "step", IterationOutcome.FAILED), 5, 1 + random.nextInt(9_000))
         .check("a", "ok", random.nextInt(9), random.nextInt(9))
         .counter("n", random.nextInt(100))
         .value("v", random.nextInt(1_000_000), random.nextInt(10))

@@ -8,7 +8,7 @@ import io.orcastrike.core.internal.load.Plans;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import java.time.Duration;
@@ -91,7 +91,7 @@ class RunAggregatorTest {
   }
 
   private static SeriesKey step(String name) {
-    return Slices.key("browse", name, Outcome.SUCCEEDED);
+    return Slices.key("browse", name, IterationOutcome.SUCCEEDED);
   }
 
   @Test
@@ -163,9 +163,9 @@ class RunAggregatorTest {
         new RunAggregator(1, Plans.runPlan(plan).thresholdNames(), new RunAggregator.Listener() {});
     Slices snapshots = Slices.second(0);
     for (int i = 0; i < 500; i++) {
-      snapshots.series(Slices.key("a", "step " + i, Outcome.SUCCEEDED), 1, 1);
+      snapshots.series(Slices.key("a", "step " + i, IterationOutcome.SUCCEEDED), 1, 1);
     }
-    snapshots.series(Slices.key("a", "judged", Outcome.SUCCEEDED), 1, 1).succeeded(1, 1);
+    snapshots.series(Slices.key("a", "judged", IterationOutcome.SUCCEEDED), 1, 1).succeeded(1, 1);
     aggregation.add(0, snapshots.build(), true);
 
     assertThat(aggregation.namesOverflowed()).isTrue();
@@ -197,7 +197,7 @@ class RunAggregatorTest {
     RunAggregator aggregation = new RunAggregator(1);
     Slices snapshots = Slices.second(0);
     for (int i = 0; i < 400; i++) {
-      snapshots.series(Slices.key("a", "step " + i, Outcome.SUCCEEDED), 1, 1);
+      snapshots.series(Slices.key("a", "step " + i, IterationOutcome.SUCCEEDED), 1, 1);
     }
     CountAggregator sums = new CountAggregator();
     sums.add(snapshots.build());
@@ -216,7 +216,7 @@ class RunAggregatorTest {
               .load(20, 18, 1)
               .succeeded(10, 5)
               .failed(2, 5)
-              .series(Slices.key("a", "", Outcome.INTERRUPTED), 1, 5)
+              .series(Slices.key("a", "", IterationOutcome.INTERRUPTED), 1, 5)
               .generator(Distribution.EMPTY, Distribution.EMPTY, DroneHealth.UNKNOWN, false)
               .build(),
           true);
@@ -243,7 +243,10 @@ class RunAggregatorTest {
                 .load(random.nextInt(300), random.nextInt(300), random.nextInt(30))
                 .succeeded(random.nextInt(300), 1 + random.nextInt(150))
                 .failed(random.nextInt(50), 1 + random.nextInt(1_500))
-                .series(Slices.key("b", "step", Outcome.SUCCEEDED), 5, 1 + random.nextInt(9_000))
+                .series(
+                    Slices.key("b", "step", IterationOutcome.SUCCEEDED),
+                    5,
+                    1 + random.nextInt(9_000))
                 .check("a", "ok", random.nextInt(9), random.nextInt(9))
                 .counter("n", random.nextInt(100))
                 .value("v", random.nextInt(1_000_000), random.nextInt(10))

@@ -9,7 +9,7 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.ErrorKey;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
@@ -85,7 +85,7 @@ public final class Slices {
     return builder.build();
   }
 
-  public static SeriesKey key(String scenario, String step, Outcome outcome) {
+  public static SeriesKey key(String scenario, String step, IterationOutcome outcome) {
     return new SeriesKey(scenario.equals("c") ? "other" : "load", scenario, step, outcome, false);
   }
 
@@ -102,11 +102,11 @@ public final class Slices {
 
   /** So many iterations of scenario "a" that took so many milliseconds. */
   public Slices succeeded(long count, long millis) {
-    return series(key("a", "", Outcome.SUCCEEDED), count, millis);
+    return series(key("a", "", IterationOutcome.SUCCEEDED), count, millis);
   }
 
   public Slices failed(long count, long millis) {
-    return series(key("a", "", Outcome.FAILED), count, millis);
+    return series(key("a", "", IterationOutcome.FAILED), count, millis);
   }
 
   public Slices series(SeriesKey key, long count, long millis) {
@@ -127,15 +127,15 @@ public final class Slices {
   /** Adds calls of a step of scenario "a". */
   public Slices step(String name, long succeeded, long failed, long millis) {
     if (succeeded > 0) {
-      series(key("a", name, Outcome.SUCCEEDED), succeeded, millis);
+      series(key("a", name, IterationOutcome.SUCCEEDED), succeeded, millis);
     }
-    return failed > 0 ? series(key("a", name, Outcome.FAILED), failed, millis) : this;
+    return failed > 0 ? series(key("a", name, IterationOutcome.FAILED), failed, millis) : this;
   }
 
   /** Adds iterations of scenario "a" that started and were cut off, in a step unless it is "". */
   public Slices unfinished(String step, long count, long millis) {
     Distribution ages = times(count, millis * 1_000);
-    SeriesStats cut = new SeriesStats(key("a", "", Outcome.INTERRUPTED), ages, ages, 0);
+    SeriesStats cut = new SeriesStats(key("a", "", IterationOutcome.INTERRUPTED), ages, ages, 0);
     unfinished.add(new Unfinished(cut, ages, step, step.isEmpty() ? Distribution.EMPTY : ages));
     return load(count, count, 0);
   }
@@ -226,7 +226,7 @@ public final class Slices {
             .beganMicros(from * 1_000_000L)
             .responseMicros(responseMicros)
             .serviceMicros(responseMicros)
-            .outcome(Outcome.SUCCEEDED)
+            .outcome(IterationOutcome.SUCCEEDED)
             .trace("")
             .build());
   }

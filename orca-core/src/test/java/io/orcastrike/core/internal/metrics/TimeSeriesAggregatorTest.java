@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.TimeSeries;
@@ -15,8 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TimeSeriesAggregatorTest {
-  private static final SeriesKey PAY = new SeriesKey("w", "pay", "", Outcome.SUCCEEDED, false);
-  private static final SeriesKey CARD = new SeriesKey("w", "pay", "card", Outcome.FAILED, false);
+  private static final SeriesKey PAY =
+      new SeriesKey("w", "pay", "", IterationOutcome.SUCCEEDED, false);
+  private static final SeriesKey CARD =
+      new SeriesKey("w", "pay", "card", IterationOutcome.FAILED, false);
 
   @Test
   void keepsPerSecondResolutionWithinCapacity() {

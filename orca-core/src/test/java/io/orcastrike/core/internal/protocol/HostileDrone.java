@@ -11,7 +11,7 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.ErrorKey;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
@@ -150,14 +150,14 @@ final class HostileDrone {
   }
 
   private SeriesStats series() {
-    Outcome outcome = Outcome.values()[random.nextInt(3)];
+    IterationOutcome outcome = IterationOutcome.values()[random.nextInt(3)];
     SeriesKey key = new SeriesKey(name("shoppers"), name("pay"), anyName(), outcome, lies());
     Distribution response = lies() ? distribution(7) : Distribution.EMPTY;
     return new SeriesStats(key, response, distribution(value()), any(3));
   }
 
   private Unfinished unfinished() {
-    Outcome outcome = lies() ? Outcome.SUCCEEDED : Outcome.INTERRUPTED;
+    IterationOutcome outcome = lies() ? IterationOutcome.SUCCEEDED : IterationOutcome.INTERRUPTED;
     SeriesKey key = new SeriesKey(name("shoppers"), name("pay"), name(""), outcome, lies());
     Distribution times = distribution(1L << random.nextInt(lies() ? 62 : 12));
     Supplier<Distribution> same = () -> lies() ? distribution(value()) : times;
@@ -183,7 +183,7 @@ final class HostileDrone {
         .beganMicros(Math.max(0, any(5)))
         .responseMicros(Math.max(0, any(5)))
         .serviceMicros(Math.max(0, any(5)))
-        .outcome(Outcome.FAILED)
+        .outcome(IterationOutcome.FAILED)
         .trace("")
         .build();
   }

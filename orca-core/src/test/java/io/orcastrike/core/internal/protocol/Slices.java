@@ -13,7 +13,7 @@ import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IntervalBuilder;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
@@ -87,7 +87,7 @@ final class Slices {
   /** Iterations that were cut off after these times, in a step unless its name is empty. */
   static Unfinished unfinished(String step, Distribution times) {
     SeriesStats iterations =
-        new SeriesStats(key("").with(Outcome.INTERRUPTED, false), times, times, 2);
+        new SeriesStats(key("").with(IterationOutcome.INTERRUPTED, false), times, times, 2);
     return new Unfinished(iterations, times, step, step.isEmpty() ? Distribution.EMPTY : times);
   }
 
@@ -140,7 +140,7 @@ final class Slices {
   }
 
   private static SlowIteration slow(long number, String text, int steps) {
-    SlowIteration.Step step = new SlowIteration.Step(text, Outcome.FAILED, 5, 7_000, text);
+    SlowIteration.Step step = new SlowIteration.Step(text, IterationOutcome.FAILED, 5, 7_000, text);
     return SlowIterationBuilder.builder()
         .workload("shoppers")
         .scenario("pay")
@@ -150,7 +150,7 @@ final class Slices {
         .beganMicros(4_000_000)
         .responseMicros(number + 9_000)
         .serviceMicros(8_000)
-        .outcome(Outcome.INTERRUPTED)
+        .outcome(IterationOutcome.INTERRUPTED)
         .trace(text)
         .steps(java.util.Collections.nCopies(steps, step))
         .moreSteps(3)
@@ -167,7 +167,7 @@ final class Slices {
   }
 
   static SeriesKey key(String step) {
-    return new SeriesKey("shoppers", "pay", step, Outcome.SUCCEEDED, false);
+    return new SeriesKey("shoppers", "pay", step, IterationOutcome.SUCCEEDED, false);
   }
 
   static MetricsChecksum sums(MetricsSnapshot... snapshots) {

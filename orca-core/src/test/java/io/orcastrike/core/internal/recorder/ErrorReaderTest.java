@@ -126,7 +126,8 @@ class ErrorReaderTest {
   }
 
   @Test
-void handlesExceptionWhoseAccessorsThrow() { assertThat(reader.message(new Rude())).isEqualTo("(getMessage() threw StackOverflowError)");
+  void handlesExceptionWhoseAccessorsThrow() {
+    assertThat(reader.message(new Rude())).isEqualTo("(getMessage() threw StackOverflowError)");
     assertThat(reader.key("a", "", new Rude()).status()).isZero();
     assertThat(reader.response(new Rude())).isEmpty();
   }

@@ -9,7 +9,7 @@ import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.core.internal.recorder.WorkloadRecorder.Cause;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.DroneHealth;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.Totals;
@@ -31,12 +31,12 @@ class MetricsRecorderTest {
   void recordsStartsAndEndsInTheirOwnSeconds() {
     load.planned(false, at(900));
     load.started(false, at(1_100));
-    scenario.ended(Outcome.SUCCEEDED, false, at(2_200), millis(1_300), millis(1_100), 0);
+    scenario.ended(IterationOutcome.SUCCEEDED, false, at(2_200), millis(1_300), millis(1_100), 0);
 
     assertThat(cut(1).workloads()).contains(load(1, 0));
     assertThat(cut(2).workloads()).contains(load(0, 1));
     SeriesStats ended = cut(3).series().get(0);
-    assertThat(ended.key()).isEqualTo(Slices.key("a", "", Outcome.SUCCEEDED));
+    assertThat(ended.key()).isEqualTo(Slices.key("a", "", IterationOutcome.SUCCEEDED));
     assertThat(ended.response()).isEqualTo(Slices.micros(1_300_000));
     assertThat(ended.service()).isEqualTo(Slices.micros(1_100_000));
   }
@@ -51,7 +51,7 @@ class MetricsRecorderTest {
   @Test
   void movesLateRecordsToNextSlice() {
     cut(1);
-    scenario.ended(Outcome.FAILED, false, at(999), millis(1), millis(1), 0);
+    scenario.ended(IterationOutcome.FAILED, false, at(999), millis(1), millis(1), 0);
     load.dropped(false, Cause.LIMIT, at(999), 3);
     MetricsSnapshot next = cut(2);
 
@@ -64,7 +64,7 @@ class MetricsRecorderTest {
 
   @Test
   void holdsBackCurrentSecondUntilEnd() {
-    scenario.ended(Outcome.SUCCEEDED, false, at(1_005), millis(1), millis(1), 0);
+    scenario.ended(IterationOutcome.SUCCEEDED, false, at(1_005), millis(1), millis(1), 0);
     load.started(false, at(1_001));
     recorder.lag(at(1_001), millis(2));
     recorder.probe(at(1_002), millis(3));
@@ -98,7 +98,7 @@ class MetricsRecorderTest {
 
   @Test
   void separatesOutcomesStepsAndWarmUp() {
-    for (Outcome outcome : Outcome.values()) {
+    for (IterationOutcome outcome : IterationOutcome.values()) {
       for (boolean warm : new boolean[] {true, false}) {
         scenario.ended(outcome, warm, at(0), 0, 0, 0);
         scenario.step("step", outcome, warm, at(0), 0);
@@ -146,14 +146,14 @@ class MetricsRecorderTest {
   @Test
   void boundsMemoryWithMillionDistinctNames() {
     for (int i = 0; i < 1_000_000; i++) {
-      scenario.step("step " + i, Outcome.SUCCEEDED, false, at(0), millis(1));
+      scenario.step("step " + i, IterationOutcome.SUCCEEDED, false, at(0), millis(1));
       if (i % 100 == 0) {
         scenario.check("check " + i, true, false);
         recorder.count("counter " + i, 1);
         recorder.value("value " + i, at(0), 1);
       }
     }
-    scenario.step("judged", Outcome.SUCCEEDED, false, at(0), millis(1));
+    scenario.step("judged", IterationOutcome.SUCCEEDED, false, at(0), millis(1));
     MetricsSnapshot snapshot = cut(1);
 
     assertThat(snapshot.series()).hasSize(MetricLimits.MAX_NAMES + 2);

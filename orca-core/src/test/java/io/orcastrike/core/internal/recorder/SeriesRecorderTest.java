@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.core.internal.metrics.SeriesAggregator;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesStats;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
 class SeriesRecorderTest {
-  private final SeriesRecorder cell = new SeriesRecorder(Slices.key("a", "", Outcome.SUCCEEDED));
+  private final SeriesRecorder cell =
+      new SeriesRecorder(Slices.key("a", "", IterationOutcome.SUCCEEDED));
 
   @Test
   void assignsValuesToSliceBySecond() {
@@ -54,7 +55,7 @@ class SeriesRecorderTest {
 
   @Test
   void recordsNoResponseTimeForSteps() {
-    SeriesRecorder step = new SeriesRecorder(Slices.key("a", "step", Outcome.SUCCEEDED));
+    SeriesRecorder step = new SeriesRecorder(Slices.key("a", "step", IterationOutcome.SUCCEEDED));
     step.record(0, 99, 10, 0);
 
     assertThat(step.cut(1).response().isEmpty()).isTrue();
@@ -99,7 +100,7 @@ class SeriesRecorderTest {
     }
     parts.add(cell.cut(Integer.MAX_VALUE));
 
-    SeriesAggregator sum = new SeriesAggregator(Slices.key("a", "", Outcome.SUCCEEDED));
+    SeriesAggregator sum = new SeriesAggregator(Slices.key("a", "", IterationOutcome.SUCCEEDED));
     parts.forEach(sum::add);
     assertThat(sum.build().service()).isEqualTo(expected.build());
     assertThat(sum.build().response().encoded()).isEqualTo(expected.build().encoded());

@@ -2,7 +2,7 @@ package io.orcastrike.core.internal.recorder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SlowIteration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -21,15 +21,16 @@ class StepRecorderTest {
   void listsStepsInStartOrder() {
     StepRecorder.Mark outer = trail.begin("outer", 10 * MILLI);
     StepRecorder.Mark inner = trail.begin("inner", 12 * MILLI);
-    trail.end(inner, Outcome.FAILED, 15 * MILLI);
+    trail.end(inner, IterationOutcome.FAILED, 15 * MILLI);
     trail.timed("outer > first byte", 16 * MILLI, MILLI);
-    trail.end(outer, Outcome.SUCCEEDED, 20 * MILLI);
+    trail.end(outer, IterationOutcome.SUCCEEDED, 20 * MILLI);
 
     assertThat(recorded().steps())
         .containsExactly(
-            new SlowIteration.Step("outer", Outcome.SUCCEEDED, 5_000, 10_000, ""),
-            new SlowIteration.Step("inner", Outcome.FAILED, 7_000, 3_000, ""),
-            new SlowIteration.Step("outer > first byte", Outcome.SUCCEEDED, 10_000, 1_000, ""));
+            new SlowIteration.Step("outer", IterationOutcome.SUCCEEDED, 5_000, 10_000, ""),
+            new SlowIteration.Step("inner", IterationOutcome.FAILED, 7_000, 3_000, ""),
+            new SlowIteration.Step(
+                "outer > first byte", IterationOutcome.SUCCEEDED, 10_000, 1_000, ""));
     assertThat(recorded().more()).isZero();
   }
 
@@ -43,8 +44,8 @@ class StepRecorderTest {
     trail.trace("of inner");
 
     assertThat(trail.trace()).isEqualTo("of inner");
-    assertThat(trail.end(inner, Outcome.FAILED, 2)).isEqualTo("of inner");
-    assertThat(trail.end(outer, Outcome.FAILED, 2)).isEqualTo("of outer");
+    assertThat(trail.end(inner, IterationOutcome.FAILED, 2)).isEqualTo("of inner");
+    assertThat(trail.end(outer, IterationOutcome.FAILED, 2)).isEqualTo("of outer");
     assertThat(trail.trace()).isEqualTo("of all");
     assertThat(recorded().trace()).isEqualTo("of all");
     assertThat(recorded().steps())
@@ -54,14 +55,14 @@ class StepRecorderTest {
 
   @Test
   void reportsInterruptedStep() {
-    trail.end(trail.begin("done", 6 * MILLI), Outcome.SUCCEEDED, 7 * MILLI);
+    trail.end(trail.begin("done", 6 * MILLI), IterationOutcome.SUCCEEDED, 7 * MILLI);
     trail.begin("hangs", 8 * MILLI);
     trail.trace("abc");
 
     assertThat(recorded().steps())
         .containsExactly(
-            new SlowIteration.Step("done", Outcome.SUCCEEDED, 1_000, 1_000, ""),
-            new SlowIteration.Step("hangs", Outcome.INTERRUPTED, 3_000, 92_000, "abc"));
+            new SlowIteration.Step("done", IterationOutcome.SUCCEEDED, 1_000, 1_000, ""),
+            new SlowIteration.Step("hangs", IterationOutcome.INTERRUPTED, 3_000, 92_000, "abc"));
   }
 
   @Test
@@ -69,7 +70,9 @@ class StepRecorderTest {
     for (long i = 0; i < 1_000; i++) {
       long took = i * 7_919 % 1_000 * MILLI; // each of 0 to 999 once
       trail.end(
-          trail.begin("step", i * 1_000 * MILLI), Outcome.SUCCEEDED, i * 1_000 * MILLI + took);
+          trail.begin("step", i * 1_000 * MILLI),
+          IterationOutcome.SUCCEEDED,
+          i * 1_000 * MILLI + took);
     }
 
     assertThat(recorded().steps())
@@ -105,13 +108,14 @@ class StepRecorderTest {
   private void beside(long micros) {
     StepRecorder.Mark mark = trail.begin("beside", 5 * MILLI);
     trail.trace("beside");
-    assertThat(trail.end(mark, Outcome.SUCCEEDED, 5 * MILLI + 1_000 * micros)).isEqualTo("beside");
+    assertThat(trail.end(mark, IterationOutcome.SUCCEEDED, 5 * MILLI + 1_000 * micros))
+        .isEqualTo("beside");
   }
 
   @Test
   void truncatesLongTexts() {
     trail.trace("x".repeat(5_000));
-    trail.end(trail.begin("y".repeat(5_000), 0), Outcome.SUCCEEDED, 1);
+    trail.end(trail.begin("y".repeat(5_000), 0), IterationOutcome.SUCCEEDED, 1);
 
     assertThat(List.of(recorded().trace(), recorded().steps().get(0).name()))
         .allSatisfy(text -> assertThat(text).hasSize(SlowIteration.MAX_TEXT_LENGTH).endsWith("…"));
@@ -119,6 +123,6 @@ class StepRecorderTest {
 
   /** What an iteration did that began at 5 ms and was interrupted at 100 ms. */
   private StepRecorder.RecordedSteps recorded() {
-    return trail.recorded(Outcome.INTERRUPTED, 5 * MILLI, 100 * MILLI);
+    return trail.recorded(IterationOutcome.INTERRUPTED, 5 * MILLI, 100 * MILLI);
   }
 }

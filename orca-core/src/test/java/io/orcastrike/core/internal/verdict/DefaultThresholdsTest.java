@@ -13,7 +13,7 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
 import io.orcastrike.core.internal.metrics.Slices;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
@@ -52,10 +52,8 @@ class DefaultThresholdsTest {
   void checksEachScenarioAndWorkloadDespiteOverallThreshold() {
     assertThat(defaults(Slices.plan(Metric.errorRate().below(0.01))))
         .startsWith("errorRate(a) < 30%", "errorRate(b) < 30%", "errorRate(c) < 30%");
-    assertThat(defaults(Slices.plan(Metric.errorRate().below(0.8))))
-        .contains("errorRate(a) < 80%");
-    assertThat(defaults(Slices.plan(Metric.dropped().below(0.9))))
-        .contains("dropped(other) < 90%");
+    assertThat(defaults(Slices.plan(Metric.errorRate().below(0.8)))).contains("errorRate(a) < 80%");
+    assertThat(defaults(Slices.plan(Metric.dropped().below(0.9)))).contains("dropped(other) < 90%");
   }
 
   @Test
@@ -74,7 +72,7 @@ class DefaultThresholdsTest {
                 s ->
                     s.iterations(1_000, 0, 5)
                         .load("other", 10, 5, 5, 0)
-                        .series(Slices.key("c", "", Outcome.SUCCEEDED), 5, 5))
+                        .series(Slices.key("c", "", IterationOutcome.SUCCEEDED), 5, 5))
             .report();
 
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);

@@ -10,7 +10,7 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.Slices;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.ThresholdResult;
@@ -66,11 +66,11 @@ class MetricValuesTest {
 
   @Test
   void selectsAScenarioAndNeverTheWarmUp() {
-    SeriesKey warm = new SeriesKey("load", "a", "", Outcome.SUCCEEDED, true);
+    SeriesKey warm = new SeriesKey("load", "a", "", IterationOutcome.SUCCEEDED, true);
     content =
         s ->
             s.succeeded(5, 10)
-                .series(Slices.key("b", "", Outcome.SUCCEEDED), 5, 90)
+                .series(Slices.key("b", "", IterationOutcome.SUCCEEDED), 5, 90)
                 .series(warm, 50, 900);
 
     assertMillis(Metric.max("a"), 10);
@@ -84,7 +84,7 @@ class MetricValuesTest {
     content =
         s ->
             s.iterations(90, 10, 10)
-                .series(Slices.key("a", "", Outcome.INTERRUPTED), 100, 10)
+                .series(Slices.key("a", "", IterationOutcome.INTERRUPTED), 100, 10)
                 .step("card", 1, 3, 10);
 
     assertThat(value(Metric.errorRate().below(0.01))).isEqualTo(0.1);
@@ -131,7 +131,7 @@ class MetricValuesTest {
 
   @Test
   void excludesWarmUpAndGracePeriodFromRates() {
-    SeriesKey warm = new SeriesKey("load", "a", "", Outcome.SUCCEEDED, true);
+    SeriesKey warm = new SeriesKey("load", "a", "", IterationOutcome.SUCCEEDED, true);
     LoadProfile profile =
         LoadProfile.arrivalRate(perSecond(10)).hold(ofSeconds(18)).warmUp(ofSeconds(8));
     ScriptedRun run =
@@ -164,7 +164,7 @@ class MetricValuesTest {
             s.load("load", 100, 90, 10, 0)
                 .load("other", 900, 900, 0, 0)
                 .succeeded(90, 1)
-                .series(Slices.key("c", "", Outcome.SUCCEEDED), 900, 1);
+                .series(Slices.key("c", "", IterationOutcome.SUCCEEDED), 900, 1);
 
     assertMillis(Metric.p50("a"), 1);
     assertMillis(Metric.p90("a"), 1);

@@ -11,7 +11,7 @@ import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
@@ -35,7 +35,7 @@ class RunResultsTest {
             drone,
             Slices.second(second)
                 .iterations(10, 0, 5)
-                .series(new SeriesKey("load", "a", "", Outcome.SUCCEEDED, true), 1, 9)
+                .series(new SeriesKey("load", "a", "", IterationOutcome.SUCCEEDED, true), 1, 9)
                 .generator(Slices.times(10, 200), Distribution.EMPTY, DroneHealth.UNKNOWN, false));
       }
     }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Users;
 import io.orcastrike.core.internal.metrics.Slices;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.Verdict;
@@ -33,12 +33,13 @@ class WarningsTest {
     assertThat(poolWait(80).reasons())
         .isEqualTo(poolWait(80).warnings())
         .containsExactly(
-"80% of the time was spent waiting for one of Orca's own connections; raise sharedConnections or connectionsPerUser");
+            "80% of the time was spent waiting for one of Orca's own connections; raise"
+                + " sharedConnections or connectionsPerUser");
   }
 
   @Test
   void warnsOfScenariosThatNeverRan() {
-    SeriesKey warm = new SeriesKey("load", "b", "", Outcome.SUCCEEDED, true);
+    SeriesKey warm = new SeriesKey("load", "b", "", IterationOutcome.SUCCEEDED, true);
     ScriptedRun run = ScriptedRun.of().second(s -> s.iterations(10, 0, 5).series(warm, 1, 5));
 
     assertThat(run.report().warnings())
@@ -78,13 +79,15 @@ class WarningsTest {
   }
 
   @Test
-void warnsAboutLongStall() { RunReport report = stall(100, 6, 0);
+  void warnsAboutLongStall() {
+    RunReport report = stall(100, 6, 0);
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(report.reasons())
         .isEqualTo(report.warnings())
         .containsExactly(
-"workload \"load\" stalled: nothing finished from 00:10 to 00:16, while step \"get\" of \"a\" waited for a response");
+            "workload \"load\" stalled: nothing finished from 00:10 to 00:16, while step \"get\" of"
+                + " \"a\" waited for a response");
   }
 
   @Test

@@ -23,7 +23,7 @@ public final class BoundedCache<K, V> {
     if (known != null) {
       return known;
     }
-V created = factory.apply(key);
+    V created = factory.apply(key);
     if (values.size() < MAX_ENTRIES) {
       values.put(key, created);
     }

@@ -81,7 +81,10 @@ final class HttpConnection extends Expirable {
     }
   }
 
-void handshake() throws IOException { TlsSocket.Peer peer = new TlsSocket.Peer(origin().host(), origin().port(), origin().isNamed()); socket = TlsSocket.over(channel, peer, settings().tls(), settings().verifyHosts()); input = input(socket);
+  void handshake() throws IOException {
+    TlsSocket.Peer peer = new TlsSocket.Peer(origin().host(), origin().port(), origin().isNamed());
+    socket = TlsSocket.over(channel, peer, settings().tls(), settings().verifyHosts());
+    input = input(socket);
   }
 
   /** Sets the deadline for a phase that starts at the given time. */
@@ -101,7 +104,7 @@ void handshake() throws IOException { TlsSocket.Peer peer = new TlsSocket.Peer(o
    */
   boolean isAlive(boolean forceProbe) {
     try {
-return socket.isQuiet(forceProbe || System.nanoTime() - input.filledAt() >= REST);
+      return socket.isQuiet(forceProbe || System.nanoTime() - input.filledAt() >= REST);
     } catch (IOException e) {
       return false;
     }
@@ -162,7 +165,7 @@ return socket.isQuiet(forceProbe || System.nanoTime() - input.filledAt() >= REST
   @Override
   protected void end() {
     try {
-socket.abort();
+      socket.abort();
     } catch (IOException e) {
       // it is of no use either way
     }

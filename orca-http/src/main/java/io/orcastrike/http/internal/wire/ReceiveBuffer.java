@@ -67,12 +67,14 @@ final class ReceiveBuffer {
     if (!mayFill) {
       throw new EOFException("no more buffered data");
     }
-freeSlot(); return filled(socket.read(bytes, to, bytes.length - to));
+    freeSlot();
+    return filled(socket.read(bytes, to, bytes.length - to));
   }
 
   /** Reads without blocking. Returns true if data or the end of the stream arrived. */
   boolean fillNow() throws IOException {
-freeSlot(); int count = socket.readNow(bytes, to, bytes.length - to);
+    freeSlot();
+    int count = socket.readNow(bytes, to, bytes.length - to);
     filled(count);
     return count != 0;
   }

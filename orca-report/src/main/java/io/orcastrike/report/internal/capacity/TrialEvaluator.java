@@ -1,8 +1,8 @@
 package io.orcastrike.report.internal.capacity;
-import io.orcastrike.report.capacity.TrialBuilder;
 
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.report.capacity.TrialBuilder;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
@@ -58,10 +58,11 @@ public record TrialEvaluator(Set<String> arrivals) {
   private Trial trial(double rate, RunReport report, Outcome outcome, String reason) {
     Distribution successes =
         report.series().stream()
-            .filter(judged(key -> key.outcome() == io.orcastrike.result.Outcome.SUCCEEDED))
+            .filter(judged(key -> key.outcome() == io.orcastrike.result.IterationOutcome.SUCCEEDED))
             .map(SeriesStats::judged)
             .reduce(Distribution.EMPTY, Distribution::plus);
-    long failed = count(report, key -> key.outcome() == io.orcastrike.result.Outcome.FAILED);
+    long failed =
+        count(report, key -> key.outcome() == io.orcastrike.result.IterationOutcome.FAILED);
     long ended = failed + successes.count();
     double seconds = report.rates().seconds();
     long arrived = count(report, key -> arrivals.contains(key.workload()));

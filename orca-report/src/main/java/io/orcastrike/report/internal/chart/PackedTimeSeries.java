@@ -2,7 +2,7 @@ package io.orcastrike.report.internal.chart;
 
 import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.TimeSeries;
@@ -37,7 +37,7 @@ public record PackedTimeSeries(List<Piece> grid, List<Packed> series) {
    * Successes then have the buckets of response time (iterations only) and service time. Other
    * outcomes have only a count.
    */
-  public record Packed(int row, Outcome outcome, String blocks) {}
+  public record Packed(int row, IterationOutcome outcome, String blocks) {}
 
   private record Block(int place, long count, Buckets response, Buckets service) {
     Block join(Block other) {
@@ -46,7 +46,8 @@ public record PackedTimeSeries(List<Piece> grid, List<Packed> series) {
     }
   }
 
-  private record Unpacked(int row, boolean isIteration, Outcome outcome, List<Block> blocks) {}
+  private record Unpacked(
+      int row, boolean isIteration, IterationOutcome outcome, List<Block> blocks) {}
 
   public static PackedTimeSeries of(RunReport report, List<StepSummary> rows) {
     if (report.timeSeries().isEmpty()) {
@@ -106,7 +107,7 @@ public record PackedTimeSeries(List<Piece> grid, List<Packed> series) {
     for (TimeSeries overTime : timeSeries) {
       Integer row = numbers.get(StepSummary.Key.of(overTime.key()));
       if (row != null && !overTime.key().warmUp()) {
-        boolean isJudged = overTime.key().outcome() == Outcome.SUCCEEDED;
+        boolean isJudged = overTime.key().outcome() == IterationOutcome.SUCCEEDED;
         List<Block> blocks = new ArrayList<>();
         for (TimeSeries.Point block : overTime.points()) {
           blocks.add(
@@ -137,7 +138,7 @@ public record PackedTimeSeries(List<Piece> grid, List<Packed> series) {
       Buckets.writeNumber(bytes, entry.getKey() - before);
       before = entry.getKey();
       Block block = entry.getValue();
-      if (series.outcome() != Outcome.SUCCEEDED) {
+      if (series.outcome() != IterationOutcome.SUCCEEDED) {
         Buckets.writeNumber(bytes, block.count());
         continue;
       }

@@ -4,7 +4,7 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.Progress.DroneStatus;
 import io.orcastrike.result.SeriesStats;
@@ -83,7 +83,7 @@ public record ProgressSummary(Progress progress) {
     return progress.drones().stream().mapToLong(DroneStatus::lagP99Micros).max().orElse(0);
   }
 
-public long thresholdsPassed() {
+  public long thresholdsPassed() {
     return progress.thresholds().stream().filter(each -> each.state() == State.PASSED).count();
   }
 
@@ -97,7 +97,7 @@ public long thresholdsPassed() {
     DistributionBuilder sum = new DistributionBuilder();
     for (SeriesStats series : progress.series()) {
       if (series.key().isIteration()
-          && series.key().outcome() == Outcome.SUCCEEDED
+          && series.key().outcome() == IterationOutcome.SUCCEEDED
           && !series.key().warmUp()) {
         sum.add(ofSeries.apply(series));
       }

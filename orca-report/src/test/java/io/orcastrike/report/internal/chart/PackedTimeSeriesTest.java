@@ -2,9 +2,9 @@ package io.orcastrike.report.internal.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.report.html.MadeUpRun;
 import io.orcastrike.report.internal.chart.PackedTimeSeries.Piece;
 import io.orcastrike.report.internal.format.StepSummary;
-import io.orcastrike.report.html.MadeUpRun;
 import io.orcastrike.result.RunReport;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.orcastrike.core.internal.verdict.model;
 
 import io.orcastrike.core.internal.recorder.WorkloadRecorder;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +51,7 @@ record History(List<Trip> trips, List<Drop> drops, Map<String, Double> stopped, 
 
     double paused;
     double end;
-    Outcome outcome = Outcome.INTERRUPTED;
+    IterationOutcome outcome = IterationOutcome.INTERRUPTED;
 
     Trip(Design.Load load, Design.Visit visit, long number, long owner, double due, double start) {
       this.load = load;

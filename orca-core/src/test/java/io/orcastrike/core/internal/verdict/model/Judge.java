@@ -3,7 +3,7 @@ package io.orcastrike.core.internal.verdict.model;
 import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
@@ -22,7 +22,9 @@ import java.util.stream.Stream;
 public final class Judge {
   private static final Pattern IMPOSSIBLE =
       Pattern.compile(
-"(?<![\\w-])-\\d|NaN|Infinity|null|(?<!margin )(?<![\\d.])(10[1-9]|1[1-9]\\d|[2-9]\\d\\d)\\W?%"); private static final Pattern FAILED_AT_ITS_LIMIT =
+          "(?<![\\w-])-\\d|NaN|Infinity|null|(?<!margin"
+              + " )(?<![\\d.])(10[1-9]|1[1-9]\\d|[2-9]\\d\\d)\\W?%");
+  private static final Pattern FAILED_AT_ITS_LIMIT =
       Pattern.compile(
           "threshold failed: .* was ([\\d.]+(?: ?(?:ms|%|/s))?) \\((?:default )?(?:limit|minimum)"
               + " \\1[ )]");
@@ -102,7 +104,7 @@ public final class Judge {
     }
     if (run.family() == ModelRun.Family.HEALTHY && run.design().loads().size() == 1) {
       long notFailed =
-          run.history().measured().filter(trip -> trip.outcome != Outcome.FAILED).count();
+          run.history().measured().filter(trip -> trip.outcome != IterationOutcome.FAILED).count();
       double truth = notFailed / run.history().seconds(run.design().loads().getFirst());
       // One straggler may count as failed.
       if (Math.abs(report.rates().throughput() / truth - 1) > 1.5 / notFailed) {

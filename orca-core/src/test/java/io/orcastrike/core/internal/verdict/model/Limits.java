@@ -5,7 +5,7 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -63,7 +63,7 @@ final class Limits {
   private static boolean isHealthy(Design.Visit visit, History history, double maxErrors) {
     List<History.Trip> trips = history.measured().filter(trip -> trip.visit == visit).toList();
     List<History.Trip> finished =
-        trips.stream().filter(trip -> trip.outcome == Outcome.SUCCEEDED).toList();
+        trips.stream().filter(trip -> trip.outcome == IterationOutcome.SUCCEEDED).toList();
     double slowest = finished.stream().mapToDouble(trip -> trip.end - trip.start).max().orElse(0);
     return trips.isEmpty()
         || (finished.size() * 2 > trips.size()
@@ -73,7 +73,7 @@ final class Limits {
             && trips.stream()
                 .noneMatch(
                     trip ->
-                        trip.outcome == Outcome.INTERRUPTED
+                        trip.outcome == IterationOutcome.INTERRUPTED
                             && !wentWrong(trip)
                             && trip.end - trip.start > 2.9 * slowest)
             && visit.steps().stream().allMatch(step -> sometimesSucceeds(step, trips)));
@@ -152,7 +152,7 @@ final class Limits {
                   && history
                               .measured()
                               .filter(History.Trip::wasStruck)
-                              .filter(trip -> trip.outcome == Outcome.SUCCEEDED)
+                              .filter(trip -> trip.outcome == IterationOutcome.SUCCEEDED)
                               .count()
                           * 4
                       <= history.measured().filter(History.Trip::wasStruck).count());
@@ -219,7 +219,7 @@ final class Limits {
             .measured()
             .filter(trip -> trip.visit.steps().stream().anyMatch(each -> each.name().equals(step)))
             .toList();
-    return 3 * trips.stream().filter(trip -> trip.outcome == Outcome.FAILED).count()
+    return 3 * trips.stream().filter(trip -> trip.outcome == IterationOutcome.FAILED).count()
         >= trips.size();
   }
 
@@ -250,7 +250,7 @@ final class Limits {
   }
 
   private static boolean wentWrong(History.Trip trip) {
-    return trip.outcome == Outcome.FAILED || Thresholds.isHung(trip.calls.getLast());
+    return trip.outcome == IterationOutcome.FAILED || Thresholds.isHung(trip.calls.getLast());
   }
 
   private static double measuredSeconds(Design design, History.Trip trip) {

@@ -2,7 +2,7 @@ package io.orcastrike.core.internal.verdict.model;
 
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,10 +36,10 @@ public enum Mistake {
   }
 
   /** Returns how a drone records an unfinished iteration; null if it leaves that to the leader. */
-  @Nullable Outcome outcomeOfUnfinished() {
+  @Nullable IterationOutcome outcomeOfUnfinished() {
     return switch (this) {
-      case UNFINISHED_NEVER_FAIL -> Outcome.INTERRUPTED;
-      case UNFINISHED_ALWAYS_FAIL -> Outcome.FAILED;
+      case UNFINISHED_NEVER_FAIL -> IterationOutcome.INTERRUPTED;
+      case UNFINISHED_ALWAYS_FAIL -> IterationOutcome.FAILED;
       default -> null;
     };
   }

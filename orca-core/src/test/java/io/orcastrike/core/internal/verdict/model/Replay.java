@@ -12,7 +12,7 @@ import io.orcastrike.core.internal.verdict.RunEndBuilder;
 import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.RunReportBuilder;
@@ -240,7 +240,7 @@ final class Replay {
       String step = call.step().name();
       scenario.step(
           step,
-          call.succeeded() ? Outcome.SUCCEEDED : Outcome.FAILED,
+          call.succeeded() ? IterationOutcome.SUCCEEDED : IterationOutcome.FAILED,
           trip.isWarmUp(),
           nanos(call.end()),
           nanos(call.seconds()));
@@ -264,8 +264,10 @@ final class Replay {
       running.remove(trip);
       long response = nanos(trip.response());
       long service = nanos(trip.end - trip.start - trip.paused);
-      Outcome outcome =
-          trip.outcome == Outcome.INTERRUPTED ? mistake.outcomeOfUnfinished() : trip.outcome;
+      IterationOutcome outcome =
+          trip.outcome == IterationOutcome.INTERRUPTED
+              ? mistake.outcomeOfUnfinished()
+              : trip.outcome;
       if (outcome != null) {
         scenario.ended(
             outcome, trip.isWarmUp(), nanos(trip.end), response, service, nanos(trip.paused));

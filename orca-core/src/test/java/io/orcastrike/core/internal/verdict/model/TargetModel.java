@@ -5,7 +5,7 @@ import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Users;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.recorder.WorkloadRecorder;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -241,7 +241,7 @@ final class TargetModel {
 
     void next() {
       if (steps.isEmpty()) {
-        end(Outcome.SUCCEEDED);
+        end(IterationOutcome.SUCCEEDED);
         return;
       }
       Design.Step step = steps.getFirst();
@@ -293,7 +293,7 @@ final class TargetModel {
       if (!succeeded && step.kind() == Design.Kind.RETRIED && attempt < 2) {
         next();
       } else if (!succeeded && step.kind() != Design.Kind.CAUGHT) {
-        end(Outcome.FAILED);
+        end(IterationOutcome.FAILED);
       } else {
         if (step.kind() != Design.Kind.POLLED || (attempt >= 1 + random.nextInt(3) && !jobIsLost)) {
           steps.removeFirst();
@@ -310,10 +310,10 @@ final class TargetModel {
     }
 
     private void resumeAt(double time, Runnable action) {
-      at(Math.min(time, cutOff), time < cutOff ? action : () -> end(Outcome.INTERRUPTED));
+      at(Math.min(time, cutOff), time < cutOff ? action : () -> end(IterationOutcome.INTERRUPTED));
     }
 
-    private void end(Outcome outcome) {
+    private void end(IterationOutcome outcome) {
       trip.outcome = outcome;
       trip.end = now;
       then.run();

@@ -5,7 +5,7 @@ import io.orcastrike.api.Rate;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.result.Outcome;
+import io.orcastrike.result.IterationOutcome;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -222,8 +222,11 @@ final class Thresholds {
           .toList();
     }
     return trips
-        .filter(trip -> trip.outcome != Outcome.INTERRUPTED || isHung(trip.calls.getLast()))
-        .map(trip -> new Value(trip.end, trip.response(), trip.outcome == Outcome.SUCCEEDED))
+        .filter(
+            trip -> trip.outcome != IterationOutcome.INTERRUPTED || isHung(trip.calls.getLast()))
+        .map(
+            trip ->
+                new Value(trip.end, trip.response(), trip.outcome == IterationOutcome.SUCCEEDED))
         .toList();
   }
 

@@ -1,7 +1,7 @@
 package io.orcastrike.result;
 
 /** How an iteration or a step ended. */
-public enum Outcome {
+public enum IterationOutcome {
   /** Its code returned. */
   SUCCEEDED,
   /** Its code threw, a requirement failed, or it was stuck when the grace period ended. */
