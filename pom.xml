@@ -878,6 +878,7 @@
                   <include>io.orcastrike.maven</include>
                   <include>io.orcastrike.micrometer</include>
                   <include>io.orcastrike.redis</include>
+                  <include>io.orcastrike.report</include>
                   <include>io.orcastrike.report.capacity</include>
                   <include>io.orcastrike.report.compare</include>
                   <include>io.orcastrike.report.file</include>

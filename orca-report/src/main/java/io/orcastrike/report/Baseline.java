@@ -90,7 +90,7 @@ public final class Baseline {
   /** Compares a run with the baseline, and stores it if it passed and is no worse. */
   public Result check(RunReport report) {
     BaselineFolder runs = new BaselineFolder(folder);
-    Optional<RunReport> reference = runs.measureOf(report);
+    Optional<RunReport> reference = runs.baselineFor(report);
     List<String> warnings = new ArrayList<>(runs.troubles());
     Optional<Comparison> comparison =
         reference.map(before -> RunComparer.runs(before, report, settings));

@@ -26,8 +26,9 @@ import io.orcastrike.cli.terminal.TrialText;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.TestEnvironment;
+import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.config.Swarm;
-import io.orcastrike.core.internal.bundle.InlineBundle;
+import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.report.CapacityFinder;
 import io.orcastrike.report.InvalidSearchException;
 import io.orcastrike.report.capacity.Capacity;
@@ -162,7 +163,8 @@ public final class FindCommand implements Callable<Integer> {
 
   private int find(RunFactory where, Optional<InlineBundle> inline)
       throws CliException, InterruptedException {
-    CapacityFinder.Builder search = CapacityFinder.of(() -> newRun(where));
+    CapacityFinder.Builder search =
+        CapacityFinder.of(() -> newRun(where).jvmWarmUp(JvmWarmUp.CODE_AND_HEAP));
     options.applyTo(search);
     if (output.out == null) {
       search.folderUnder(console.directory().resolve("orca-out"));

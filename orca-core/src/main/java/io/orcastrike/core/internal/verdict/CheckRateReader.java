@@ -12,7 +12,7 @@ record CheckRateReader(String check) implements MetricReader {
     if (breaches.isPresent() && result.failed() > 0) {
       breaches.get().add(lag.second().number(), Sample.of(result.failed(), result.failed()));
     }
-    return Sample.of(result.failed(), (double) result.passed() + result.failed());
+    return Sample.of(result.failed(), result.passed() + result.failed());
   }
 
   @Override

@@ -22,7 +22,7 @@ record DroppedReader(Optional<String> workload) implements MetricReader {
     sample.excused = sample.excusedOverflow + sample.lost;
 
     if (breaches.isPresent() && sample.count > 0) {
-      breaches.get().add(lag.second().number(), Sample.of(sample.count, sample.count));
+      breaches.get().add(lag.second().number(), Sample.of((long) sample.count, sample.count));
     }
     return sample;
   }

@@ -22,9 +22,7 @@ record ErrorRateReader(Selector of) implements MetricReader {
     MetricsAggregator counts = second.counts();
     long failed = counts.count(Selection.series(of, IterationOutcome.FAILED));
     Sample sample =
-        Sample.of(
-            failed,
-            (double) failed + counts.count(Selection.series(of, IterationOutcome.SUCCEEDED)));
+        Sample.of(failed, failed + counts.count(Selection.series(of, IterationOutcome.SUCCEEDED)));
     sample.load(counts.totals(Selection.workloadNames(plan, of), false), of, lag);
     if (failed > 0) {
       sample.excused =

@@ -101,7 +101,7 @@ record GeneratorLag(Second second, Duration maxLag, Map<SeriesKey, Long> doubtfu
         micros.isEmpty() ? 1 : delay(iterations, micros.max()) / Math.max(1, micros.mean());
     double share =
         Math.max(delay.start(), delay.wakeUp()) / 1e6 + Math.min(longer, delay.stalled() / 1e6);
-    return Math.min(dropped, Math.max(dropped, load.planned()) * share);
+    return Math.min((double) dropped, Math.max(dropped, load.planned()) * share);
   }
 
   private static long wakeUps(DelayHistory.Delay delay, long steps) {

@@ -44,11 +44,15 @@ final class Sample {
   /** The longest stall of the drones that can have affected one of these seconds. */
   long delayMicros;
 
-  static Sample of(double count, double total) {
+  static Sample of(long count, double total) {
     Sample sample = new Sample();
     sample.count = count;
     sample.total = total;
     return sample;
+  }
+
+  static Sample of(long count, long total) {
+    return of(count, (double) total);
   }
 
   static Sample sum(Stream<Sample> samples) {

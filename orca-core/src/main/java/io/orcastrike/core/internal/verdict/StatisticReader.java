@@ -49,7 +49,7 @@ final class StatisticReader implements MetricReader {
         boolean isBeyond = (bucket.upTo() < limit) == threshold.comparison().isMinimum();
         sum += isBeyond ? (double) bucket.upTo() * bucket.count() : 0;
       }
-      breaches.get().add(second.number(), Sample.of(sample.count, sum));
+      breaches.get().add(second.number(), Sample.of((long) sample.count, sum));
     }
     return sample;
   }
@@ -124,7 +124,7 @@ final class StatisticReader implements MetricReader {
    */
   private MetricReading percentile(Sample sample, double rank, double unknown, long missing) {
     Distribution values = sample.values.build();
-    double overflow = sample.share(sample.overflow, missing);
+    double overflow = sample.share((double) sample.overflow, missing);
     double excusedOverflow = Math.min(overflow, sample.share(sample.excusedOverflow, missing));
     double measured = Math.max(1e-9, 1 - unknown - overflow);
     double excused = sample.excused / (values.count() - sample.tolerated);

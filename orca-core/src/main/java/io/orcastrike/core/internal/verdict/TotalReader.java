@@ -52,7 +52,8 @@ final class TotalReader implements MetricReader {
     boolean isBreach =
         isCounter()
             ? !isMinimum && count > 0
-            : accepts(second.number()) && !threshold.comparison().passes(count, threshold.bound());
+            : accepts(second.number())
+                && !threshold.comparison().passes((double) count, threshold.bound());
     if (breaches.isPresent() && isBreach) {
 
       breaches.get().add(second.number(), Sample.of(count, 1));
