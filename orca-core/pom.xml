@@ -19,6 +19,8 @@
     <module.name>io.orcastrike.core</module.name>
     <!-- All other modules wait for this one. -->
     <forks>4</forks>
+    <!-- The simulations run long enough to benefit from the full JIT. -->
+    <tests.jvm>-XX:+UseSerialGC -XX:MetaspaceSize=128m</tests.jvm>
   </properties>
 
   <dependencies>

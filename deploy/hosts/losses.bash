@@ -9,7 +9,7 @@ cut_from_redis() {
   ip -n "$(netns redis)" neigh replace "$(address "$1")" lladdr 02:00:00:00:00:01 nud permanent dev eth0
 }
 
-mend_to_redis() {
+reconnect_to_redis() {
   ip -n "$(netns "$1")" neigh delete "$(address redis)" dev eth0
   ip -n "$(netns redis)" neigh delete "$(address "$1")" dev eth0
 }
@@ -18,12 +18,12 @@ link_down() { ip -n "$(netns "$1")" link set dev eth0 down; }
 
 link_up() { ip -n "$(netns "$1")" link set dev eth0 up; }
 
-case_partition() { lost partition d3 cut_from_redis mend_to_redis; }
+case_partition() { lost partition d3 cut_from_redis reconnect_to_redis; }
 
 # Its visits fail as long as its lease lasts.
 case_link() { lost link d2 link_down link_up '--param errors=0.9'; }
 
-# lost RUN DRONE CUT MEND [OPTIONS]
+# lost RUN DRONE CUT RESTORE [OPTIONS]
 lost() {
   local run=$1 drone=$2 rate=60 cut first last
   lead "$run" shop 3 "--param rate=$rate --param length=$(seconds 75)s --on-loss respread ${5:-}"

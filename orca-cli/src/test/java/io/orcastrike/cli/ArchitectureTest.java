@@ -126,14 +126,14 @@ class ArchitectureTest {
   }
 
   @Test
-  void nothingInCoreUsesTheFrontDoor() {
+  void coreSubpackagesDoNotDependOnRootPackage() {
     assertThat(graph.packages())
         .filteredOn(Module.CORE::contains)
         .noneMatch(name -> graph.reachableFrom(name).contains(ORCA + "core"));
   }
 
   @Test
-  void whatExtensionsSeeKnowsNothingOfCore() {
+  void resultAndSpiDoNotDependOnCore() {
     assertThat(graph.reachableFrom(ORCA + "result")).containsOnly(ORCA + "api");
     assertThat(graph.reachableFrom(ORCA + "spi")).containsOnly(ORCA + "api", ORCA + "result");
   }
@@ -256,7 +256,7 @@ class ArchitectureTest {
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
       names = {"CLI", "JUNIT", "TESTKIT"})
-  void nothingPrintsExitsReadsTheEnvironmentOrLooksForServices(Module module) {
+  void librariesDoNotPrintExitReadEnvironmentOrLoadServices(Module module) {
     noClasses()
         .should()
         .accessField(System.class, "out")
@@ -273,7 +273,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void metricsKnowNothingOfThresholdsOrVerdicts() {
+  void metricsDoNotDependOnThresholdsOrVerdicts() {
     noClasses()
         .should()
         .dependOnClassesThat(named("Threshold|ThresholdResult|Metric|Verdict"))
@@ -281,7 +281,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void theProtocolIsPure() {
+  void protocolUsesNoThreadsNetworkClockOrRandomness() {
     noClasses()
         .should()
         .dependOnClassesThat(
@@ -300,7 +300,7 @@ class ArchitectureTest {
   /** A debug run only shows how long its steps took, and measures nothing. */
   @ParameterizedTest
   @EnumSource(names = {"API", "CORE"})
-  void timeComesFromTheClock(Module module) {
+  void accessesTimeOnlyThroughClock(Module module) {
     noClasses()
         .that(named("SystemClock|DebugRun|StandaloneIteration").negate())
         .should()
@@ -316,7 +316,7 @@ class ArchitectureTest {
 
   @ParameterizedTest
   @EnumSource(names = {"API", "CORE"})
-  void namesSayWhatThingsAre(Module module) {
+  void classNamesAvoidBannedWords(Module module) {
     noClasses()
         .should()
         .haveNameMatching(

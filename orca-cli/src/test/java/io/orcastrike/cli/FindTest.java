@@ -84,7 +84,7 @@ class FindTest {
     write(SLOTS, "");
     find("--threshold", "p95(call) < 200 ms", "--from", "400", "--trials", "1", "--json");
     JsonNode trial = SwarmResult.parse(console.out()).at("/capacity/trials/0");
-    assertThat(trial.path("outcome").asText()).isEqualTo("BROKEN");
+    assertThat(trial.path("outcome").asText()).isEqualTo("FAILED");
     assertThat(trial.path("p95Micros").asLong()).isGreaterThan(500_000);
     assertThat(trial.path("reason").asText()).startsWith("threshold failed: p95(call) was ");
   }
@@ -94,10 +94,10 @@ class FindTest {
     write("", ".threshold(Metric.errorRate().below(0.01))");
     assertThat(find("--from", "120", "--to", "120", "--json")).isZero();
     JsonNode found = SwarmResult.parse(console.out());
-    assertThat(found.path("outcome").asText()).isEqualTo("NEVER_BROKEN");
+    assertThat(found.path("outcome").asText()).isEqualTo("NEVER_FAILED");
     assertThat(found.at("/capacity/low").asDouble()).isEqualTo(120);
     assertThat(found.at("/capacity/thresholds/0").asText()).isEqualTo("errorRate < 1%");
-    assertThat(console.err()).contains("no latency threshold").contains("rate=120/s kept");
+    assertThat(console.err()).contains("no latency threshold").contains("rate=120/s passed");
     try (Stream<Path> made = Files.list(folder.resolve("orca-out"))) {
       assertThat(made.map(path -> path.getFileName().toString()))
           .singleElement()
@@ -122,7 +122,7 @@ class FindTest {
             "--quiet");
     assertThat(exitCode).isEqualTo(99);
     assertThat(console.out())
-        .startsWith("NEVER KEPT  slots  fails its thresholds even at 10/s")
+        .startsWith("NEVER PASSED  slots  fails its thresholds even at 10/s")
         .contains("failed at 10/s in 1 of 1 trials, the minimum rate of the search (threshold")
         .doesNotContain("trials, by rate");
   }

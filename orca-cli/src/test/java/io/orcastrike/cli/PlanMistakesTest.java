@@ -138,6 +138,6 @@ class PlanMistakesTest {
 
     assertThat(run()).isEqualTo(5);
     assertThat(console.out())
-        .contains("takes more rows of feeder \"rows\": its 10 rows did not last for 600 s");
+        .contains("takes more rows of feeder \"rows\": its 10 rows ran out in less than 600 s");
   }
 }

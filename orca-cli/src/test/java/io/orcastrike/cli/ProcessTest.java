@@ -88,7 +88,7 @@ class ProcessTest {
             """));
     Process process =
         begin("find", "Found.java", "--hold", "500ms", "--settle", "2s", "--max-lag", "10s");
-    awaitLine(process, "trial=1 rate=50/s kept");
+    awaitLine(process, "trial=1 rate=50/s passed");
     signal(process, "TERM");
     assertThat(out(process))
         .startsWith("UNFINISHED  found  passes its thresholds up to 50/s (search incomplete)")

@@ -34,7 +34,7 @@ class SwarmFindTest {
       int exitCode = search.awaitEnd();
       JsonNode found = SwarmResult.parse(search.out());
       assertThat(exitCode).as(search.err()).isZero();
-      assertThat(found.path("outcome").asText()).isEqualTo("NEVER_BROKEN");
+      assertThat(found.path("outcome").asText()).isEqualTo("NEVER_FAILED");
       assertThat(found.at("/capacity/low").asDouble()).isEqualTo(80);
       assertThat(found.at("/capacity/trials").findValuesAsText("rate"))
           .containsExactly("40.0", "80.0");

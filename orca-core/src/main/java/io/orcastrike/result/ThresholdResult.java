@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * @param state the outcome
  * @param observed the evaluated value, in the bound's unit; with windows, the worst one
  * @param bound the bound
- * @param firstBreach the second of the run at which it was first breached
+ * @param firstBreach the second of the run at which it first failed
  * @param explanation the reason for the state, if the numbers do not show it; may be empty
  */
 public record ThresholdResult(

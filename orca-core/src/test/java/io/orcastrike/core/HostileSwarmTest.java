@@ -112,12 +112,12 @@ class HostileSwarmTest {
         "\"to\":[0-9]+              | \"to\":-1                    | snapshot seconds",
         "\"workload\":\"load\"      | \"workload\":\"another\"     | unknown workload",
         "\"scenario\":\"scenario\"  | \"scenario\":\"another\"     | unknown scenario",
-        "\"started\":[0-9]+         | \"started\":-7               | iterations must be from 0",
-        "\"planned\":[0-9]+         | \"planned\":1000000000000000 | iterations must be from 0",
+        "\"started\":[0-9]+         | \"started\":-7               | iterations must be between 0",
+        "\"planned\":[0-9]+         | \"planned\":1000000000000000 | iterations must be between 0",
         "\"elapsedNanos\":-?[0-9]+  | \"elapsedNanos\":99999999999 | elapsedNanos must be",
         "\"loadMicros\":[0-9]+      | \"loadMicros\":99999999999   | loadMicros must be",
         "\"oldestHeld\":[0-9]+,\"s  | \"oldestHeld\":99999999,\"s  | oldest buffered batch",
-        "\"type\":\"heartbeat\"     | \"type\":\"beat\"            | must be well-formed",
+        "\"type\":\"heartbeat\"     | \"type\":\"beat\"            | malformed message",
       })
   void expelsMisbehavingDroneAndContinues(String from, String to, String rule) throws Exception {
     drone("honest", text -> text);

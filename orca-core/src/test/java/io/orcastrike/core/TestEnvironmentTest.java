@@ -28,7 +28,7 @@ class TestEnvironmentTest {
         List.of(Map.<String, String>of(), Map.of("ORCA_SECRET_API_KEY", ""))) {
       assertThatThrownBy(() -> new TestEnvironment(variables).apply("api-key"))
           .isInstanceOf(ParameterException.class)
-          .hasMessageContaining("secret \"api-key\" is not set")
+          .hasMessageContaining("secret \"api-key\" is missing or empty")
           .hasMessageContaining("set ORCA_SECRET_API_KEY, or ORCA_SECRET_API_KEY_FILE ");
     }
   }

@@ -299,7 +299,7 @@ class FaultsTest {
     return settings().build();
   }
 
-  /** Delivers a run; notes at each pause what the sink says, and then mends the server. */
+  /** Delivers a run; notes at each pause what the sink says, and then restores the server. */
   private void deliver(Runnable... atPause) throws Exception {
     sink =
         settings()

@@ -240,7 +240,7 @@ class SecuredNodeTest {
     }
   }
 
-  private ElasticsearchSink sink(ElasticsearchAddress server, String namespace, Runnable mend) {
+  private ElasticsearchSink sink(ElasticsearchAddress server, String namespace, Runnable fix) {
     sink =
         ElasticsearchSink.to(server)
             .namespace(namespace)
@@ -248,7 +248,7 @@ class SecuredNodeTest {
                 backoff -> {
                   troubles.add(sink.delivery().text());
                   if (troubles.size() == 1) {
-                    mend.run();
+                    fix.run();
                   }
                   assertThat(troubles).hasSizeLessThan(200);
                   Thread.onSpinWait();

@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.OptionalLong;
 
 /** The body of a request. */
@@ -63,7 +64,8 @@ sealed interface CallBody extends RequestBody {
           int count = in.read(buffer, 0, (int) Math.min(buffer.length, left));
           if (count < 0) {
             throw new IOException(
-                "file shrank by %s bytes while being sent (%s)".formatted(left, file));
+                String.format(
+                    Locale.ROOT, "file shrank by %,d bytes while being sent (%s)", left, file));
           }
           out.write(buffer, 0, count);
           left -= count;

@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -44,7 +45,8 @@ public interface HttpCheck {
     return new NamedCheck(
         "body contains " + text,
         response -> response.text().contains(text),
-        response -> "was not found in %s bytes".formatted(response.body().length));
+        response ->
+            String.format(Locale.ROOT, "was not found in %,d bytes", response.body().length));
   }
 
   /**

@@ -116,8 +116,12 @@ public final class Response {
     Matcher found = Pattern.compile(expression).matcher(text());
     if (!found.find()) {
       throw new NoSuchElementException(
-          "no match for %s in the response from %s (%s characters)"
-              .formatted(HeaderField.quoted(expression), call, text().length()));
+          String.format(
+              Locale.ROOT,
+              "no match for %s in the response from %s (%,d characters)",
+              HeaderField.quoted(expression),
+              call,
+              text().length()));
     }
     return found.group(Math.min(1, found.groupCount()));
   }

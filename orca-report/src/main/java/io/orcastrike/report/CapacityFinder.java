@@ -145,8 +145,8 @@ public final class CapacityFinder {
     Optional<Verdict> ended = trials.ended().or(() -> trials.failed().map(RunReport::verdict));
     return ended.orElse(
         switch (outcome) {
-          case FOUND, NEVER_BROKEN -> Verdict.PASSED;
-          case NEVER_KEPT -> Verdict.FAILED;
+          case FOUND, NEVER_FAILED -> Verdict.PASSED;
+          case NEVER_PASSED -> Verdict.FAILED;
           case OUT_OF_REACH, UNFINISHED -> Verdict.INCONCLUSIVE;
         });
   }

@@ -89,7 +89,7 @@ final class TrialRunner {
 
   /** Keeps the report of the highest passing rate, or the latest if none has passed. */
   private void keep(Trial trial, RunReport report) {
-    if (trial.outcome() == Outcome.KEPT && trial.rate() >= bestKept) {
+    if (trial.outcome() == Outcome.PASSED && trial.rate() >= bestKept) {
       bestKept = trial.rate();
       best = Optional.of(report);
     } else if (bestKept == 0) {

@@ -92,7 +92,9 @@ final class ReportDescription {
     ErrorKey key = error.key();
     String place = key.step().isEmpty() ? key.scenario() : key.scenario() + "/" + key.step();
     String line = key.place().isEmpty() ? "" : " (%s)".formatted(key.place());
-    return "%s times in %s: %s%s".formatted(error.count(), place, error.message(), line);
+    String times =
+        error.count() == 1 ? "once" : String.format(Locale.ROOT, "%,d times", error.count());
+    return "%s in %s: %s%s".formatted(times, place, error.message(), line);
   }
 
   /** Formats the measured times, one line per scenario and step. */

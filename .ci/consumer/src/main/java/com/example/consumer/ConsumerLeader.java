@@ -8,7 +8,7 @@ import io.orcastrike.result.Totals;
 public final class ConsumerLeader {
   private ConsumerLeader() {}
 
-  /** Runs a test, and fails unless all of its load was made. */
+  /** Runs a test, and fails unless all of its load was generated. */
   public static void main(String[] arguments) throws Exception {
     try (PingServer server = new PingServer()) {
       RunReport report = Orca.test(PingTest::new).drones(2).start().await();

@@ -25,7 +25,7 @@ public final class SinkOptions {
 
   @Option(
       names = "--sink-required",
-      description = "Start and pass only if the sinks accept the results.")
+      description = "Fail the run if a sink is unavailable or rejects the results.")
   boolean required;
 
   @Option(

@@ -85,14 +85,14 @@ public final class CapacityText {
   private String answer() {
     Capacity capacity = result.capacity();
     if (capacity.low().isEmpty()) {
-      return result.outcome() == SearchOutcome.NEVER_KEPT
+      return result.outcome() == SearchOutcome.NEVER_PASSED
           ? "fails its thresholds even at " + rate(capacity.high())
           : "no passing rate was found";
     }
     String upTo = "passes its thresholds up to " + rate(capacity.low());
     return switch (result.outcome()) {
       case FOUND -> upTo + ", and fails at " + rate(capacity.high());
-      case NEVER_BROKEN, NEVER_KEPT -> upTo + ", possibly more";
+      case NEVER_FAILED, NEVER_PASSED -> upTo + ", possibly more";
       case OUT_OF_REACH -> upTo + ", possibly more (limited by the drones)";
       case UNFINISHED -> upTo + " (search incomplete)";
     };
@@ -100,8 +100,8 @@ public final class CapacityText {
 
   private TextStyle paint() {
     return switch (result.outcome()) {
-      case FOUND, NEVER_BROKEN -> TextStyle.GOOD;
-      case NEVER_KEPT -> TextStyle.BAD;
+      case FOUND, NEVER_FAILED -> TextStyle.GOOD;
+      case NEVER_PASSED -> TextStyle.BAD;
       case OUT_OF_REACH, UNFINISHED -> TextStyle.DOUBTFUL;
     };
   }

@@ -65,16 +65,16 @@ public final class TrialText {
 
   private static String mark(Outcome outcome, TerminalCapabilities capabilities) {
     return switch (outcome) {
-      case KEPT -> capabilities.text("✓", "ok");
-      case BROKEN -> capabilities.text("✗", "FAILED");
+      case PASSED -> capabilities.text("✓", "ok");
+      case FAILED -> capabilities.text("✗", "FAILED");
       case INVALID -> "?";
     };
   }
 
   private static TextStyle paint(Outcome outcome) {
     return switch (outcome) {
-      case KEPT -> TextStyle.GOOD;
-      case BROKEN -> TextStyle.BAD;
+      case PASSED -> TextStyle.GOOD;
+      case FAILED -> TextStyle.BAD;
       case INVALID -> TextStyle.DOUBTFUL;
     };
   }

@@ -30,10 +30,10 @@ public record Capacity(
 
   /** The outcome of a trial. */
   public enum Outcome {
-    /** Every threshold was met, and the results are valid. */
-    KEPT,
-    /** A threshold was broken. */
-    BROKEN,
+    /** Every threshold passed, and the results are valid. */
+    PASSED,
+    /** A threshold failed. */
+    FAILED,
     /** The results are invalid: the drones, not the target, were at their limit. */
     INVALID
   }

@@ -72,9 +72,9 @@ public record CapacitySearch(
       return SearchOutcome.OUT_OF_REACH;
     }
     if (tried.high().isEmpty()) {
-      return SearchOutcome.NEVER_BROKEN;
+      return SearchOutcome.NEVER_FAILED;
     }
-    return tried.low().isPresent() ? SearchOutcome.FOUND : SearchOutcome.NEVER_KEPT;
+    return tried.low().isPresent() ? SearchOutcome.FOUND : SearchOutcome.NEVER_PASSED;
   }
 
   /**

@@ -26,8 +26,8 @@ final class CapacitySummary {
   private String text() {
     return switch (ending) {
       case FOUND -> ends() + between();
-      case NEVER_BROKEN -> ends() + ", the maximum rate of the search";
-      case NEVER_KEPT -> ends() + ", the minimum rate of the search" + why(Outcome.BROKEN);
+      case NEVER_FAILED -> ends() + ", the maximum rate of the search";
+      case NEVER_PASSED -> ends() + ", the minimum rate of the search" + why(Outcome.FAILED);
       case OUT_OF_REACH ->
           "%s%s the results are invalid%s: the drones reached their limit before the target did; add drones"
               .formatted(

@@ -11,8 +11,8 @@ record RateOutcomes(int kept, int broken, int untrusted) {
 
   RateOutcomes plus(Outcome outcome) {
     return switch (outcome) {
-      case KEPT -> new RateOutcomes(kept + 1, broken, untrusted);
-      case BROKEN -> new RateOutcomes(kept, broken + 1, untrusted);
+      case PASSED -> new RateOutcomes(kept + 1, broken, untrusted);
+      case FAILED -> new RateOutcomes(kept, broken + 1, untrusted);
       case INVALID -> new RateOutcomes(kept, broken, untrusted + 1);
     };
   }

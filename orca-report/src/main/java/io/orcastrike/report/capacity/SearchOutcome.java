@@ -5,10 +5,10 @@ public enum SearchOutcome {
   /** A passing and a failing rate were found, within the requested precision. */
   FOUND,
   /** Every rate passed, up to the maximum. */
-  NEVER_BROKEN,
+  NEVER_FAILED,
   /** No rate passed, down to the minimum. */
-  NEVER_KEPT,
-  /** The drones did not reach a rate at which a threshold breaks. */
+  NEVER_PASSED,
+  /** The drones did not reach a rate at which a threshold fails. */
   OUT_OF_REACH,
   /** The search ended early: it ran out of trials or was stopped. */
   UNFINISHED

@@ -86,7 +86,7 @@ final class ChangeSummary {
     };
   }
 
-  /** Describes a threshold that passed in the earlier run and is now broken. */
+  /** Describes a threshold that passed in the earlier run and now fails. */
   static String ofBroken(ThresholdResult was, ThresholdResult is) {
     return "threshold %s now fails: from %s to %s"
         .formatted(is.expression(), was.observedText(), is.observedText());

@@ -63,8 +63,8 @@ final class CapacitySection {
     for (int i = 0; i < rates.length; i++) {
       ChartColor ink =
           switch (trials.get(i).outcome()) {
-            case KEPT -> ChartColor.GREEN;
-            case BROKEN -> ChartColor.RED;
+            case PASSED -> ChartColor.GREEN;
+            case FAILED -> ChartColor.RED;
             case INVALID -> ChartColor.GREY;
           };
       plot.dot(ink, rates[i], p99[i]);
@@ -97,8 +97,8 @@ final class CapacitySection {
       table.share(trial.errorRate());
       String outcome =
           switch (trial.outcome()) {
-            case KEPT -> "passed";
-            case BROKEN -> "failed";
+            case PASSED -> "passed";
+            case FAILED -> "failed";
             case INVALID -> "invalid";
           };
       table.cell(outcome).cell(trial.reason()).cell(trial.runId()).endRow();

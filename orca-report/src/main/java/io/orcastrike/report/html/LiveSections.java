@@ -88,9 +88,9 @@ final class LiveSections {
 
   private ValiditySummary trust() {
     return progress.invalid().isEmpty()
-        ? new ValiditySummary(StatusStyle.GOOD, "So far: load made as planned", List.of())
+        ? new ValiditySummary(StatusStyle.GOOD, "So far: load generated as planned", List.of())
         : new ValiditySummary(
-            StatusStyle.BAD, "So far: load not made as planned", progress.invalid());
+            StatusStyle.BAD, "So far: load not generated as planned", progress.invalid());
   }
 
   private String machines() {

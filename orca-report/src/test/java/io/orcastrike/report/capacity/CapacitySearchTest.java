@@ -1,8 +1,8 @@
 package io.orcastrike.report.capacity;
 
-import static io.orcastrike.report.capacity.Capacity.Outcome.BROKEN;
+import static io.orcastrike.report.capacity.Capacity.Outcome.FAILED;
 import static io.orcastrike.report.capacity.Capacity.Outcome.INVALID;
-import static io.orcastrike.report.capacity.Capacity.Outcome.KEPT;
+import static io.orcastrike.report.capacity.Capacity.Outcome.PASSED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -91,7 +91,7 @@ class CapacitySearchTest {
   @Test
   void widensRangeByOneGapAfterContradictingTrial() {
     List<Trial> trials = SimulatedTarget.of(700).trials(SEARCH);
-    trials.set(indexOfSecond(trials, 673), SimulatedTarget.trial(673, BROKEN));
+    trials.set(indexOfSecond(trials, 673), SimulatedTarget.trial(673, FAILED));
     List<Trial> more = continued(trials, 700);
     Capacity found = SEARCH.conclude(List.of(), more);
     assertThat(found.low().getAsDouble()).isBetween(640.0, 672.0);
@@ -109,7 +109,7 @@ class CapacitySearchTest {
     List<Trial> trials = new ArrayList<>(begun);
     while (SEARCH.next(trials).isPresent()) {
       double rate = SEARCH.next(trials).getAsDouble();
-      trials.add(SimulatedTarget.trial(rate, rate > capacity ? BROKEN : KEPT));
+      trials.add(SimulatedTarget.trial(rate, rate > capacity ? FAILED : PASSED));
     }
     return trials;
   }
@@ -140,7 +140,7 @@ class CapacitySearchTest {
   @Test
   void repeatsInvalidTrial() {
     assertThat(next(INVALID)).isEqualTo(100);
-    assertThat(next(INVALID, KEPT)).isEqualTo(200);
+    assertThat(next(INVALID, PASSED)).isEqualTo(200);
     assertThat(next(INVALID, INVALID)).isEqualTo(50);
   }
 
@@ -156,11 +156,11 @@ class CapacitySearchTest {
   void reportsThatNoRatePassed() {
     List<Trial> trials = SimulatedTarget.of(1).trials(SEARCH);
     Capacity found = SEARCH.conclude(List.of(), trials);
-    assertThat(SEARCH.ending(trials)).isEqualTo(SearchOutcome.NEVER_KEPT);
+    assertThat(SEARCH.ending(trials)).isEqualTo(SearchOutcome.NEVER_PASSED);
     assertThat(found.low()).isEmpty();
     assertThat(found.conclusion())
         .isEqualTo(
-            "failed at 1.56/s in 3 of 3 trials, the minimum rate of the search (BROKEN it was)");
+            "failed at 1.56/s in 3 of 3 trials, the minimum rate of the search (FAILED it was)");
   }
 
   @Test
@@ -168,7 +168,7 @@ class CapacitySearchTest {
     CapacitySearch search = new CapacitySearch(100, 1, 500, 0.05, 2, 20);
     List<Trial> trials = SimulatedTarget.of(9_000).trials(search);
     assertThat(ratesOf(trials)).containsExactly(100.0, 200.0, 400.0, 500.0, 500.0);
-    assertThat(search.ending(trials)).isEqualTo(SearchOutcome.NEVER_BROKEN);
+    assertThat(search.ending(trials)).isEqualTo(SearchOutcome.NEVER_FAILED);
     assertThat(search.conclude(List.of(), trials).conclusion())
         .isEqualTo("passed at 500/s in 2 of 2 trials, the maximum rate of the search");
   }

@@ -38,12 +38,12 @@ record SimulatedTarget(double capacity, double noise, double mishap, double reac
   private Trial trial(double rate) {
     double now = capacity * Math.exp(noise * random.nextGaussian());
     boolean broken = rate > now | random.nextDouble() < mishap;
-    Outcome outcome = broken ? Outcome.BROKEN : Outcome.KEPT;
+    Outcome outcome = broken ? Outcome.FAILED : Outcome.PASSED;
     return trial(rate, rate > reach ? Outcome.INVALID : outcome);
   }
 
   static Trial trial(double rate, Outcome outcome) {
-    String reason = outcome == Outcome.KEPT ? "" : outcome + " it was";
+    String reason = outcome == Outcome.PASSED ? "" : outcome + " it was";
     return TrialBuilder.builder()
         .rate(rate)
         .achieved(rate)

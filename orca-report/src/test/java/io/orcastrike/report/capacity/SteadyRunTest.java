@@ -68,7 +68,7 @@ class SteadyRunTest {
                 .p50Micros(report.find(key(false)).orElseThrow().response().percentile(50))
                 .p95Micros(report.find(key(false)).orElseThrow().response().percentile(95))
                 .p99Micros(report.find(key(false)).orElseThrow().response().percentile(99))
-                .outcome(Capacity.Outcome.KEPT)
+                .outcome(Capacity.Outcome.PASSED)
                 .reason("")
                 .runId(report.info().runId())
                 .build());
@@ -89,7 +89,7 @@ class SteadyRunTest {
             .start()
             .await();
     Trial trial = READING.of(100, report).orElseThrow();
-    assertThat(trial.outcome()).isEqualTo(Capacity.Outcome.BROKEN);
+    assertThat(trial.outcome()).isEqualTo(Capacity.Outcome.FAILED);
     assertThat(trial.reason())
         .isEqualTo(
             "threshold failed: errorRate was 50% (limit 10%); most often in scenario \"scenario\":"
@@ -110,7 +110,7 @@ class SteadyRunTest {
             .await();
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     Trial trial = READING.of(100, report).orElseThrow();
-    assertThat(trial.outcome()).isEqualTo(Capacity.Outcome.BROKEN);
+    assertThat(trial.outcome()).isEqualTo(Capacity.Outcome.FAILED);
     assertThat(trial.reason()).contains("% of arrivals hit the in-flight limit");
     assertThat(trial.achieved()).isLessThan(20);
   }

@@ -108,7 +108,7 @@ class ShortfallsTest {
   }
 
   @Test
-  void reportsUsersWhoPauseLongerByParameter() {
+  void reportsFewerIterationsWhenParameterIncreasesThinkTime() {
     assertNotComparable(
         new ModelledRun(1).users("a", 10, 20),
         new ModelledRun(2)

@@ -65,7 +65,7 @@ class CapacityJsonTest {
                     .p95Micros(2)
                     .p99Micros(3)
                     .errorRate(0.25)
-                    .outcome(Outcome.KEPT)
+                    .outcome(Outcome.PASSED)
                     .reason("")
                     .runId("run-1")
                     .build(),

@@ -66,7 +66,7 @@ class SchemaTest {
         "capacity.schema.json",
         SchemaOfRecords.of(
             CapacityJson.SCHEMA,
-            "The highest rate at which a load test kept its thresholds",
+            "The highest rate at which a load test passed its thresholds",
             CapacitySearchResult.class,
             Map.of()));
     String text = CapacityJson.text(CapacityJsonTest.result());

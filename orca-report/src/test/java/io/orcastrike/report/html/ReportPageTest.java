@@ -153,8 +153,8 @@ class ReportPageTest {
             OptionalDouble.of(800),
             OptionalDouble.of(900),
             List.of(
-                trial(800, 40_000, Capacity.Outcome.KEPT, ""),
-                trial(900, 140_000, Capacity.Outcome.BROKEN, "p95 was <140> ms")),
+                trial(800, 40_000, Capacity.Outcome.PASSED, ""),
+                trial(900, 140_000, Capacity.Outcome.FAILED, "p95 was <140> ms")),
             "The target keeps 800/s.");
     String html = ReportPage.of(REPORT).capacity(capacity).html();
     assertThat(between(html, "<section id=\"capacity\">", "</section>"))

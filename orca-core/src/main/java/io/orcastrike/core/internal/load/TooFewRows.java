@@ -53,7 +53,7 @@ record TooFewRows(Schedule schedule, ScenarioMix mix, Feeders feeders) {
       case Users users ->
           String.format(
               Locale.ROOT,
-              "more rows of %s: its %,d rows did not last for %s",
+              "more rows of %s: its %,d rows ran out in less than %s",
               feeder,
               rows,
               time(schedule.end()));

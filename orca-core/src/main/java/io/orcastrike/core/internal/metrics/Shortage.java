@@ -82,6 +82,7 @@ public enum Shortage {
 
   /** Returns the message for a drone, with a remedy. */
   public String describe(String drone, long times) {
-    return String.format(Locale.ROOT, "%s %s %,d times: %s", drone, description, times, remedy);
+    String count = times == 1 ? "once" : String.format(Locale.ROOT, "%,d times", times);
+    return "%s %s %s: %s".formatted(drone, description, count, remedy);
   }
 }

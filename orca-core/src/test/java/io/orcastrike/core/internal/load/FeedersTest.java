@@ -113,7 +113,7 @@ class FeedersTest {
   }
 
   @Test
-  void detectsTooFewRowsForUsersOnlyWhenExhausted() {
+  void reportsTooFewRowsForUserWorkloadOnlyAfterFeederRunsOut() {
     Schedule schedule = schedule(users(3).hold(Duration.ofMinutes(10)), rows(10).once());
 
     assertThat(schedule.tooFewRows(false)).isEmpty();
@@ -121,8 +121,8 @@ class FeedersTest {
         .singleElement()
         .asString()
         .startsWith(
-            "workload \"load\" needs more rows of feeder \"rows\": its 10 rows did not last for 600"
-                + " s;");
+            "workload \"load\" needs more rows of feeder \"rows\": its 10 rows ran out in less than"
+                + " 600 s;");
   }
 
   @Test

@@ -90,7 +90,7 @@ class PartitionTest {
 
   @Test
   void validatesPositionInTeam() {
-    assertThatThrownBy(() -> new Partition(3, 3)).hasMessageContaining("from 0 to 2, was 3");
+    assertThatThrownBy(() -> new Partition(3, 3)).hasMessageContaining("between 0 and 2, was 3");
     assertThatThrownBy(() -> new Partition(-1, 3)).isInstanceOf(IllegalArgumentException.class);
   }
 

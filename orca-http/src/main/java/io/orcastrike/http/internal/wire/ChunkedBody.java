@@ -2,6 +2,7 @@ package io.orcastrike.http.internal.wire;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.util.Locale;
 
 /**
  * A chunked body (RFC 9112, 7.1). Extensions and trailers are skipped. As in browsers, a bare line
@@ -36,7 +37,8 @@ final class ChunkedBody extends ResponseBody {
     int count = input.read(into, at, (int) Math.min(length, left));
     if (count < 0) {
       throw new EOFException(
-          "connection closed with %s bytes of a chunk remaining".formatted(left));
+          String.format(
+              Locale.ROOT, "connection closed with %,d bytes of a chunk remaining", left));
     }
     left -= count;
     return count;
@@ -79,7 +81,7 @@ final class ChunkedBody extends ResponseBody {
       }
     }
     throw new MalformedResponseException(
-        "chunk extensions exceed %s bytes".formatted(MAX_EXTENSION_BYTES));
+        String.format(Locale.ROOT, "chunk extensions exceed %,d bytes", MAX_EXTENSION_BYTES));
   }
 
   private void skipTrailers(ReceiveBuffer input) throws IOException {
@@ -98,7 +100,8 @@ final class ChunkedBody extends ResponseBody {
         emptyLine = false;
       }
     }
-    throw new MalformedResponseException("trailers exceed %s bytes".formatted(maxTrailerBytes));
+    throw new MalformedResponseException(
+        String.format(Locale.ROOT, "trailers exceed %,d bytes", maxTrailerBytes));
   }
 
   private static void expectLineEnd(ReceiveBuffer input, int next) throws IOException {

@@ -2,6 +2,7 @@ package io.orcastrike.http.internal.wire;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.util.Locale;
 
 /** A body whose length is known from the headers. */
 final class FixedLengthBody extends ResponseBody {
@@ -22,7 +23,8 @@ final class FixedLengthBody extends ResponseBody {
     int count = input.read(into, at, (int) Math.min(max, left));
     if (count < 0) {
       throw new EOFException(
-          "connection closed after %s of %s bytes".formatted(length - left, length));
+          String.format(
+              Locale.ROOT, "connection closed after %,d of %,d bytes", length - left, length));
     }
     left -= count;
     if (left == 0) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.HexFormat;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +59,8 @@ final class RequestOutputStream extends OutputStream {
     taken += count;
     if (!isChunked() && taken > length) {
       throw new IOException(
-          "request body exceeds its declared length of %s bytes".formatted(length));
+          String.format(
+              Locale.ROOT, "request body exceeds its declared length of %,d bytes", length));
     }
     int end = from + count;
     for (int at = from; at < end; ) {
@@ -85,7 +87,8 @@ final class RequestOutputStream extends OutputStream {
       endPiece();
       append(LAST_CHUNK);
     } else if (taken < length) {
-      throw new IOException("request body declared %s bytes but had %s".formatted(length, taken));
+      throw new IOException(
+          String.format(Locale.ROOT, "request body declared %,d bytes but had %,d", length, taken));
     }
     send();
   }

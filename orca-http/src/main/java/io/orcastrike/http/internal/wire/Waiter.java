@@ -2,6 +2,7 @@ package io.orcastrike.http.internal.wire;
 
 import io.orcastrike.http.internal.socket.Expirable;
 import java.io.IOException;
+import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -60,11 +61,12 @@ final class Waiter extends Expirable {
       case WAITING, SERVED -> given;
       case LATE ->
           throw new HttpTimeoutException(
-              "waiting for one of %s connections to %s timed out after %s"
-                  .formatted(
-                      pool.limit(),
-                      pool.origin(),
-                      ExchangePhase.text(pool.settings().timeouts().waiting())));
+              String.format(
+                  Locale.ROOT,
+                  "waiting for one of %,d connections to %s timed out after %s",
+                  pool.limit(),
+                  pool.origin(),
+                  ExchangePhase.text(pool.settings().timeouts().waiting())));
       case REFUSED ->
           throw new IOException("connection pool for %s is closed".formatted(pool.origin()));
     };

@@ -2,6 +2,7 @@ package io.orcastrike.http.internal.wire;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.util.Locale;
 
 /** A request and its response on a connection, to the end of the response's head. */
 final class WireExchange {
@@ -148,7 +149,8 @@ final class WireExchange {
   private void checkLength(int length) throws MalformedResponseException {
     int max = connection.settings().maxHeadBytes();
     if (length > max) {
-      throw new MalformedResponseException("response headers exceed %s bytes".formatted(max));
+      throw new MalformedResponseException(
+          String.format(Locale.ROOT, "response headers exceed %,d bytes", max));
     }
   }
 

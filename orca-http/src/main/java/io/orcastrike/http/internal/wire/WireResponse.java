@@ -3,6 +3,7 @@ package io.orcastrike.http.internal.wire;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.Locale;
 
 /**
  * A response whose head has been read. It must be closed. That releases the connection, or closes
@@ -64,7 +65,7 @@ public final class WireResponse implements AutoCloseable {
     long max = Math.min(maxBytes, MAX_ARRAY);
     long left = body.left();
     if (left > max) {
-      throw tooLarge(max, left + " bytes");
+      throw tooLarge(max, String.format(Locale.ROOT, "%,d bytes", left));
     }
     // The declared length is untrusted: past a limit, allocate only as bytes arrive.
     byte[] all = new byte[left < 0 ? FIRST_BYTES : (int) Math.min(left, TRUSTED_LENGTH)];
@@ -122,7 +123,11 @@ public final class WireResponse implements AutoCloseable {
 
   private ResponseTooLargeException tooLarge(long maxBytes, String was) {
     return new ResponseTooLargeException(
-        "response body from %s exceeds %s bytes (was %s)"
-            .formatted(connection.origin(), maxBytes, was));
+        String.format(
+            Locale.ROOT,
+            "response body from %s exceeds %,d bytes (was %s)",
+            connection.origin(),
+            maxBytes,
+            was));
   }
 }

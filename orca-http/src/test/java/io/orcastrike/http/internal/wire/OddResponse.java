@@ -184,11 +184,11 @@ record OddResponse(
           refused(
               "endless extensions",
               CHUNKED + "5;" + "x".repeat(5_000) + "\r\nhello",
-              "extensions exceed 4096 bytes"),
+              "extensions exceed 4,096 bytes"),
           refused(
               "endless trailers",
               CHUNKED + "0\r\n" + "A: b\r\n".repeat(20_000),
-              "trailers exceed 65536 bytes"),
+              "trailers exceed 65,536 bytes"),
           ended(
               "an end before the last chunk",
               CHUNKED + "5\r\nhello\r\n",
@@ -228,11 +228,11 @@ record OddResponse(
           refused(
               "a head that is too long",
               fields("X: " + "x".repeat(70_000), "Content-Length: 2") + "ok",
-              "headers exceed 65536 bytes"),
+              "headers exceed 65,536 bytes"),
           refused(
               "an endless line",
               "HTTP/1.1 200 " + "x".repeat(200_000),
-              "headers exceed 65536 bytes"),
+              "headers exceed 65,536 bytes"),
           refused("too many fields", OK + "A: b\r\n".repeat(600) + "\r\n", "more than 512 headers"),
           refused(
               "empty lines without end", "\r\n".repeat(10), "empty lines before the status line"),

@@ -3,6 +3,7 @@ package io.orcastrike.http.internal.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Locale;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -33,7 +34,8 @@ class WireResponseTest {
           assertThatThrownBy(() -> reply.readAll(1_500 - less))
               .isInstanceOf(ResponseTooLargeException.class)
               .hasMessageStartingWith(
-                  "response body from %s exceeds %s bytes (was", server.origin(), 1_500 - less);
+                  "response body from %s exceeds %s bytes (was",
+                  server.origin(), String.format(Locale.ROOT, "%,d", 1_500 - less));
         }
       }
       for (long more : new long[] {0, 1, Long.MAX_VALUE - 1_500}) {

@@ -45,9 +45,9 @@ public record TrialEvaluator(Set<String> arrivals) {
     return switch (report.verdict()) {
       case PASSED ->
           Optional.of(
-              trial(rate, report, isFull ? Outcome.BROKEN : Outcome.KEPT, isFull ? full : ""));
+              trial(rate, report, isFull ? Outcome.FAILED : Outcome.PASSED, isFull ? full : ""));
       case FAILED ->
-          Optional.of(trial(rate, report, Outcome.BROKEN, isFull ? full : reason(report)));
+          Optional.of(trial(rate, report, Outcome.FAILED, isFull ? full : reason(report)));
       case INCONCLUSIVE, INVALID ->
           Optional.of(trial(rate, report, Outcome.INVALID, reason(report)));
       case INTERNAL_ERROR, USAGE, NO_QUORUM, NOT_PREPARED, NOT_COMPLETED, INTERRUPTED, TERMINATED ->

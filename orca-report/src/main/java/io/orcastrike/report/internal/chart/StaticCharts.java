@@ -99,7 +99,7 @@ public final class StaticCharts {
                     + " milliseconds, logarithmic, by iterations finished per second",
                 rate,
                 Axis.latency(min(p50), max(p99)))
-            .legend("response p99, by finished /s", ChartColor.RED)
+            .legend("response p99 vs. iterations/s", ChartColor.RED)
             .legend("response p50", ChartColor.BLUE);
     for (int i = 0; i < rates.length; i++) {
       if (Double.isFinite(p99[i])) {

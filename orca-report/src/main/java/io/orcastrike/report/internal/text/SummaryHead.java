@@ -47,7 +47,7 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
     return lines;
   }
 
-  /** How well the load was made. */
+  /** How well the load was generated. */
   List<String> drones() {
     if (report.drones().isEmpty()) {
       return List.of();

@@ -2,7 +2,7 @@ package io.orcastrike.report.internal.text;
 
 import io.orcastrike.result.ThresholdResult;
 
-/** How a terminal shows whether a threshold was kept. */
+/** How a terminal shows whether a threshold passed. */
 public record ThresholdMark(ThresholdResult result) {
   public String observed() {
     return result.observedText();

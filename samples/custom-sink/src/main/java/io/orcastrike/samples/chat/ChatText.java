@@ -24,7 +24,7 @@ final class ChatText {
         "%s %s: %s"
             .formatted(mark(report.verdict()), plain(report.info().plan()), report.verdict()));
     add(lines, "", report.reasons());
-    add(lines, "broken: ", broken(report));
+    add(lines, "failed: ", failedThresholds(report));
     lines.add(facts(report.totals()));
     SeriesStats.slowest(report.series(), 1).forEach(series -> lines.add(slowest(series)));
     lines.add("run " + plain(report.info().runId()));
@@ -40,7 +40,7 @@ final class ChatText {
     };
   }
 
-  private static List<String> broken(RunReport report) {
+  private static List<String> failedThresholds(RunReport report) {
     return report.thresholds().stream()
         .filter(each -> each.state() == ThresholdResult.State.FAILED)
         .map(ThresholdResult::expression)

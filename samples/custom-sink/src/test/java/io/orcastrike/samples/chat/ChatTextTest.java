@@ -15,8 +15,8 @@ class ChatTextTest {
         .asString()
         .startsWith("❌ ")
         .endsWith("FAILED");
-    assertThat(ChatText.of(SampleReports.failed())).contains("broken: p95(", "slowest: ", "p99 ");
-    assertThat(ChatText.of(SampleReports.passed())).startsWith("✅ ").doesNotContain("broken");
+    assertThat(ChatText.of(SampleReports.failed())).contains("failed: p95(", "slowest: ", "p99 ");
+    assertThat(ChatText.of(SampleReports.passed())).startsWith("✅ ").doesNotContain("failed: ");
   }
 
   @Test

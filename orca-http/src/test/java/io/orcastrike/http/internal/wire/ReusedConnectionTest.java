@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** What may happen on a connection that was used before, where a poller waits for the bytes. */
 @Timeout(60)
-class KeptConnectionTest {
+class ReusedConnectionTest {
   private static final Path OPEN_FILES = Path.of("/proc/self/fd");
   private static final Duration SHORT = Duration.ofMillis(60);
   private static final Duration LONG = Duration.ofMinutes(1);
@@ -239,7 +239,7 @@ class KeptConnectionTest {
 
   private static long sockets() throws IOException {
     try (Stream<Path> files = Files.list(OPEN_FILES)) {
-      return files.filter(KeptConnectionTest::isSocket).count();
+      return files.filter(ReusedConnectionTest::isSocket).count();
     }
   }
 
