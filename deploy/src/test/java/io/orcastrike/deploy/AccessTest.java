@@ -119,7 +119,8 @@ class AccessTest {
     for (String wrong : List.of("a=b;c", "a=", "ca=b", "a/b=c")) {
       Result result = Programs.run(List.of(made, folder.resolve("tls").toString(), wrong));
       assertThat(result.exitCode()).as(wrong).isEqualTo(2);
-      assertThat(result.output()).startsWith("deploy/tls/make-ca: a ");
+      assertThat(result.output())
+          .containsPattern("^deploy/tls/make-ca: (host must|no host given|name must)");
     }
   }
 }

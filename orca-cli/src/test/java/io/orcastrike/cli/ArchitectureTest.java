@@ -218,7 +218,7 @@ class ArchitectureTest {
           redis | RedisTransport RedisAddress RedisAcl Role RedisProbe RefusedException ServerClock
           maven | MavenLoader Builder Coordinates
           micrometer | MicrometerSink
-          report.html | ReportPage HtmlReport LivePage Steering Answer
+          report.html | ReportPage HtmlReportSink LivePage Steering Answer
           """)
   void packageExposesOnly(String name, String types) {
     assertThat(in(name))

@@ -211,7 +211,7 @@ class CliTest {
   @Test
   void rejectsFeederWithoutRows() throws Exception {
     write("Rows.java", Sources.feeding("Rows", "rows.csv"));
-    refused("\"rows.csv\" is not there", "run", "Rows.java");
+    refused("\"rows.csv\" not found", "run", "Rows.java");
     write("rows.csv", "");
     refused("rows.csv", "run", "Rows.java");
     write("rows.csv", "name\n");

@@ -103,7 +103,7 @@ class PlanMistakesTest {
         "",
         "");
     String words =
-        "prepare failed: ParameterException: secret \"back-end\" is missing or empty: set"
+        "prepare failed: ParameterException: secret \"back-end\" is missing or empty; set"
             + " ORCA_SECRET_BACK_END,";
 
     assertThat(checkOnce()).isEqualTo(4);
@@ -118,7 +118,7 @@ class PlanMistakesTest {
   void reportsTooFewRowsForArrivals() throws Exception {
     String load = "arrivalRate(perSecond(20)).hold(ofMinutes(10))";
     write("", load, "it.row(once);", ".feed(once)");
-    String words = "takes 12,000 rows of feeder \"rows\": its 10 rows last 0.5 s of 600 s";
+    String words = "needs 12,000 rows of feeder \"rows\": its 10 rows last 0.5 s of 600 s";
 
     assertThat(console.run("check", "Mistaken.java")).isZero();
     assertThat(console.out()).contains(words);
@@ -138,6 +138,6 @@ class PlanMistakesTest {
 
     assertThat(run()).isEqualTo(5);
     assertThat(console.out())
-        .contains("takes more rows of feeder \"rows\": its 10 rows ran out in less than 600 s");
+        .contains("needs more rows of feeder \"rows\": its 10 rows ran out in less than 600 s");
   }
 }

@@ -29,9 +29,9 @@ class SummaryFiguresTest {
   void headlineNamesThePoolWhenUsersWaitForConnections() throws Exception {
     String out = runAgainstSlowStub(2);
 
-    assertThat(out).startsWith("PASSED").containsOnlyOnce("a pooled connection");
+    assertThat(out).startsWith("PASSED").containsOnlyOnce("one of Orca's own connections");
     assertThat(out.lines().toList().get(1))
-        .contains("waiting for a pooled connection", "sharedConnections");
+        .contains("waiting for one of Orca's own connections", "sharedConnections");
   }
 
   @Test

@@ -110,7 +110,7 @@ class TrustTest {
     assertThat(report)
         .hasVerdict(Verdict.INVALID)
         .hasReason("threshold undecided: p95(nothing)")
-        .hasReason("the generator was up to ");
+        .hasReason("generator lag could explain it");
     assertThat(report).isBalanced().started().isEqualTo(400);
   }
 

@@ -95,7 +95,7 @@ public final class CheckCommand implements Callable<Integer> {
     LogbackSetup.verbose(common.verbose);
     configuration.map("param").forEach((name, value) -> parameters.putIfAbsent(name, value.text()));
     if (!(scale > 0) || Double.isInfinite(scale)) {
-      throw LoadOptions.wrong("scale must be above 0, was " + scale, test);
+      throw LoadOptions.wrong("scale must be positive, was " + scale, test);
     }
     LoadOptions.checkNames("--param", parameters, test);
     TestEnvironment secrets = new TestEnvironment(console.environment());

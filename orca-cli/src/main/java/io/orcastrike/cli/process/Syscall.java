@@ -3,6 +3,7 @@ package io.orcastrike.cli.process;
 import java.lang.invoke.MethodHandle;
 import java.lang.ref.Reference;
 import java.lang.reflect.Array;
+import java.lang.reflect.UndeclaredThrowableException;
 import java.nio.Buffer;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -75,12 +76,17 @@ final class Syscall {
    * @param struct a direct buffer, read and written by the kernel
    * @return the kernel's result; -1 on failure
    */
-  long call(long number, long first, ByteBuffer struct, long second, long third) throws Throwable {
+  long call(long number, long first, ByteBuffer struct, long second, long third)
+      throws ReflectiveOperationException {
     Class<?> segments = type("MemorySegment");
     Object memory = segments.getMethod("ofBuffer", Buffer.class).invoke(null, struct);
     long address = (long) segments.getMethod("address").invoke(memory);
     try {
       return (long) handle.invokeExact(number, first, address, second, third);
+    } catch (RuntimeException | Error e) {
+      throw e;
+    } catch (Throwable e) { // declared by MethodHandle; native code throws nothing checked
+      throw new UndeclaredThrowableException(e);
     } finally {
       Reference.reachabilityFence(struct);
     }

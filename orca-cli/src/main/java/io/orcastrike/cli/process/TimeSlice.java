@@ -55,12 +55,14 @@ public final class TimeSlice {
       for (Path thread : threads) {
         shorten(thread, numbers, syscall);
       }
-    } catch (Throwable e) { // declared by MethodHandle
-      // Leave the time slices unchanged. Do not log: the log level may not be set yet.
+    } catch (IOException | ReflectiveOperationException | RuntimeException e) {
+      // The call is not available here, so the time slices stay as they are. Do not log: the log
+      // level may not be set yet.
     }
   }
 
-  private static void shorten(Path thread, Numbers numbers, Syscall syscall) throws Throwable {
+  private static void shorten(Path thread, Numbers numbers, Syscall syscall)
+      throws ReflectiveOperationException {
     int id = Integer.parseInt(thread.getFileName().toString());
     ByteBuffer attributes = ByteBuffer.allocateDirect(SIZE).order(ByteOrder.nativeOrder());
     boolean isKnown =

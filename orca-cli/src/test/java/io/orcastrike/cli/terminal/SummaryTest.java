@@ -34,7 +34,7 @@ class SummaryTest {
             "✗  p99.9 < 200 ms",
             "212 ms  6% over the limit  first failed at 00:41",
             "load",
-            "planned 144,300  started 144,000  finished 144,000  dropped 300",
+            "planned 144,300  started 144,000  finished 143,588  dropped 300",
             "planned 2,004/s  started 2,000/s  throughput 1,996/s, over 72.0 s of measured load",
             "latency in ms",
             "browse",

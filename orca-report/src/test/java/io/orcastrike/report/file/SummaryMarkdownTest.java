@@ -17,7 +17,7 @@ class SummaryMarkdownTest {
     assertThat(Files.readString(folder.resolve("summary.md")))
         .startsWith(
 """
-            ## ❌ Orca: shop: FAILED
+## ❌ Orca: shop: FAILED
 
 **1 of 4 thresholds passed** · **load generated as planned** (lag p99 0.08 ms) · 8 iterations, 25% failed, 1 dropped · 20.0 s · 3 drones
 """)

@@ -75,7 +75,8 @@ class OverlayInBrowserTest {
     assertThat(browser.text("#overlay-trouble"))
         .isEqualTo("Cannot compare with notes.html: it is neither a report.html nor a result.json");
     choose(Files.writeString(folder.resolve("other.json"), "{\"schema\": \"other\"}"));
-    browser.await("document.querySelector('#overlay-trouble')?.textContent.includes('no result')");
+    browser.await(
+        "document.querySelector('#overlay-trouble')?.textContent.includes('not a run result')");
   }
 
   @Test

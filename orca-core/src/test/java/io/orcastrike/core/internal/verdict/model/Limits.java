@@ -32,7 +32,19 @@ final class Limits {
     return design.visits().allMatch(visit -> visit.longest() / 4 <= design.measured() / 10.0)
         && seconds >= design.measured() / 3.0
         && seconds >= 3 * holdingFor
-        && (fault.type() != Fault.Type.OVERLOAD || seconds >= 10);
+        && (fault.type() != Fault.Type.OVERLOAD
+            || seconds >= (isRepeated(design, fault) ? 30 : 10));
+  }
+
+  /** Visits that repeat a step wait between their calls, so its queue grows more slowly. */
+  private static boolean isRepeated(Design design, Fault fault) {
+    return design
+        .visits()
+        .anyMatch(
+            visit ->
+                visit.rounds() > 1
+                    && visit.steps().stream()
+                        .anyMatch(step -> fault.steps().contains(step.name())));
   }
 
   /** Tells whether a target without a fault is clearly healthy. */
