@@ -29,7 +29,7 @@ class TestEnvironmentTest {
       assertThatThrownBy(() -> new TestEnvironment(variables).apply("api-key"))
           .isInstanceOf(ParameterException.class)
           .hasMessageContaining("secret \"api-key\" is missing or empty")
-          .hasMessageContaining("set ORCA_SECRET_API_KEY, or ORCA_SECRET_API_KEY_FILE ");
+          .hasMessageContaining("set ORCA_SECRET_API_KEY, or set ORCA_SECRET_API_KEY_FILE ");
     }
   }
 
