@@ -78,7 +78,7 @@ class SwarmCoordinatesTest {
     SwarmProcess other = swarm.lead();
     assertThat(other.awaitEnd()).as(other.err()).isEqualTo(2);
     assertThat(other.err())
-        .contains("the files of com.acme:calls:1 do not match  ", "org.lib:words:1 has SHA-256 ");
+        .contains("the files of com.acme:calls:1 do not match ", "org.lib:words:1 has SHA-256 ");
     assertThat(swarm.target().arrivals()).isEmpty();
   }
 

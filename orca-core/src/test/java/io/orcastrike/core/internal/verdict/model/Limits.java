@@ -32,6 +32,8 @@ final class Limits {
     return design.visits().allMatch(visit -> visit.longest() / 4 <= design.measured() / 10.0)
         && seconds >= design.measured() / 3.0
         && seconds >= 3 * holdingFor
+        // Calls are ordered by the second, which is too coarse for a shorter stall.
+        && (fault.type() != Fault.Type.STALL || seconds >= 10)
         && (fault.type() != Fault.Type.OVERLOAD
             || seconds >= (isRepeated(design, fault) ? 30 : 10));
   }

@@ -81,7 +81,8 @@ final class Thresholds {
             .mapToDouble(Value::seconds)
             .sorted()
             .toArray();
-    if (sorted.length < MIN_VALUES) {
+    // A dropped iteration counts as slower than any bound, so no bound has a wide margin.
+    if (sorted.length < MIN_VALUES || !healthy.drops().isEmpty()) {
       return Optional.empty();
     }
     double normal = sorted[sorted.length - 2];
