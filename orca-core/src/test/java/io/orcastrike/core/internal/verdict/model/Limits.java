@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict.model;
 
+import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Statistic;
@@ -34,19 +35,27 @@ final class Limits {
         && seconds >= 3 * holdingFor
         // Calls are ordered by the second, which is too coarse for a shorter stall.
         && (fault.type() != Fault.Type.STALL || seconds >= 10)
-        && (fault.type() != Fault.Type.OVERLOAD
-            || seconds >= (isRepeated(design, fault) ? 30 : 10));
+        && (fault.type() != Fault.Type.OVERLOAD || isLongEnough(design, fault, seconds));
   }
 
-  /** Visits that repeat a step wait between their calls, so its queue grows more slowly. */
-  private static boolean isRepeated(Design design, Fault fault) {
-    return design
-        .visits()
-        .anyMatch(
-            visit ->
-                visit.rounds() > 1
-                    && visit.steps().stream()
-                        .anyMatch(step -> fault.steps().contains(step.name())));
+  /**
+   * Visits that repeat a step wait between their calls, so its queue grows more slowly. On a ramp
+   * the modelled server also gains capacity, and the times level off as if slow by nature.
+   */
+  private static boolean isLongEnough(Design design, Fault fault, double seconds) {
+    for (Design.Load load : design.loads()) {
+      boolean isRepeated =
+          load.visits().stream()
+              .anyMatch(
+                  visit ->
+                      visit.rounds() > 1
+                          && visit.steps().stream()
+                              .anyMatch(step -> fault.steps().contains(step.name())));
+      if (isRepeated && load.profile() instanceof ArrivalRate rate) {
+        return seconds >= 30 && rate.stages().getLast().target() == rate.start().perSecond();
+      }
+    }
+    return seconds >= 10;
   }
 
   /** Tells whether a target without a fault is clearly healthy. */
