@@ -39,6 +39,11 @@ record Disturbance(
       }
     }
     double delay = Design.logUniform(random, 0.005, 2);
+    if (kind == 2) {
+      // Late starts are not recorded during the warm-up, so nothing would explain the drops after
+      // it.
+      from = Math.max(from, design.warmUp());
+    }
     return new Disturbance(
         freezes, kind == 2 ? delay : 0, kind == 3 ? delay : 0, from, to, random.nextInt(3) == 0);
   }
