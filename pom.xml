@@ -46,6 +46,7 @@
     <module>orca-http</module>
     <module>orca-micrometer</module>
     <module>orca-import</module>
+    <module>orca-maven-plugin</module>
   </modules>
 
   <properties>

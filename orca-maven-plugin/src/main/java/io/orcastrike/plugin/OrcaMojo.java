@@ -1,0 +1,189 @@
+package io.orcastrike.plugin;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import javax.inject.Inject;
+import org.apache.maven.artifact.DependencyResolutionRequiredException;
+import org.apache.maven.execution.MavenSession;
+import org.apache.maven.plugin.AbstractMojo;
+import org.apache.maven.plugin.MojoExecutionException;
+import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.plugins.annotations.Parameter;
+import org.apache.maven.project.MavenProject;
+import org.apache.maven.toolchain.Toolchain;
+import org.apache.maven.toolchain.ToolchainManager;
+import org.codehaus.plexus.util.cli.CommandLineUtils;
+import org.eclipse.aether.RepositorySystem;
+import org.eclipse.aether.artifact.DefaultArtifact;
+import org.eclipse.aether.collection.CollectRequest;
+import org.eclipse.aether.graph.Dependency;
+import org.eclipse.aether.resolution.DependencyRequest;
+import org.eclipse.aether.resolution.DependencyResolutionException;
+import org.jspecify.annotations.Nullable;
+
+/** What all goals share: the test's parameters, and the JVM that runs the command line. */
+@SuppressWarnings("NullAway.Init") // Maven injects the fields
+abstract class OrcaMojo extends AbstractMojo {
+  private static final String PARAMETER_PREFIX = "orca.param.";
+  private static final int REQUIRED_JAVA = 21;
+
+  /** The load test's class. Required only if the project contains several. */
+  @Parameter(property = "orca.test")
+  private @Nullable String test;
+
+  /** The load test's parameters. {@code -Dorca.param.NAME=VALUE} adds or overrides one. */
+  @Parameter private Map<String, @Nullable String> parameters = Map.of();
+
+  /** The factor by which every workload is scaled. */
+  @Parameter(property = "orca.scale")
+  private @Nullable String scale;
+
+  /** Further options for the command line, separated by spaces. */
+  @Parameter(property = "orca.args")
+  private @Nullable String args;
+
+  /** Options for the forked JVM, separated by spaces. */
+  @Parameter(property = "orca.jvmArgs")
+  private @Nullable String jvmArgs;
+
+  /** Whether to skip this goal. */
+  @Parameter(property = "orca.skip", defaultValue = "false")
+  private boolean skip;
+
+  @Parameter(defaultValue = "${project}", readonly = true)
+  MavenProject project;
+
+  @Parameter(defaultValue = "${session}", readonly = true)
+  MavenSession session;
+
+  @Parameter(defaultValue = "${plugin.version}", readonly = true)
+  private String version;
+
+  @Inject private RepositorySystem repositorySystem;
+  @Inject private ToolchainManager toolchains;
+
+  @Override
+  public final void execute() throws MojoExecutionException, MojoFailureException {
+    if (skip || project.getPackaging().equals("pom")) {
+      getLog().info("Skipping the load test");
+      return;
+    }
+    try {
+      run();
+    } catch (IOException e) {
+      throw new MojoExecutionException("Cannot run the load test: " + e, e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new MojoExecutionException("Interrupted while running the load test", e);
+    }
+  }
+
+  abstract void run()
+      throws MojoExecutionException, MojoFailureException, IOException, InterruptedException;
+
+  /** Writes the project's class path to a file that the command line accepts as a test. */
+  final String compiledTest() throws MojoExecutionException, IOException {
+    if (!Files.isDirectory(Path.of(project.getBuild().getOutputDirectory()))) {
+      throw new MojoExecutionException(
+          project.getArtifactId() + " has no classes. A load test belongs in src/main/java.");
+    }
+    try {
+      Path file = Path.of(project.getBuild().getDirectory(), "orca.classpath");
+      return Files.write(
+              file,
+              project.getRuntimeClasspathElements().stream()
+                  .filter(entry -> new File(entry).exists())
+                  .toList())
+          .toString();
+    } catch (DependencyResolutionRequiredException e) {
+      throw new MojoExecutionException(e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Returns the command line's process for a command.
+   *
+   * @param address a class path file or coordinates
+   */
+  final OrcaProcess orca(String command, String address) throws MojoExecutionException {
+    List<String> words = new ArrayList<>();
+    words.add(java());
+    // The same options as in the launcher, where they are explained.
+    words.addAll(
+        List.of(
+            "--enable-native-access=ALL-UNNAMED",
+            "-XX:MetaspaceSize=128m",
+            "-XX:-OmitStackTraceInFastThrow"));
+    words.addAll(split("jvmArgs", jvmArgs));
+    words.addAll(List.of("-cp", commandLineClassPath(), "io.orcastrike.cli.Main", command));
+    words.add(test == null ? address : address + "#" + test);
+    words.addAll(split("args", args));
+    OrcaProcess process =
+        new OrcaProcess(words, project.getBasedir(), session.getRequest().isInteractiveMode());
+    process.option("--scale", scale);
+    // Unlike arguments, variables keep their quotes on Windows.
+    testParameters().forEach((name, value) -> process.variable("ORCA_PARAM_" + name, value));
+    return process;
+  }
+
+  private Map<String, String> testParameters() {
+    Map<String, String> all = new LinkedHashMap<>();
+    parameters.forEach((name, value) -> all.put(name, value == null ? "" : value));
+    for (Properties properties : List.of(project.getProperties(), session.getUserProperties())) {
+      for (String key : properties.stringPropertyNames()) {
+        if (key.startsWith(PARAMETER_PREFIX)) {
+          all.put(key.substring(PARAMETER_PREFIX.length()), properties.getProperty(key));
+        }
+      }
+    }
+    return all;
+  }
+
+  private static List<String> split(String name, @Nullable String options)
+      throws MojoExecutionException {
+    try {
+      return List.of(CommandLineUtils.translateCommandline(options));
+    } catch (Exception e) {
+      throw new MojoExecutionException("Invalid %s: %s".formatted(name, e.getMessage()), e);
+    }
+  }
+
+  private String java() throws MojoExecutionException {
+    Toolchain toolchain = toolchains.getToolchainFromBuildContext("jdk", session);
+    String java = toolchain == null ? null : toolchain.findTool("java");
+    if (java != null) {
+      return java;
+    }
+    if (Runtime.version().feature() < REQUIRED_JAVA) {
+      throw new MojoExecutionException(
+          "Orca requires Java %s or newer, but Maven runs on Java %s and the project selects no toolchain. Set JAVA_HOME to a newer JDK, or select one with maven-toolchains-plugin."
+              .formatted(REQUIRED_JAVA, Runtime.version().feature()));
+    }
+    return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+  }
+
+  private String commandLineClassPath() throws MojoExecutionException {
+    Dependency cli =
+        new Dependency(new DefaultArtifact("io.orcastrike:orca-cli:" + version), "runtime");
+    CollectRequest request = new CollectRequest(cli, project.getRemotePluginRepositories());
+    try {
+      return repositorySystem
+          .resolveDependencies(session.getRepositorySession(), new DependencyRequest(request, null))
+          .getArtifactResults()
+          .stream()
+          .map(result -> result.getArtifact().getFile().getPath())
+          .collect(Collectors.joining(File.pathSeparator));
+    } catch (DependencyResolutionException e) {
+      throw new MojoExecutionException(
+          "Cannot resolve Orca's command line from the plugin repositories: " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package io.orcastrike.plugin;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** One invocation of Orca's command line. It does not outlive a Maven that is stopped. */
+final class OrcaProcess {
+  private static final long SIGNAL_SECONDS = 2;
+  private static final long STOP_SECONDS = 60;
+
+  private final ProcessBuilder builder;
+
+  /**
+   * @param interactive whether Orca may take over Maven's terminal, if there is one
+   */
+  @SuppressWarnings("SystemConsoleNull") // a console that is no terminal can be inherited too
+  OrcaProcess(List<String> command, File directory, boolean interactive) {
+    builder = new ProcessBuilder(new ArrayList<>(command)).directory(directory);
+    if (interactive && System.console() != null) {
+      builder.inheritIO();
+    } else {
+      builder.redirectErrorStream(true);
+    }
+  }
+
+  /** Adds an option, unless its value is null. */
+  OrcaProcess option(String name, @Nullable Object value) {
+    if (value != null) {
+      builder.command().add(name + "=" + value);
+    }
+    return this;
+  }
+
+  /** Adds an option without a value, if it is set. */
+  OrcaProcess flag(String name, boolean set) {
+    if (set) {
+      builder.command().add(name);
+    }
+    return this;
+  }
+
+  /** Sets an environment variable, unless the value is null. */
+  OrcaProcess variable(String name, @Nullable String value) {
+    if (value != null) {
+      builder.environment().put(name, value);
+    }
+    return this;
+  }
+
+  /** Runs the command and returns its exit code. */
+  int run() throws IOException, InterruptedException {
+    Process process = builder.start();
+    process.getOutputStream().close();
+    Thread hook = new Thread(() -> stop(process), "orca-stop");
+    Runtime.getRuntime().addShutdownHook(hook);
+    try (InputStream output = process.getInputStream()) {
+      output.transferTo(System.out); // empty if the terminal was inherited
+      return process.waitFor();
+    } finally {
+      stop(process);
+      try {
+        Runtime.getRuntime().removeShutdownHook(hook);
+      } catch (IllegalStateException e) {
+        // Maven is shutting down, and the hook is running.
+      }
+    }
+  }
+
+  /** Stops the run and lets it write its result. */
+  private static void stop(Process process) {
+    try {
+      // Ctrl-C reaches both processes, and a second signal would abort running iterations.
+      if (!process.waitFor(SIGNAL_SECONDS, TimeUnit.SECONDS)) {
+        process.toHandle().destroy(); // unlike Process.destroy, leaves the output open
+        process.waitFor(STOP_SECONDS, TimeUnit.SECONDS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      process.toHandle().destroyForcibly();
+    }
+  }
+}

@@ -1,0 +1,74 @@
+package io.orcastrike.plugin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The goals themselves are tested from a separate project, by {@code .ci/team}. */
+class ResultFileTest {
+  @TempDir Path folder;
+
+  @Test
+  void passesOnACompleteResultThatPassed() throws IOException {
+    write("earlier", "FAILED", true);
+    ResultFile result = new ResultFile(folder);
+    write("new", "PASSED", true);
+    assertThat(result.failure(0)).isEmpty();
+  }
+
+  @Test
+  void failsWithoutAResultWhateverTheExitCode() {
+    assertThat(new ResultFile(folder).failure(0)).get().asString().contains("wrote no result");
+  }
+
+  @Test
+  void ignoresTheResultOfAnEarlierRun() throws IOException {
+    write("earlier", "PASSED", true);
+    assertThat(new ResultFile(folder).failure(0)).get().asString().contains("wrote no result");
+  }
+
+  @Test
+  void rejectsATruncatedResult() throws IOException {
+    write("earlier", "PASSED", true);
+    ResultFile result = new ResultFile(folder);
+    Files.writeString(
+        folder.resolve("result.json"), "{\"verdict\": \"PASSED\", \"complete\": true,");
+    assertThat(result.failure(0)).get().asString().contains("wrote no result");
+  }
+
+  @Test
+  void rejectsAnIncompleteResult() throws IOException {
+    ResultFile result = new ResultFile(folder);
+    write("new", "PASSED", false);
+    assertThat(result.failure(0)).get().asString().contains("incomplete");
+  }
+
+  @Test
+  void reportsTheVerdictWithItsReasons() throws IOException {
+    ResultFile result = new ResultFile(folder);
+    write("new", "NOT_PREPARED", false);
+    assertThat(result.failure(4))
+        .contains(
+            "Load test NOT PREPARED: first; second. Report: " + folder.resolve("report.html"));
+  }
+
+  @Test
+  void failsAPassedRunThatIsWorseThanItsBaseline() throws IOException {
+    ResultFile result = new ResultFile(folder);
+    write("new", "PASSED", true);
+    assertThat(result.failure(99)).get().asString().contains("worse than its baseline");
+  }
+
+  private void write(String runId, String verdict, boolean complete) throws IOException {
+    Files.writeString(
+        folder.resolve("result.json"),
+        """
+        {"info": {"runId": "%s"}, "verdict": "%s", "complete": %s, "reasons": ["first", "second"]}
+        """
+            .formatted(runId, verdict, complete));
+  }
+}
