@@ -123,6 +123,12 @@ class CliTest {
   }
 
   @Test
+  void rejectsEmptyClassPathFile() throws Exception {
+    Files.writeString(folder.resolve("empty.classpath"), "\n");
+    refused("cannot read the class path", "run", "empty.classpath");
+  }
+
+  @Test
   void reportsCompileErrorLocation() throws Exception {
     write("Bad.java", "public class Bad {\n  int x = \"\";\n}\n");
     refused("Bad.java does not compile", "run", "Bad.java");
