@@ -35,6 +35,7 @@
   <!-- What is published, in the order of orca-bom's list. All else is in the profile "unpublished". -->
   <modules>
     <module>orca-bom</module>
+    <module>orca-cli</module>
     <module>orca-api</module>
     <module>orca-core</module>
     <module>orca-testkit</module>
@@ -431,6 +432,17 @@
           <artifactId>maven-site-plugin</artifactId>
           <version>3.22.0</version>
         </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>flatten-maven-plugin</artifactId>
+          <version>1.7.3</version>
+          <configuration>
+            <flattenMode>ossrh</flattenMode>
+            <updatePomFile>true</updatePomFile>
+            <outputDirectory>${project.build.directory}</outputDirectory>
+            <flattenedPomFilename>pom.xml</flattenedPomFilename>
+          </configuration>
+        </plugin>
       </plugins>
     </pluginManagement>
 
@@ -557,8 +569,7 @@
       </activation>
       <modules>
         <module>orca-junit/junit-6</module>
-        <module>orca-cli</module>
-        <module>samples</module>
+          <module>samples</module>
         <module>deploy</module>
         <module>benchmarks</module>
       </modules>
@@ -715,6 +726,10 @@
           <name>publish</name>
         </property>
       </activation>
+      <modules>
+        <!-- The command line needs it for the demo. Otherwise it is built as one of the samples. -->
+        <module>samples/shop</module>
+      </modules>
       <properties>
         <maven.install.skip>true</maven.install.skip>
       </properties>
@@ -775,13 +790,6 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
-            <version>1.7.3</version>
-            <configuration>
-              <flattenMode>ossrh</flattenMode>
-              <updatePomFile>true</updatePomFile>
-              <outputDirectory>${project.build.directory}</outputDirectory>
-              <flattenedPomFilename>pom.xml</flattenedPomFilename>
-            </configuration>
             <executions>
               <execution>
                 <id>flatten</id>

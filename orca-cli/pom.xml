@@ -17,8 +17,8 @@
 
   <properties>
     <module.name>io.orcastrike.cli</module.name>
-    <!-- Shipped as an installation, built by deploy. -->
-    <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- A program, with no API to keep compatible. -->
+    <japicmp.skip>true</japicmp.skip>
     <!-- Swarm tests mostly wait, but more forks would starve each other at startup. -->
     <forks>3</forks>
   </properties>
@@ -157,6 +157,17 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <id>list-lib</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>list</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputFile>${project.build.directory}/libraries.txt</outputFile>
+            </configuration>
+          </execution>
+          <execution>
             <id>fill-lib</id>
             <phase>package</phase>
             <goals>
@@ -167,7 +178,7 @@
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>
-          <!-- Orca's artifacts as a repository: users' projects cannot get them anywhere else. -->
+          <!-- Orca's artifacts as a repository: orca new copies them into a project. -->
           <execution>
             <id>fill-repository</id>
             <phase>package</phase>
@@ -176,13 +187,26 @@
             </goals>
             <configuration>
               <includeGroupIds>io.orcastrike</includeGroupIds>
-              <excludeArtifactIds>orca-sample-shop</excludeArtifactIds>
               <excludeClassifiers>tests</excludeClassifiers>
               <copyPom>true</copyPom>
               <addParentPoms>true</addParentPoms>
               <useRepositoryLayout>true</useRepositoryLayout>
               <outputDirectory>${project.build.directory}/lib/repository</outputDirectory>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Writes target/pom.xml, the POM that is published and that new projects carry. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>flatten</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>
@@ -198,6 +222,36 @@
             <configuration>
               <target>
                 <delete dir="${project.build.directory}/lib"/>
+              </target>
+            </configuration>
+          </execution>
+          <!--
+            Lists exactly the jars of target/lib in the POM, so that Maven and Gradle resolve the versions that were
+            tested. The flatten plugin's own mode for this brings back libraries that other modules exclude.
+          -->
+          <execution>
+            <id>pin-libraries</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <loadfile property="libraries" srcFile="${project.build.directory}/libraries.txt">
+                  <filterchain>
+                    <linecontains>
+                      <contains value=":jar:"/>
+                    </linecontains>
+                    <replaceregex pattern="^ *(.+?):(.+?):jar:(.+?):(compile|runtime).*"
+                                  replace="    &lt;dependency>&lt;groupId>\1&lt;/groupId>&lt;artifactId>\2&lt;/artifactId>&lt;version>\3&lt;/version>&lt;scope>\4&lt;/scope>&lt;exclusions>&lt;exclusion>&lt;groupId>*&lt;/groupId>&lt;artifactId>*&lt;/artifactId>&lt;/exclusion>&lt;/exclusions>&lt;/dependency>"/>
+                  </filterchain>
+                </loadfile>
+                <replaceregexp file="${project.build.directory}/pom.xml" encoding="UTF-8" flags="s"
+                               match="(&lt;dependencies>\R).*?( *&lt;/dependencies>)" replace="\1${libraries}\2"/>
+                <property name="own"
+                          value="${project.build.directory}/lib/repository/io/orcastrike/orca-cli/${project.version}/${project.build.finalName}"/>
+                <copy file="${project.build.directory}/lib/${project.build.finalName}.jar" tofile="${own}.jar"/>
+                <copy file="${project.build.directory}/pom.xml" tofile="${own}.pom"/>
               </target>
             </configuration>
           </execution>
@@ -243,6 +297,55 @@
                 </banDuplicateClasses>
               </rules>
             </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- The zip: an installation for any system with a JDK. -->
+    <profile>
+      <id>publish</id>
+      <activation>
+        <property>
+          <name>publish</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <!-- The program runs on the class path, and only its entry point is of use to others. -->
+              <legacyMode>true</legacyMode>
+              <sourceFileIncludes>io/orcastrike/cli/Main.java</sourceFileIncludes>
+            </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>zip</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <property name="zip" value="${project.build.directory}/${project.build.finalName}.zip"/>
+                    <delete file="${zip}"/>
+                    <zip destfile="${zip}" modificationtime="${project.build.outputTimestamp}">
+                      <zipfileset dir="${project.basedir}/.." includes="orca*" prefix="orca-${project.version}" filemode="755">
+                        <type type="file"/>
+                      </zipfileset>
+                      <zipfileset dir="${project.basedir}/.." includes="LICENSE" prefix="orca-${project.version}"/>
+                      <zipfileset dir="${project.build.directory}" includes="lib/**/*.jar,lib/**/*.pom,lib/*.java"
+                                  prefix="orca-${project.version}"/>
+                    </zip>
+                    <attachartifact file="${zip}" type="zip"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

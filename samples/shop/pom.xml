@@ -17,6 +17,9 @@
 
   <properties>
     <module.name>io.orcastrike.sample.shop</module.name>
+    <!-- Published as a part of the command line, with no API of its own. -->
+    <maven.deploy.skip>false</maven.deploy.skip>
+    <japicmp.skip>true</japicmp.skip>
   </properties>
 
   <dependencies>

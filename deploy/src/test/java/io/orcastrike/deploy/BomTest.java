@@ -17,13 +17,14 @@ class BomTest {
   @Test
   void listsEveryPublishedModule() throws IOException {
     String parent = Files.readString(Path.of("..", "pom.xml"));
-    String published = parent.substring(0, parent.indexOf(UNPUBLISHED));
+    String published = parent.replaceFirst("(?s)" + UNPUBLISHED + ".*?</profile>", "");
 
     assertThat(listed())
         .hasSizeGreaterThan(7)
         .containsExactlyInAnyOrderElementsOf(
             all("<module>(.*)</module>", published).stream()
                 .filter(module -> !module.equals("orca-bom"))
+                .map(module -> module.replace("samples/", "orca-sample-"))
                 .toList());
   }
 
@@ -34,7 +35,7 @@ class BomTest {
     List<String> kept =
         all("<module>(.*)</module>", parent.substring(begin, parent.indexOf("</profile>", begin)));
 
-    assertThat(kept).contains("orca-cli", "samples").doesNotContainAnyElementsOf(listed());
+    assertThat(kept).contains("deploy", "samples").doesNotContainAnyElementsOf(listed());
     for (String module : kept) {
       assertThat(Path.of("..", module, "pom.xml"))
           .content()

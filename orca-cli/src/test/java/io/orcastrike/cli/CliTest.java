@@ -258,6 +258,8 @@ class CliTest {
   @Test
   void rejectsInvalidProjectName() {
     refused("project name must consist of lowercase letters", "new", "../Shop");
+    refused("URL must be http, https or file", "new", "shop", "--repository", "repo.example");
+    refused("credentials must be under <server>", "new", "shop", "--repository", "https://a:b@c");
     refused("taken already exists", "new", taken());
   }
 

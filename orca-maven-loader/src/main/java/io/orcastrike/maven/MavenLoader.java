@@ -76,18 +76,6 @@ public final class MavenLoader implements TestLoader {
         : ResolutionTask.run(all, options, resolver -> resolver.libraries(all));
   }
 
-  /**
-   * Returns the folder in which Maven keeps what was fetched.
-   *
-   * @throws TestNotFoundException if Maven's settings cannot be read
-   */
-  public Path localRepository() throws TestNotFoundException {
-    try (Repositories repositories =
-        Repositories.open(options, new DownloadProgress("", options))) {
-      return repositories.session().getLocalRepository().getBasedir().toPath();
-    }
-  }
-
   private void requireAllowed(Coordinates wanted) throws TestNotFoundException {
     if (!options.all() && options.allowed().stream().noneMatch(wanted::isBelow)) {
       throw TestNotFoundException.of(

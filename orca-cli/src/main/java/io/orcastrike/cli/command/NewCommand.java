@@ -5,13 +5,16 @@ import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.source.OwnRepository;
 import io.orcastrike.cli.source.ProjectTemplate;
-import io.orcastrike.cli.source.TestProject;
+import io.orcastrike.cli.source.ProjectTemplate.Repository;
 import io.orcastrike.cli.terminal.Console;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,7 +31,7 @@ import picocli.CommandLine.Parameters;
       "  orca new shop-load          creates the folder shop-load",
       "  orca run shop-load          runs its load test",
       "",
-      "orca new NAME [--gradle]",
+      "orca new NAME [--gradle] [--repository [ID=]URL]",
     })
 public final class NewCommand implements Callable<Integer> {
   private final Console console;
@@ -41,6 +44,13 @@ public final class NewCommand implements Callable<Integer> {
   @Option(names = "--gradle", description = "Build it with Gradle instead of Maven.")
   private boolean gradle;
 
+  @Option(
+      names = "--repository",
+      paramLabel = "[ID=]URL",
+      description =
+          "Get Orca from this Maven repository, instead of copying its jars into the project.")
+  private @Nullable String repository;
+
   @Mixin private CommonOptions common = new CommonOptions();
 
   public NewCommand(Console console) {
@@ -48,7 +58,7 @@ public final class NewCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws CliException, InterruptedException {
+  public Integer call() throws CliException {
     LogbackSetup.verbose(common.verbose);
     if (!name.matches("[a-z][a-z0-9]*(-[a-z0-9]+)*")) {
       throw CliException.of(
@@ -66,15 +76,24 @@ public final class NewCommand implements Callable<Integer> {
           "it was created earlier",
           "orca new %s-2, or orca run %s".formatted(name, name));
     }
-    String version = OwnRepository.ofThisProgram().version();
+    Optional<Repository> remote = remoteRepository();
+    OwnRepository own = OwnRepository.ofThisProgram();
     StringBuilder made = new StringBuilder("created\n");
     try {
       for (Map.Entry<String, String> file :
-          ProjectTemplate.files(name, version, gradle).entrySet()) {
+          ProjectTemplate.files(name, own.version(), gradle, remote).entrySet()) {
         Path path = folder.resolve(file.getKey());
         Files.createDirectories(path.getParent());
         Files.writeString(path, file.getValue());
         made.append("  ").append(name).append('/').append(file.getKey()).append('\n');
+      }
+      if (remote.isPresent()) {
+        made.append("which gets Orca from %s\n".formatted(remote.get().url()));
+      } else {
+        own.deployTo(folder.resolve(ProjectTemplate.REPOSITORY_FOLDER), Instant.now());
+        made.append(
+            "  %s/%s/ (Orca's jars; commit them too)\n"
+                .formatted(name, ProjectTemplate.REPOSITORY_FOLDER));
       }
     } catch (IOException e) {
       throw CliException.of(
@@ -84,10 +103,21 @@ public final class NewCommand implements Callable<Integer> {
           "ls -ld .");
     }
     console.print(made.toString());
-    TestProject.in(folder, console).orElseThrow().provideOrca();
     console.print(
         "\nnext\n  cd %s && %s test\n  orca check --once %s\n  orca run %s\n"
             .formatted(name, gradle ? "gradle" : "mvn", name, name));
     return 0;
+  }
+
+  private Optional<Repository> remoteRepository() throws CliException {
+    try {
+      return Optional.ofNullable(repository).map(Repository::parse);
+    } catch (IllegalArgumentException e) {
+      throw CliException.of(
+          String.valueOf(e.getMessage()),
+          "--repository",
+          "a typo, or a folder instead of a file: URL",
+          "orca new %s --repository acme=https://repo.acme.example/maven".formatted(name));
+    }
   }
 }

@@ -3,11 +3,8 @@ package io.orcastrike.cli.source;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.maven.MavenLoader;
-import io.orcastrike.spi.TestNotFoundException;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,7 +39,6 @@ final class GradleProject extends TestProject {
 
   @Override
   public List<Path> classPath() throws CliException, InterruptedException {
-    provideOrca();
     BuildProcess.Output output = runGradle();
     Optional<String> answer =
         output.lines().stream().filter(line -> line.startsWith(ANSWER)).findFirst();
@@ -89,14 +85,5 @@ final class GradleProject extends TestProject {
         && !line.startsWith("FAILURE:")
         && !line.startsWith("> Run with")
         && !line.startsWith("Run with");
-  }
-
-  @Override
-  public void provideOrca() {
-    try {
-      OwnRepository.ofThisProgram().copyTo(MavenLoader.builder().build().localRepository());
-    } catch (IOException | UncheckedIOException | TestNotFoundException e) {
-      console.screen().line("orca: cannot copy Orca's libraries for Gradle: " + e.getMessage());
-    }
   }
 }

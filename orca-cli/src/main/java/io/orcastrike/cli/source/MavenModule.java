@@ -50,19 +50,6 @@ final class MavenModule extends TestProject {
     }
   }
 
-  @Override
-  public void provideOrca() throws CliException, InterruptedException {
-    try {
-      new MavenProcess(console).provideOrca(root(), folder);
-    } catch (IOException e) {
-      throw CliException.of(
-          "Maven's local repository was not found: " + e.getMessage(),
-          folder,
-          "no write permission for the folder",
-          "ls -l " + folder);
-    }
-  }
-
   private List<Path> knownClassPath() throws IOException {
     Path file = folder.resolve(MavenProcess.CLASS_PATH_FILE);
     if (!Files.exists(file)) {
@@ -77,7 +64,7 @@ final class MavenModule extends TestProject {
     return List.copyOf(entries);
   }
 
-  static List<Path> read(Path classPathFile) throws IOException {
+  private static List<Path> read(Path classPathFile) throws IOException {
     List<Path> entries = new ArrayList<>();
     for (String entry : Files.readString(classPathFile).strip().split(File.pathSeparator, -1)) {
       if (!entry.isEmpty()) {
@@ -109,9 +96,7 @@ final class MavenModule extends TestProject {
         print.addAll(module.resolve("src/main"));
       }
     }
-    if (!OwnRepository.isMadeBy(root())) {
-      print.addAll(OwnRepository.ofThisProgram().folder());
-    }
+    print.addAll(root().resolve(ProjectTemplate.REPOSITORY_FOLDER));
     return print.text();
   }
 

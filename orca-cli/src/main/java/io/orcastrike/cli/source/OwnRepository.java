@@ -2,25 +2,46 @@ package io.orcastrike.cli.source;
 
 import io.orcastrike.cli.process.CliException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.HexFormat;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Orca's own libraries as a Maven repository, which comes with this program. */
 public record OwnRepository(Path folder) {
+  private static final DateTimeFormatter TIMESTAMP =
+      DateTimeFormatter.ofPattern("yyyyMMdd.HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  private static final String METADATA =
+      """
+      <metadata>
+        <groupId>io.orcastrike</groupId>
+        <artifactId>%s</artifactId>
+        <version>%s</version>
+        <versioning>
+          <snapshot>
+            <timestamp>%s</timestamp>
+            <buildNumber>1</buildNumber>
+          </snapshot>
+          <lastUpdated>%s</lastUpdated>
+        </versioning>
+      </metadata>
+      """;
+
   /** Returns the one beside this program's jars; a build folder may have none yet. */
   public static OwnRepository ofThisProgram() {
     // lib/orca-cli.jar, or classes beside lib
     Path place = ClassLocation.of(OwnRepository.class);
     Path lib = Files.isDirectory(place) ? place.resolveSibling("lib") : place.resolveSibling("");
     return new OwnRepository(lib.resolve("repository"));
-  }
-
-  /** Tells whether these modules are Orca's own, which Maven compiles together with a test. */
-  static boolean isMadeBy(Path root) {
-    return Files.exists(root.resolve("orca-api/pom.xml"));
   }
 
   /** Returns the libraries' version. */
@@ -38,35 +59,51 @@ public record OwnRepository(Path folder) {
   }
 
   /**
-   * Copies missing files and differing snapshots to a local repository. Others may use it
-   * concurrently.
+   * Writes the jars and POMs to a folder as {@code mvn deploy} would, ready to be committed.
+   *
+   * @param now the timestamp for snapshots. Without one, Maven would keep using whichever build of
+   *     Orca it had cached first.
    */
-  void copyTo(Path local) throws IOException {
-    if (!Files.exists(folder)) {
-      return;
-    }
+  public void deployTo(Path target, Instant now) throws IOException {
+    String timestamp = TIMESTAMP.format(now);
     try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        String name = folder.relativize(file).toString();
-        Path copy = local.resolve(name);
-        boolean exists =
-            Files.exists(copy) && (!name.contains("-SNAPSHOT") || Files.mismatch(file, copy) == -1);
-        if (!exists) {
-          replace(file, copy);
+      for (Path file : files.filter(OwnRepository::isArtifact).toList()) {
+        Path path = folder.relativize(file);
+        String version = path.getName(path.getNameCount() - 2).toString();
+        String artifact = path.getName(path.getNameCount() - 3).toString();
+        Path copy = target.resolve(path);
+        if (version.endsWith("-SNAPSHOT")) {
+          String metadata =
+              METADATA.formatted(artifact, version, timestamp, timestamp.replace(".", ""));
+          write(
+              copy.resolveSibling("maven-metadata.xml"), metadata.getBytes(StandardCharsets.UTF_8));
+          copy =
+              copy.resolveSibling(
+                  file.getFileName().toString().replace("SNAPSHOT", timestamp + "-1"));
         }
+        write(copy, Files.readAllBytes(file));
       }
     }
+    Files.writeString(
+        target.resolve(".gitignore"), "# Commit the jars, even if other rules ignore them.\n!*\n");
+    Files.writeString(
+        target.resolve(".gitattributes"),
+        "# Converting line ends would break the checksums.\n* -text\n");
   }
 
-  private static void replace(Path file, Path copy) throws IOException {
-    Files.createDirectories(copy.getParent());
-    Path part = Files.createTempFile(copy.getParent(), "orca", ".part");
+  private static boolean isArtifact(Path file) {
+    return file.toString().endsWith(".jar") || file.toString().endsWith(".pom");
+  }
+
+  private static void write(Path file, byte[] content) throws IOException {
+    Files.createDirectories(file.getParent());
+    Files.write(file, content);
     try {
-      Files.copy(
-          file, part, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
-      Files.move(part, copy, StandardCopyOption.ATOMIC_MOVE);
-    } finally {
-      Files.deleteIfExists(part);
+      byte[] checksum = MessageDigest.getInstance("SHA-1").digest(content);
+      Files.writeString(
+          file.resolveSibling(file.getFileName() + ".sha1"), HexFormat.of().formatHex(checksum));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK has SHA-1", e);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.cli.source;
 
+import io.orcastrike.maven.MavenLoader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -8,18 +9,40 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /** The files of a new project. */
 public final class ProjectTemplate {
+  /** The folder in which a project carries Orca's libraries. */
+  public static final String REPOSITORY_FOLDER = "orca-repository";
+
+  private static final String DEFAULT_ID = "orca";
+
   private ProjectTemplate() {}
+
+  /** A Maven repository that Orca has been deployed to. */
+  public record Repository(String id, String url) {
+    /**
+     * Parses {@code URL} or {@code ID=URL}.
+     *
+     * @throws IllegalArgumentException if either is malformed, or the URL contains credentials
+     */
+    public static Repository parse(String text) {
+      String[] parts = (text.matches("[^:/]*=.*") ? text : DEFAULT_ID + "=" + text).split("=", 2);
+      MavenLoader.builder().repository(parts[0], parts[1]); // validates both
+      return new Repository(parts[0], parts[1]);
+    }
+  }
 
   /**
    * Returns the files by their paths.
    *
    * @param version of Orca
    * @param gradle whether to build it with Gradle, else with Maven
+   * @param repository where the build finds Orca; if empty, in {@link #REPOSITORY_FOLDER}
    */
-  public static Map<String, String> files(String name, String version, boolean gradle) {
+  public static Map<String, String> files(
+      String name, String version, boolean gradle, Optional<Repository> repository) {
     String type = typeName(name);
     String pack = name.replace("-", "");
     Map<String, String> sources = new LinkedHashMap<>();
@@ -33,15 +56,27 @@ public final class ProjectTemplate {
     sources.put("src/test/java/%s/%sTest.java".formatted(pack, type), "TypeTest.java");
     sources.put("src/test/resources/junit-platform.properties", "junit-platform.properties");
     sources.put("AGENTS.md", "AGENTS.md");
+    sources.put("README.md", "README.md");
+    sources.put(".gitignore", "gitignore");
+    String origin = repository.isPresent() ? "origin-remote.md" : "origin-folder.md";
+    String url =
+        repository
+            .map(Repository::url)
+            .map(text -> gradle ? text.replace("'", "%27") : text.replace("&", "&amp;"))
+            .orElse(gradle ? REPOSITORY_FOLDER : "${project.baseUri}" + REPOSITORY_FOLDER);
     sources.replaceAll(
         (path, source) ->
             read(source)
+                .replace("$ORIGIN", read(origin).strip())
+                .replace("$TOOL", read(gradle ? "tool-gradle.md" : "tool-maven.md").strip())
                 .replace("$NAME", name)
                 .replace("$VERSION", version)
                 .replace("$PACKAGE", pack)
                 .replace("$TYPE", type)
                 .replace("$BUILD", gradle ? "gradle" : "mvn")
-                .replace("$OUTPUT", gradle ? "build" : "target"));
+                .replace("$OUTPUT", gradle ? "build" : "target")
+                .replace("$ID", repository.map(Repository::id).orElse(DEFAULT_ID))
+                .replace("$URL", url));
     return sources;
   }
 

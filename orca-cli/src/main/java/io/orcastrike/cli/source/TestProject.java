@@ -44,11 +44,6 @@ public abstract class TestProject {
   /** Compiles what has changed, and returns the classes, then their dependencies. */
   public abstract List<Path> classPath() throws CliException, InterruptedException;
 
-  /**
-   * Puts Orca's own libraries where the build tool looks for them, as no repository may have them.
-   */
-  public abstract void provideOrca() throws CliException, InterruptedException;
-
   /** Returns the test as a leader can send it to drones. */
   InlineBundle pack(Optional<String> className) throws CliException, InterruptedException {
     Map<String, Path> files = new TreeMap<>();

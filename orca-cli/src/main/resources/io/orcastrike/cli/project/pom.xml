@@ -12,8 +12,28 @@
     <maven.compiler.release>21</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Where mvn deploy publishes the test, and drones find it: -Drepository=https://... -->
-    <repository>file://${project.basedir}/target/repository</repository>
+    <repository>${project.baseUri}target/repository</repository>
   </properties>
+
+  <!-- Where Orca comes from. If Maven cannot find io.orcastrike, see README.md. -->
+  <repositories>
+    <repository>
+      <id>$ID</id>
+      <url>$URL</url>
+      <snapshots>
+        <updatePolicy>always</updatePolicy>
+      </snapshots>
+    </repository>
+  </repositories>
+  <pluginRepositories>
+    <pluginRepository>
+      <id>$ID</id>
+      <url>$URL</url>
+      <snapshots>
+        <updatePolicy>always</updatePolicy>
+      </snapshots>
+    </pluginRepository>
+  </pluginRepositories>
 
   <distributionManagement>
     <repository>
@@ -47,6 +67,12 @@
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <version>5.14.4</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-simple</artifactId>
+      <version>2.0.20</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

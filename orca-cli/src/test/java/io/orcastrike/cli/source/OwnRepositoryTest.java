@@ -2,11 +2,15 @@ package io.orcastrike.cli.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.maven.Machine;
+import io.orcastrike.maven.MavenLoader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,40 +22,67 @@ class OwnRepositoryTest {
   private static final String RELEASE = "io/orcastrike/orca-api/1/orca-api-1.jar";
 
   @TempDir Path folder;
-  private Path local;
+  private Path target;
   private OwnRepository own;
 
   @BeforeEach
   void fill() throws IOException {
-    local = folder.resolve("local");
+    target = folder.resolve("target");
     own = new OwnRepository(folder.resolve("own"));
-    write(own.folder().resolve(SNAPSHOT), "ours");
-    write(own.folder().resolve(RELEASE), "ours");
+    write(own.folder().resolve(SNAPSHOT), "abc");
+    write(own.folder().resolve(RELEASE), "abc");
   }
 
   @Test
-  void populatesEmptyRepository() throws IOException {
-    own.copyTo(local);
-    assertThat(files()).containsExactlyInAnyOrder(SNAPSHOT, RELEASE);
-    assertThat(local.resolve(RELEASE)).hasContent("ours");
+  void deploysArtifactsWithChecksumsAndGitSettings() throws IOException {
+    write(own.folder().resolve(RELEASE).resolveSibling("_remote.repositories"), "");
+    own.deployTo(target, Instant.parse("2026-03-04T05:06:07Z"));
+    String snapshots = "io/orcastrike/orca-api/2-SNAPSHOT/";
+    assertThat(files())
+        .containsExactlyInAnyOrder(
+            ".gitattributes",
+            ".gitignore",
+            RELEASE,
+            RELEASE + ".sha1",
+            snapshots + "orca-api-2-20260304.050607-1.jar",
+            snapshots + "orca-api-2-20260304.050607-1.jar.sha1",
+            snapshots + "maven-metadata.xml",
+            snapshots + "maven-metadata.xml.sha1");
+    assertThat(target.resolve(RELEASE + ".sha1"))
+        .hasContent("a9993e364706816aba3e25717850c26c9cd0d89d"); // of "abc", from FIPS 180
   }
 
   @Test
-  void keepsExistingRelease() throws IOException {
-    write(local.resolve(RELEASE), "published");
-    own.copyTo(local);
-    assertThat(local.resolve(RELEASE)).hasContent("published");
-  }
-
-  @Test
-  void replacesStaleSnapshotAtomically() throws IOException {
-    write(local.resolve(SNAPSHOT), "of another build");
-    try (InputStream reader = Files.newInputStream(local.resolve(SNAPSHOT))) {
-      own.copyTo(local);
-      assertThat(reader).hasContent("of another build");
+  void projectsSharingOneCacheEachGetTheirOwnSnapshot() throws Exception {
+    Machine machine = Machine.in(folder.resolve("machine"));
+    String name = "io/orcastrike/orca-core/2-SNAPSHOT/orca-core-2-SNAPSHOT";
+    write(
+        own.folder().resolve(name + ".pom"),
+        """
+        <project>
+          <modelVersion>4.0.0</modelVersion>
+          <groupId>io.orcastrike</groupId>
+          <artifactId>orca-core</artifactId>
+          <version>2-SNAPSHOT</version>
+        </project>
+        """);
+    for (int build : List.of(2, 1)) {
+      Path jar = own.folder().resolve(name + ".jar");
+      try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+        out.putNextEntry(new JarEntry("build-" + build));
+      }
+      Path project = folder.resolve("project " + build);
+      own.deployTo(project, Instant.ofEpochSecond(build));
+      MavenLoader maven =
+          MavenLoader.builder()
+              .settings(machine.settings())
+              .localRepository(machine.localRepository().root())
+              .repository("orca", project.toUri().toString())
+              .snapshots(true)
+              .build();
+      assertThat(maven.libraries(List.of("io.orcastrike:orca-core:2-SNAPSHOT")).getFirst())
+          .hasSameBinaryContentAs(jar);
     }
-    assertThat(local.resolve(SNAPSHOT)).hasContent("ours");
-    assertThat(files()).hasSize(2);
   }
 
   @Test
@@ -63,10 +94,10 @@ class OwnRepositoryTest {
   }
 
   private List<String> files() throws IOException {
-    try (Stream<Path> files = Files.walk(local)) {
+    try (Stream<Path> files = Files.walk(target)) {
       return files
           .filter(Files::isRegularFile)
-          .map(file -> local.relativize(file).toString())
+          .map(file -> target.relativize(file).toString())
           .toList();
     }
   }

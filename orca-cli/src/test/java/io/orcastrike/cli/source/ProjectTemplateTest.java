@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.cli.SwarmResult;
 import io.orcastrike.cli.TestConsole;
+import io.orcastrike.cli.source.ProjectTemplate.Repository;
 import io.orcastrike.http.Http;
 import io.orcastrike.maven.Artifact;
 import io.orcastrike.maven.Machine;
@@ -16,6 +17,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.regex.MatchResult;
@@ -37,17 +39,21 @@ class ProjectTemplateTest {
   void pinsPluginsToOrcaBuildVersions() throws Exception {
     List<String> own = plugins(Files.readString(Path.of("..", "pom.xml")));
     List<String> made =
-        plugins(ProjectTemplate.files("shop-load", "1", false).getOrDefault("pom.xml", ""));
+        plugins(
+            ProjectTemplate.files("shop-load", "1", false, Optional.empty())
+                .getOrDefault("pom.xml", ""));
     assertThat(own).containsAll(made);
     assertThat(made).hasSize(7);
   }
 
   @Test
   void namesTheFilesAfterTheProject() {
-    Map<String, String> files = ProjectTemplate.files("shop-load", "1", false);
+    Map<String, String> files = ProjectTemplate.files("shop-load", "1", false, Optional.empty());
     assertThat(files)
         .containsOnlyKeys(
+            ".gitignore",
             "AGENTS.md",
+            "README.md",
             "pom.xml",
             "src/main/java/shopload/ShopLoad.java",
             "src/test/java/shopload/ShopLoadTest.java",
@@ -57,10 +63,21 @@ class ProjectTemplateTest {
 
   @Test
   void generatesGradleBuildInsteadOfPom() {
-    Map<String, String> files = ProjectTemplate.files("shop-load", "1", true);
+    Map<String, String> files = ProjectTemplate.files("shop-load", "1", true, Optional.empty());
     assertThat(files).containsKeys("build.gradle", "settings.gradle").doesNotContainKey("pom.xml");
     assertThat(files.get("build.gradle")).contains("'io.orcastrike:orca-junit:1'");
     assertThat(files.values()).noneMatch(text -> text.matches("(?s).*\\$[A-Z].*"));
+  }
+
+  @Test
+  void pointsAtGivenRepository() {
+    Optional<Repository> plain = Optional.of(Repository.parse("https://acme.example/m?a=1&b=2"));
+    assertThat(ProjectTemplate.files("shop-load", "1", false, plain).get("pom.xml"))
+        .contains("<id>orca</id>", "<url>https://acme.example/m?a=1&amp;b=2</url>")
+        .doesNotContain(ProjectTemplate.REPOSITORY_FOLDER);
+    Optional<Repository> named = Optional.of(Repository.parse("acme=https://acme.example/o'b"));
+    assertThat(ProjectTemplate.files("shop-load", "1", true, named).get("build.gradle"))
+        .contains("name = 'acme'", "uri('https://acme.example/o%27b')");
   }
 
   @Test
@@ -69,7 +86,7 @@ class ProjectTemplateTest {
   void deploysAndRunsByCoordinates(@TempDir Path folder) throws Exception {
     Path project = folder.resolve("shop-load");
     for (Map.Entry<String, String> file :
-        ProjectTemplate.files("shop-load", "1", false).entrySet()) {
+        ProjectTemplate.files("shop-load", "1", false, Optional.empty()).entrySet()) {
       Path path = project.resolve(file.getKey());
       Files.createDirectories(path.getParent());
       Files.writeString(path, file.getValue());
