@@ -4,10 +4,13 @@ import io.orcastrike.cli.terminal.Screen;
 import io.orcastrike.core.Run;
 import io.orcastrike.result.Verdict;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Ends a run on a signal. The first stops it gracefully with a full result; the second aborts it.
@@ -18,6 +21,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class SignalHandler implements AutoCloseable {
   private static final Map<String, Verdict> MEANING =
       Map.of("INT", Verdict.INTERRUPTED, "TERM", Verdict.TERMINATED, "HUP", Verdict.TERMINATED);
+
+  /** Signals this close together are one: {@code timeout} signals a process and then its group. */
+  private static final Duration SAME_SIGNAL = Duration.ofMillis(50);
 
   /** What is ended. */
   public interface Target {
@@ -31,6 +37,7 @@ public final class SignalHandler implements AutoCloseable {
   private final Target target;
   private final Screen screen;
   private final AtomicInteger received = new AtomicInteger();
+  private final AtomicBoolean isReceiving = new AtomicBoolean();
   private final Map<String, Object> before = new HashMap<>();
 
   private SignalHandler(Target target, Screen screen) {
@@ -71,6 +78,11 @@ public final class SignalHandler implements AutoCloseable {
   }
 
   private void received(String name, Verdict verdict) {
+    if (isReceiving.getAndSet(true)) {
+      return;
+    }
+    LockSupport.parkNanos(SAME_SIGNAL.toNanos()); // each signal has its own thread
+    isReceiving.set(false);
     switch (received.incrementAndGet()) {
       case 1 -> {
         screen.line("stopping: waiting for running iterations; press Ctrl-C again to abort");
