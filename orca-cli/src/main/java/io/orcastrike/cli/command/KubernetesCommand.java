@@ -10,6 +10,7 @@ import io.orcastrike.cli.option.MavenOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.process.ShellQuoting;
+import io.orcastrike.cli.process.SignalHandler;
 import io.orcastrike.cli.source.JavaSource;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.maven.Coordinates;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -119,6 +121,20 @@ public final class KubernetesCommand {
     private @Nullable String secret;
 
     @Option(
+        names = "--pod-requests",
+        paramLabel = "NAME=AMOUNT",
+        split = ",",
+        description = "Resources that each pod requests; cpu=250m,memory=512Mi by default.")
+    private Map<String, String> requests = new TreeMap<>();
+
+    @Option(
+        names = "--pod-limits",
+        paramLabel = "NAME=AMOUNT",
+        split = ",",
+        description = "Resource limits of each pod, such as cpu=2; memory=1Gi by default.")
+    private Map<String, String> limits = new TreeMap<>();
+
+    @Option(
         names = "--out",
         paramLabel = "DIR",
         description = "Folder for the run's files; orca-out/<run>/ by default.")
@@ -151,7 +167,7 @@ public final class KubernetesCommand {
       Kubectl kubectl = new Kubectl(context, namespace);
       try (ClusterRun run = new ClusterRun(kubectl, console, name)) {
         RunObjects objects = objects(name).drones(drones).both(maven.words()).lead(load.words());
-        objects.show(terminal);
+        objects.resources(requests, limits).show(terminal);
         if (secret != null) {
           objects.secret(secret);
         }
@@ -159,9 +175,12 @@ public final class KubernetesCommand {
         console.screen().line("waiting for the pods of " + name);
         Path place = console.directory().resolve(folder);
         ResultFiles.in(place).prepare(name);
-        int exitCode = run.follow(run.awaitLeader(), terminal, place);
-        printResult(folder);
-        return exitCode;
+        String leader = run.awaitPods(drones);
+        try (SignalHandler signals = run.forwardSignals(leader)) {
+          int exitCode = run.follow(leader, terminal, place);
+          printResult(folder);
+          return exitCode;
+        }
       } catch (IOException e) {
         throw new CliException(Verdict.NOT_COMPLETED, String.valueOf(e.getMessage()), e);
       }
@@ -201,8 +220,9 @@ public final class KubernetesCommand {
       source.pack(Optional.empty());
       Map<String, byte[]> files = new TreeMap<>();
       files.put(file.getFileName().toString(), Files.readAllBytes(file));
-      for (Map.Entry<String, Path> data : source.files().entrySet()) {
-        files.put(data.getKey(), Files.readAllBytes(data.getValue()));
+      Path folder = file.toAbsolutePath().normalize().resolveSibling("");
+      for (Path data : source.files().values()) { // where the leader will look for them
+        files.put(folder.relativize(data).toString(), Files.readAllBytes(data));
       }
       long bytes = files.values().stream().mapToLong(each -> each.length).sum();
       if (bytes > MAX_BYTES) {
@@ -217,6 +237,11 @@ public final class KubernetesCommand {
 
     private static String option(String name, @Nullable String value) {
       return value == null || value.isEmpty() ? "" : " " + name + " " + ShellQuoting.quote(value);
+    }
+
+    private static String option(String name, Map<String, String> values) {
+      return option(
+          name, values.entrySet().stream().map(Object::toString).collect(Collectors.joining(",")));
     }
 
     private void printResult(Path folder) throws IOException {
@@ -245,7 +270,10 @@ public final class KubernetesCommand {
                   image,
                   option("--context", context)
                       + option("--namespace", namespace)
-                      + option("--secret", secret),
+                      + option("--secret", secret)
+                      + option("--pod-requests", requests)
+                      + option("--pod-limits", limits)
+                      + maven.flags(),
                   load.flags(report.info().seed()));
       console.print(console.summary(report).files(files).next(next).text());
     }

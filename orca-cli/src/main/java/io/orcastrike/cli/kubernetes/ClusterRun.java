@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.cli.process.CliException;
+import io.orcastrike.cli.process.SignalHandler;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.ErrorMessage;
@@ -19,7 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.TimeUnit;
 
 /**
  * One run in a cluster, from its objects to its files.
@@ -34,11 +35,19 @@ public final class ClusterRun implements AutoCloseable {
   /** As long as the leader waits for its drones. */
   private static final Duration MAX_START = Duration.ofMinutes(10);
 
+  /**
+   * A job retries a rejected pod several times in this time, while an earlier run frees a quota.
+   */
+  private static final Duration MAX_REJECTED = Duration.ofSeconds(20);
+
+  /** Exists from the end of the run until the leader may exit. */
+  private static final String UNFETCHED = "/runs/out/.unfetched";
+
   private final Kubectl kubectl;
   private final Console console;
   private final String name;
-  private final AtomicBoolean isDeleted = new AtomicBoolean();
   private final Set<String> printed = new HashSet<>();
+  private boolean isDeleted; // guarded by this
 
   /** Creates a run. The caller must close it, which deletes its objects from the cluster. */
   public ClusterRun(Kubectl kubectl, Console console, String name) {
@@ -51,7 +60,7 @@ public final class ClusterRun implements AutoCloseable {
    * Creates the objects. The leader precedes the drones, which may fill all nodes. The leader's job
    * owns the rest, so they are deleted with it.
    */
-  public void create(RunObjects objects) throws CliException, InterruptedException {
+  public synchronized void create(RunObjects objects) throws CliException, InterruptedException {
     Runtime.getRuntime().addShutdownHook(new Thread(this::delete, "orca-kubernetes-exit"));
     apply(objects.support());
     JsonNode leader = kubectl.ask(objects.leader().toString(), "create", "-o", "json", "-f", "-");
@@ -81,40 +90,73 @@ public final class ClusterRun implements AutoCloseable {
     kubectl.call(list, "apply", "--server-side", "-f", "-");
   }
 
-  /** Waits for the leader's pod to run and returns its name. Prints why pods are pending. */
-  public String awaitLeader() throws CliException, InterruptedException {
-    long end = System.nanoTime() + MAX_START.toNanos();
-    boolean isLate = false;
-    while (System.nanoTime() < end) {
+  /**
+   * Waits for all pods to start, or for the leader to end. Prints what keeps pods from starting.
+   *
+   * @return the name of the leader's pod
+   */
+  public String awaitPods(int drones) throws CliException, InterruptedException {
+    long start = System.nanoTime();
+    long lastAccepted = start;
+    while (System.nanoTime() - start < MAX_START.toNanos()) {
       List<PodState> pods = pods();
+      printObstacles(pods);
+      List<ClusterWarning> warnings = warnings();
+      warnings.forEach(warning -> printOnce(warning.text()));
+      boolean allStarted = pods.stream().filter(pod -> !pod.isPending()).count() > drones;
       for (PodState pod : pods) {
-        if (!pod.obstacle().isEmpty() && printed.add(pod.name() + pod.obstacle())) {
-          console.screen().line(pod.name() + ": " + pod.obstacle());
+        if (pod.isLeader() && (pod.hasEnded() || (allStarted && !pod.isPending()))) {
+          return pod.name();
         }
         if (pod.lacksImage()) {
-          String text =
-              ErrorMessage.of(
-                  "the cluster cannot pull the image",
-                  pod.name(),
-                  "it was not pushed, or the cluster has no access to it",
-                  "orca kubernetes run --image registry.acme.com/orca:0.1.0 …");
-          throw new CliException(Verdict.NO_QUORUM, text, null);
+          throw notStarted(
+              "the cluster cannot pull the image",
+              "it was not pushed, or the cluster has no access to it",
+              "orca kubernetes run --image registry.acme.com/orca:0.1.0 …");
         }
       }
-      for (PodState pod : pods) {
-        if (pod.isLeader() && !pod.isPending()) {
-          if (isLate) {
-            return pod.name();
-          }
-          isLate = true; // poll once more, to report why drones are pending
-        }
+      if (pods.size() > drones || warnings.stream().noneMatch(ClusterWarning::isRejection)) {
+        lastAccepted = System.nanoTime();
+      } else if (System.nanoTime() - lastAccepted > MAX_REJECTED.toNanos()) {
+        throw notStarted(
+            "the cluster accepted only %s of %s pods".formatted(pods.size(), drones + 1),
+            "a quota, a LimitRange or an admission policy; see FailedCreate above",
+            "--pod-limits cpu=2,memory=1Gi, --pod-requests cpu=1, or fewer --drones");
       }
       Thread.sleep(BETWEEN_LOOKS);
     }
-    throw new CliException(
-        Verdict.NO_QUORUM,
-        "the leader did not start within " + MAX_START.toMinutes() + " min",
-        null);
+    throw notStarted(
+        "the pods did not start within %s min".formatted(MAX_START.toMinutes()),
+        "the cluster has no room for them, or a warning above says why",
+        "fewer --drones, or lower --pod-requests");
+  }
+
+  private CliException notStarted(String what, String cause, String remedy) {
+    return new CliException(Verdict.NO_QUORUM, ErrorMessage.of(what, name, cause, remedy), null);
+  }
+
+  /** Returns no warnings if events cannot be read, since a run does not need them. */
+  private List<ClusterWarning> warnings() throws InterruptedException {
+    try {
+      return ClusterWarning.of(
+          name, kubectl.ask("", "get", "events", "-o", "json", "--field-selector=type=Warning"));
+    } catch (CliException e) {
+      printOnce("warning: cannot list events, so a pod that the cluster rejects is not reported");
+      return List.of();
+    }
+  }
+
+  private void printObstacles(List<PodState> pods) {
+    pods.stream()
+        .filter(pod -> !pod.obstacle().isEmpty())
+        .forEach(pod -> printOnce(pod.name() + ": " + pod.obstacle()));
+  }
+
+  /** Prints a line unless it was already printed for another pod of the same job. */
+  private void printOnce(String line) {
+    if (printed.add(line.replaceAll("(-leader|-drone)-\\w{5}", "$1"))) {
+      console.screen().line(line);
+    }
   }
 
   private List<PodState> pods() throws CliException, InterruptedException {
@@ -126,6 +168,36 @@ public final class ClusterRun implements AutoCloseable {
 
   private PodState leader(String pod) throws CliException, InterruptedException {
     return PodState.of(kubectl.ask("", "get", "pod", pod, "-o", "json"));
+  }
+
+  /** Passes this process's signals on to the leader, until the result is closed. */
+  public SignalHandler forwardSignals(String pod) {
+    return SignalHandler.end(
+        new SignalHandler.Target() {
+          @Override
+          public void stop(Verdict verdict, String reason) {
+            Thread.ofVirtual().start(() -> signal(pod, verdict));
+          }
+
+          @Override
+          public void abort(Verdict verdict, String reason) {
+            stop(verdict, reason); // the leader counts signals, too
+          }
+        },
+        console.screen());
+  }
+
+  /** Spares a leader whose run has ended, because it would exit with the results. */
+  private void signal(String pod, Verdict verdict) {
+    String signal = verdict == Verdict.INTERRUPTED ? "INT" : "TERM";
+    String script = "[ -e %s ] || kill -%s 1".formatted(UNFETCHED, signal);
+    try {
+      kubectl.call("", "exec", pod, "--", "/bin/bash", "-c", script);
+    } catch (CliException e) {
+      console.screen().line("cannot stop the leader: " + e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /**
@@ -157,6 +229,7 @@ public final class ClusterRun implements AutoCloseable {
     } catch (ExecutionException e) {
       throw new IOException("cannot fetch the results: " + e.getCause(), e);
     }
+    printObstacles(pods());
     return leader.exitCode().orElse(Verdict.NOT_COMPLETED.exitCode());
   }
 
@@ -190,7 +263,10 @@ public final class ClusterRun implements AutoCloseable {
     }
   }
 
-  /** Polls for the results, because an idle connection to the cluster may be dropped. */
+  /**
+   * Polls for the results, because an idle connection to the cluster may be dropped. The leader is
+   * released only once they are here: a command in the pod outlives a kubectl that was killed.
+   */
   private void fetch(String pod, Path results)
       throws CliException, IOException, InterruptedException {
     Path archive = Files.createTempFile("orca-results", ".tar");
@@ -199,19 +275,16 @@ public final class ClusterRun implements AutoCloseable {
         Process asked =
             kubectl.start(
                 kubectl
-                    .process("exec", pod, "--", "/opt/orca/results", "50")
+                    .process("exec", pod, "--", "/opt/orca/results", "50", "keep")
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .redirectOutput(archive.toFile()));
-        if (asked.waitFor() == 0) {
-          Files.createDirectories(results);
-          int status =
-              new ProcessBuilder("tar", "xf", archive.toString(), "-C", results.toString())
-                  .inheritIO()
-                  .start()
-                  .waitFor();
-          if (status != 0) {
-            throw new IOException("tar failed to extract into " + results);
-          }
+        if (asked.waitFor() == 0 && extract(archive, results)) {
+          kubectl
+              .start(
+                  kubectl
+                      .process("exec", pod, "--", "rm", UNFETCHED)
+                      .redirectError(ProcessBuilder.Redirect.DISCARD))
+              .waitFor(1, TimeUnit.MINUTES); // if it fails, the leader exits after that time
           return;
         }
         Thread.sleep(BETWEEN_LOOKS);
@@ -221,15 +294,31 @@ public final class ClusterRun implements AutoCloseable {
     }
   }
 
+  /** Returns false if a signal killed tar. */
+  private static boolean extract(Path archive, Path results)
+      throws IOException, InterruptedException {
+    Files.createDirectories(results);
+    Process tar =
+        new ProcessBuilder("tar", "xf", archive.toString(), "-C", results.toString())
+            .inheritIO()
+            .start();
+    if (tar.waitFor() != 0 && !Kubectl.wasSignalled(tar)) {
+      throw new IOException("tar failed to extract into " + results);
+    }
+    return tar.exitValue() == 0;
+  }
+
   @Override
   public void close() {
     delete();
   }
 
-  private void delete() {
-    if (isDeleted.getAndSet(true)) {
+  /** Synchronized, so that the shutdown hook waits for a creation or deletion in progress. */
+  private synchronized void delete() {
+    if (isDeleted) {
       return;
     }
+    isDeleted = true;
     try {
       kubectl.call("", "delete", KINDS, "--selector=" + OF_RUN + name, "--wait=false");
     } catch (CliException e) {

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -23,6 +24,11 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class Kubectl {
   private static final int MAX_SECONDS = 60;
+  private static final int RETRIES = 2;
+
+  /** The exit codes after SIGHUP, SIGINT and SIGTERM. */
+  private static final Set<Integer> SIGNALLED = Set.of(129, 130, 143);
+
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final List<String> options;
@@ -70,12 +76,17 @@ public final class Kubectl {
   }
 
   /**
-   * Runs a call and returns its output.
+   * Runs a call and returns its output. Repeats it if a signal to the process group killed it.
    *
    * @param input its standard input
    * @throws CliException if it fails, with its own reason
    */
   String call(String input, String... arguments) throws CliException, InterruptedException {
+    return call(RETRIES, input, arguments);
+  }
+
+  private String call(int retries, String input, String... arguments)
+      throws CliException, InterruptedException {
     try {
       Path stderr = Files.createTempFile("orca-kubectl", ".log");
       try {
@@ -96,6 +107,9 @@ public final class Kubectl {
         String printed =
             new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.waitFor() != 0) {
+          if (retries > 0 && wasSignalled(process)) {
+            return call(retries - 1, input, arguments);
+          }
           throw refused(
               arguments[0],
               ended.isCompletedExceptionally()
@@ -111,12 +125,17 @@ public final class Kubectl {
     }
   }
 
+  /** Tells whether a process was killed by a signal that this process handles. */
+  static boolean wasSignalled(Process ended) {
+    return SIGNALLED.contains(ended.exitValue());
+  }
+
   private CliException refused(String verb, String reason) {
     String text =
         ErrorMessage.of(
             "kubectl %s failed: %s".formatted(verb, reason),
             options.isEmpty() ? "the current kubectl cluster" : String.join(" ", options),
-            "no such cluster or namespace, or insufficient permissions",
+            "no such cluster or namespace, insufficient permissions, or an invalid option value",
             "kubectl auth can-i --list " + String.join(" ", options));
     return new CliException(Verdict.NO_QUORUM, text, null);
   }

@@ -8,7 +8,8 @@ import java.util.Set;
  * The state of a run's pod.
  *
  * @param phase Pending, Running, Succeeded or Failed
- * @param obstacle why it is not started, in the cluster's words; empty: nothing is wrong
+ * @param obstacle why it is not started or was killed, in the cluster's words; empty: nothing is
+ *     wrong
  * @param exitCode of its container, once it has ended
  */
 record PodState(
@@ -22,17 +23,21 @@ record PodState(
         pod.at("/metadata/name").asText(),
         pod.at("/metadata/labels/app.kubernetes.io~1component").asText().equals("leader"),
         pod.at("/status/phase").asText(),
-        obstacle(pod, container.path("waiting")),
+        obstacle(pod, container),
         ended.isInt() ? OptionalInt.of(ended.asInt()) : OptionalInt.empty());
   }
 
-  private static String obstacle(JsonNode pod, JsonNode waiting) {
+  private static String obstacle(JsonNode pod, JsonNode container) {
     for (JsonNode condition : pod.at("/status/conditions")) {
       if (condition.path("type").asText().equals("PodScheduled")
           && condition.path("status").asText().equals("False")) {
         return "unschedulable: " + condition.path("message").asText();
       }
     }
+    if (container.at("/terminated/reason").asText().equals("OOMKilled")) {
+      return "OOMKilled: it exceeded its memory limit; raise it with --pod-limits memory=2Gi";
+    }
+    JsonNode waiting = container.path("waiting");
     String reason = waiting.path("reason").asText();
     return reason.isEmpty() || USUAL.contains(reason)
         ? ""

@@ -96,6 +96,15 @@ public final class RunObjects {
     return this;
   }
 
+  /** Sets resources of all pods, such as {@code cpu}. The others keep their defaults. */
+  public RunObjects resources(Map<String, String> requests, Map<String, String> limits) {
+    for (ObjectNode job : List.of(leader(), drones())) {
+      requests.forEach(container(job).withObject("/resources/requests")::put);
+      limits.forEach(container(job).withObject("/resources/limits")::put);
+    }
+    return this;
+  }
+
   /** Sets the password of the run's Redis. */
   public RunObjects password(String password) {
     only("Secret", "").putObject("stringData").put("password", password);

@@ -2,6 +2,7 @@ package io.orcastrike.cli.kubernetes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -69,6 +70,45 @@ class RunObjectsTest {
   }
 
   @Test
+  void addsResourcesToAllPods() throws Exception {
+    RunObjects objects = objects().resources(Map.of("cpu", "1"), Map.of("cpu", "2"));
+    for (JsonNode job : List.of(objects.leader(), objects.drones())) {
+      assertThat(job.at(CONTAINER + "/resources"))
+          .isEqualTo(
+              json(
+                  "{'requests': {'cpu': '1', 'memory': '512Mi'}, 'limits': {'cpu': '2', 'memory':"
+                      + " '1Gi'}}"));
+    }
+  }
+
+  @Test
+  void picksWarningsOfItsOwnRun() throws Exception {
+    JsonNode events =
+        json(
+            """
+            {'items': [
+              {'involvedObject': {'name': 'orca-2-drone'}, 'reason': 'FailedCreate', 'message': 'x'},
+              {'involvedObject': {'name': 'orca-1-drone'}, 'reason': 'FailedCreate',
+               'message': '(combined from similar events): exceeded quota'},
+              {'involvedObject': {'name': 'orca-1-drone-bcdfg'}, 'reason': 'FailedScheduling'},
+              {'involvedObject': {'name': 'orca-1-leader-bcdfg'}, 'reason': 'FailedMount',
+               'message': 'no volume'}]}
+            """);
+    assertThat(ClusterWarning.of("orca-1", events))
+        .extracting(ClusterWarning::text, ClusterWarning::isRejection)
+        .containsExactly(
+            tuple("orca-1-drone: FailedCreate: exceeded quota", true),
+            tuple("orca-1-leader-bcdfg: FailedMount: no volume", false));
+  }
+
+  @Test
+  void reportsPodKilledForMemory() throws Exception {
+    PodState killed =
+        pod("{'containerStatuses': [{'state': {'terminated': {'reason': 'OOMKilled'}}}]}");
+    assertThat(killed.obstacle()).contains("OOMKilled", "--pod-limits");
+  }
+
+  @Test
   void explainsWhyPodIsPending() throws Exception {
     PodState alone =
         pod("{'conditions': [{'type': 'PodScheduled', 'status': 'False', 'message': 'no cpu'}]}");
@@ -87,7 +127,10 @@ class RunObjectsTest {
   }
 
   private static PodState pod(String status) throws Exception {
-    return PodState.of(
-        new ObjectMapper().readTree("{'status': %s}".formatted(status).replace('\'', '"')));
+    return PodState.of(json("{'status': %s}".formatted(status)));
+  }
+
+  private static JsonNode json(String text) throws Exception {
+    return new ObjectMapper().readTree(text.replace('\'', '"'));
   }
 }
