@@ -569,7 +569,7 @@
       </activation>
       <modules>
         <module>orca-junit/junit-6</module>
-          <module>samples</module>
+        <module>samples</module>
         <module>deploy</module>
         <module>benchmarks</module>
       </modules>

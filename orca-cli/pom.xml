@@ -115,6 +115,13 @@
       <type>pom</type>
       <scope>test</scope>
     </dependency>
+    <!-- Only so that it is copied to lib/repository. -->
+    <dependency>
+      <groupId>io.orcastrike</groupId>
+      <artifactId>orca-maven-plugin</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>

@@ -49,6 +49,7 @@ public final class ProjectTemplate {
     if (gradle) {
       sources.put("settings.gradle", "settings.gradle");
       sources.put("build.gradle", "build.gradle");
+      sources.put("gradle/orca.gradle", "orca.gradle");
     } else {
       sources.put("pom.xml", "pom.xml");
     }
@@ -73,6 +74,7 @@ public final class ProjectTemplate {
                 .replace("$VERSION", version)
                 .replace("$PACKAGE", pack)
                 .replace("$TYPE", type)
+                .replace("$JAVA", String.valueOf(Runtime.version().feature()))
                 .replace("$BUILD", gradle ? "gradle" : "mvn")
                 .replace("$OUTPUT", gradle ? "build" : "target")
                 .replace("$ID", repository.map(Repository::id).orElse(DEFAULT_ID))

@@ -79,6 +79,12 @@
 
   <build>
     <plugins>
+      <!-- mvn orca:check, orca:run and orca:lead -->
+      <plugin>
+        <groupId>io.orcastrike</groupId>
+        <artifactId>orca-maven-plugin</artifactId>
+        <version>$VERSION</version>
+      </plugin>
       <!-- A JDK of version 21 or newer, whatever mvn itself runs on. -->
       <plugin>
         <artifactId>maven-toolchains-plugin</artifactId>
