@@ -80,6 +80,8 @@
     <assertj.version>3.27.7</assertj.version>
     <!-- Maven's and Elasticsearch's HTTP clients conflict on this. -->
     <commons-codec.version>1.21.0</commons-codec.version>
+    <!-- Logs through SLF4J by itself since 1.3. -->
+    <commons-logging.version>1.3.6</commons-logging.version>
     <elasticsearch.version>8.19.12</elasticsearch.version>
     <!-- What the sink is tested with. -->
     <elasticsearch-server.version>9.5.3</elasticsearch-server.version>
@@ -249,6 +251,11 @@
         <version>${commons-codec.version}</version>
       </dependency>
       <dependency>
+        <groupId>commons-logging</groupId>
+        <artifactId>commons-logging</artifactId>
+        <version>${commons-logging.version}</version>
+      </dependency>
+      <dependency>
         <groupId>eu.maveniverse.maven.mima</groupId>
         <artifactId>context</artifactId>
         <version>${mima.version}</version>
@@ -362,11 +369,6 @@
         <groupId>org.seleniumhq.selenium</groupId>
         <artifactId>selenium-chrome-driver</artifactId>
         <version>${selenium.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.slf4j</groupId>
-        <artifactId>jcl-over-slf4j</artifactId>
-        <version>${slf4j.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
@@ -978,6 +980,9 @@
     <!-- Adds tests that are slow or need installed programs (they fail without them), except those tagged long. -->
     <profile>
       <id>machine</id>
+      <modules>
+        <module>orca-junit/spring-boot</module>
+      </modules>
       <properties>
         <tests.left.out>long</tests.left.out>
         <tests.cases>6</tests.cases>
@@ -986,6 +991,9 @@
     </profile>
     <profile>
       <id>long</id>
+      <modules>
+        <module>orca-junit/spring-boot</module>
+      </modules>
       <properties>
         <tests.left.out></tests.left.out>
         <tests.cases>30</tests.cases>

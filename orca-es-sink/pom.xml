@@ -28,11 +28,6 @@
       <groupId>co.elastic.clients</groupId>
       <artifactId>elasticsearch-java</artifactId>
       <exclusions>
-        <!-- Replaced by the SLF4J bridge, as in the other modules. -->
-        <exclusion>
-          <groupId>commons-logging</groupId>
-          <artifactId>commons-logging</artifactId>
-        </exclusion>
         <!-- For a mapper that is not used here. -->
         <exclusion>
           <groupId>tools.jackson.core</groupId>
@@ -40,9 +35,17 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Optional in version 9 of the client, which Spring Boot 4 chooses. -->
     <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>jcl-over-slf4j</artifactId>
+      <groupId>org.elasticsearch.client</groupId>
+      <artifactId>elasticsearch-rest-client</artifactId>
+      <version>${elasticsearch.version}</version>
+    </dependency>
+    <!-- Newer than the client's version, which does not log through SLF4J. -->
+    <dependency>
+      <groupId>commons-logging</groupId>
+      <artifactId>commons-logging</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>

@@ -33,6 +33,18 @@
     <dependency>
       <groupId>eu.maveniverse.maven.mima.runtime</groupId>
       <artifactId>standalone-static</artifactId>
+      <exclusions>
+        <!-- Duplicates the classes of commons-logging, which Spring and many libraries bring. -->
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>jcl-over-slf4j</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>commons-logging</groupId>
+      <artifactId>commons-logging</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>

@@ -66,13 +66,6 @@
     <dependency>
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-maven-loader</artifactId>
-      <exclusions>
-        <!-- Spring brings commons-logging itself, which finds SLF4J without help. -->
-        <exclusion>
-          <groupId>org.slf4j</groupId>
-          <artifactId>jcl-over-slf4j</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>

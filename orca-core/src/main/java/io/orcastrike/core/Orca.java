@@ -174,6 +174,11 @@ public final class Orca {
       return this;
     }
 
+    /** Sets a parameter to a whole number, such as a port. */
+    public Builder parameter(String name, long value) {
+      return parameter(name, Long.toString(value));
+    }
+
     /** Sets several parameters. */
     public Builder parameters(Map<String, String> values) {
       parameters.putAll(values);

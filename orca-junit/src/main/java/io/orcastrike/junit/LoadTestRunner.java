@@ -9,7 +9,8 @@ import io.orcastrike.spi.TestNotFoundException;
 import java.util.function.Supplier;
 
 /**
- * Runs load tests inside a JUnit test, and always waits for them to end.
+ * Runs load tests inside a JUnit test, and always waits for them to end. Unlike {@link OrcaRunner},
+ * it leaves the verdict to the caller, reads no settings and writes no files.
  *
  * <pre>{@code
  * RunReport report = LoadTestRunner.run(Orca.test(ShopTest::new).drones(3).parameter("rate", "20"));

@@ -97,7 +97,6 @@ public final class OrcaExtension implements ParameterResolver, InvocationInterce
 
   private static void verify(
       OrcaRunner runner, RunReport report, ReflectiveInvocationContext<Method> called) {
-    runner.assertPassed(report);
     if (!runner.isSmoke()) {
       Object[] arguments = called.getArguments().toArray();
       Class<?>[] types = called.getExecutable().getParameterTypes();

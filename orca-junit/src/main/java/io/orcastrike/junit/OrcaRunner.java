@@ -2,31 +2,42 @@ package io.orcastrike.junit;
 
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.TestEnvironment;
+import io.orcastrike.report.Baseline;
+import io.orcastrike.report.CapacityFinder;
+import io.orcastrike.report.TextSummary;
+import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.HtmlReportSink;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.TestNotFoundException;
 import io.orcastrike.testkit.OrcaAssertions;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.AssertionFailedError;
 
 /**
- * Runs load tests that a JUnit test configures in code, with the same settings and report files as
- * {@link OrcaTest}. Any test that uses {@link OrcaExtension} can take it as a parameter.
+ * Runs load tests that a JUnit test configures in code, with the same settings, report files and
+ * rules as {@link OrcaTest}. Any test that uses {@link OrcaExtension} can take it as a parameter.
  *
  * <pre>{@code
  * @ExtendWith(OrcaExtension.class)
  * class ShopLoadTest {
  *   @Test
- *   void survivesAStall(OrcaRunner orca) throws Exception {
- *     RunReport report = orca.run(Orca.test(ShopTest::new).drones(3).parameter("stall", "2s"));
- *     assertThat(report).doesNotHaveVerdict(Verdict.INVALID);
+ *   void keepsItsThresholds(OrcaRunner orca) throws Exception {
+ *     orca.run(Orca.test(ShopTest::new).drones(3).parameter("port", port));
  *   }
  * }
  * }</pre>
@@ -59,32 +70,127 @@ public final class OrcaRunner {
   }
 
   /**
-   * Runs a load test to its end, as {@link LoadTestRunner#run(Orca.Builder)} does. External
-   * parameters override those given here, and so do scale and duration of a smoke run. Secrets that
-   * the builder has no source for come from the environment. The verdict is left to the caller.
+   * Runs a load test to its end, and prints a summary. It must pass; a smoke run only has to work.
+   * External parameters override those given here, and so do scale and duration of a smoke run.
+   * Secrets that the builder has no source for come from the environment.
    *
-   * @throws AssertionError if there is no such test
+   * @throws AssertionError if the run does not pass, or there is no such test
    * @throws InterruptedException if the calling thread is interrupted, as time-outs do
    */
   public RunReport run(Orca.Builder asked) throws InterruptedException {
-    Path folder =
-        folders.next(
-            settings.reports(),
-            context.getRequiredTestClass().getName(),
-            context.getRequiredTestMethod().getName());
-    asked.parameters(settings.parameters()).secrets(environment);
-    settings.lag().ifPresent(asked::maxLag);
+    return run(asked, Verdict.PASSED);
+  }
+
+  /**
+   * Like {@link #run(Orca.Builder)}, but expects the given verdict. If that verdict depends on the
+   * figures, as {@link Verdict#FAILED} does, a smoke run that works is accepted too.
+   */
+  public RunReport run(Orca.Builder asked, Verdict expected) throws InterruptedException {
+    Path folder = nextFolder();
+    configure(asked);
     if (settings.smoke()) {
       asked.scale(settings.scale()).maxDuration(settings.duration());
     }
     asked.sink(new ResultJson(folder)).sink(new SummaryMarkdown(folder));
     asked.sink(new HtmlReportSink(folder));
     long before = lastModified(folder);
+    RunReport report;
+    String link;
     try {
-      return LoadTestRunner.run(asked);
+      report = LoadTestRunner.run(asked);
     } finally {
-      publish(folder, before);
+      link = publish(folder, before);
     }
+    assertVerdict(report, expected);
+    System.out.println(summary(report) + link);
+    return report;
+  }
+
+  /**
+   * Like {@link #run(Orca.Builder)}, and also fails if the run is worse than the baseline or not
+   * comparable with it. Otherwise the run is stored there. A smoke run is neither compared nor
+   * stored.
+   */
+  public RunReport run(Orca.Builder asked, Baseline baseline) throws InterruptedException {
+    RunReport report = run(asked);
+    if (!isSmoke()) {
+      Baseline.Result result = baseline.check(report);
+      result.warnings().forEach(OrcaRunner::warn);
+      String text =
+          result
+              .comparison()
+              .map(
+                  found -> lines("compared with the baseline: " + found.outcome(), found.reasons()))
+              .orElse(
+                  "no baseline yet for this plan and load with the parameters %s; use Baseline.ignoring for those that change in every run"
+                      .formatted(report.info().parameters().keySet()));
+      if (!result.passed()) {
+        throw new AssertionError(
+            "%s\n  to accept this run, delete %s*.json from the baseline's folder and run again"
+                .formatted(text, Baseline.filePrefix(report.info())));
+      }
+      System.out.println(text);
+    }
+    return report;
+  }
+
+  /** Like {@link #findCapacity(Supplier, Consumer)}, with the default settings of a search. */
+  public Capacity findCapacity(Supplier<Orca.Builder> runs) throws InterruptedException {
+    return findCapacity(runs, search -> {});
+  }
+
+  /**
+   * Finds the highest arrival rate at which a load test meets its thresholds, and prints it. In
+   * place of a search, smoke mode does one smoke run and then skips the rest of the JUnit test.
+   *
+   * @param runs returns a new builder for each trial
+   * @param options configures the search
+   * @return the capacity, whose {@link Capacity#low()} is present
+   * @throws AssertionError if the search does not pass, or there is no such test
+   * @throws InterruptedException if the calling thread is interrupted, as time-outs do
+   */
+  public Capacity findCapacity(
+      Supplier<Orca.Builder> runs, Consumer<CapacityFinder.Builder> options)
+      throws InterruptedException {
+    if (isSmoke()) {
+      run(runs.get());
+      return Assumptions.abort("the smoke run worked; a capacity search needs -Dorca.smoke=false");
+    }
+    Path folder = nextFolder();
+    CapacityFinder.Builder search = CapacityFinder.of(() -> configure(runs.get()));
+    options.accept(search);
+    long before = lastModified(folder);
+    CapacityFinder.Result result;
+    try {
+      CapacityFinder finder = search.folder(folder).build();
+      finder.warning().ifPresent(OrcaRunner::warn);
+      result = finder.find();
+    } catch (TestNotFoundException e) {
+      throw new AssertionError(e.getMessage(), e);
+    }
+    result.warnings().forEach(OrcaRunner::warn);
+    String link = publish(folder, before);
+    String text =
+        lines(
+            "capacity search %s: %s".formatted(result.verdict(), result.capacity().conclusion()),
+            result.failed().map(RunReport::reasons).orElse(List.of()));
+    if (result.verdict() != Verdict.PASSED) {
+      throw new AssertionError(text);
+    }
+    System.out.println(text + link);
+    return result.capacity();
+  }
+
+  private Path nextFolder() {
+    return folders.next(
+        settings.reports(),
+        context.getRequiredTestClass().getName(),
+        context.getRequiredTestMethod().getName());
+  }
+
+  private Orca.Builder configure(Orca.Builder asked) {
+    settings.lag().ifPresent(asked::maxLag);
+    return asked.parameters(settings.parameters()).secrets(environment);
   }
 
   /** Returns the report's timestamp, used to ignore a report left by an earlier build. */
@@ -92,7 +198,8 @@ public final class OrcaRunner {
     return folder.resolve(PAGE).toFile().lastModified();
   }
 
-  private void publish(Path folder, long before) {
+  /** Publishes the report, and returns the line that points to it; empty if there is none. */
+  private String publish(Path folder, long before) {
     Path page = folder.resolve(PAGE).toAbsolutePath();
     if (Files.exists(page) && lastModified(folder) != before) {
       pages.add(page);
@@ -100,22 +207,62 @@ public final class OrcaRunner {
           settings.smoke()
               ? Map.of("orca.report", page.toUri().toString(), "orca.smoke", "true")
               : Map.of("orca.report", page.toUri().toString()));
+      return link(page);
+    }
+    return "";
+  }
+
+  private static String link(Path page) {
+    return "\n  report: " + page.toUri();
+  }
+
+  private void assertVerdict(RunReport report, Verdict expected) {
+    boolean onlyHasToWork =
+        switch (expected) {
+          case PASSED -> isSmoke();
+          case FAILED, INVALID, INCONCLUSIVE -> isSmoke() && report.verdict() != expected;
+          default -> false;
+        };
+    if (onlyHasToWork) {
+      OrcaAssertions.assertThat(report).works(settings.failures());
+    } else {
+      OrcaAssertions.assertThat(report).hasVerdict(expected);
     }
   }
 
-  /** Fails unless the run passed. A smoke run only has to work. */
-  void assertPassed(RunReport report) {
-    if (settings.smoke()) {
-      OrcaAssertions.assertThat(report).works(settings.failures());
-    } else {
-      OrcaAssertions.assertThat(report).passed();
+  private String summary(RunReport report) {
+    String head =
+        isSmoke()
+            ? "smoke run of %s: thresholds are not checked".formatted(report.info().plan())
+            : TextSummary.of(report).brief().stripTrailing();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        String.format(
+            Locale.ROOT,
+            "iterations: %,d succeeded, %,d failed",
+            report.totals().succeeded(),
+            report.totals().failed()));
+    if (!isSmoke()) {
+      report
+          .thresholds()
+          .forEach(each -> lines.add(each.expression() + ": " + each.observedText()));
     }
+    report.warnings().forEach(warning -> lines.add("warning: " + warning));
+    return lines(head, lines);
+  }
+
+  private static String lines(String head, List<String> details) {
+    return details.stream().map(line -> "\n  " + line).collect(Collectors.joining("", head, ""));
+  }
+
+  private static void warn(String warning) {
+    System.out.println("warning: " + warning);
   }
 
   /** Returns an error that also says where the reports are. */
   AssertionError withPlaces(AssertionError error) {
     StringBuilder message = new StringBuilder(String.valueOf(error.getMessage()));
-    pages.forEach(page -> message.append("\n  report: ").append(page.toUri()));
+    pages.forEach(page -> message.append(link(page)));
     return switch (error) {
       case AssertionFailedError failed when error.getClass() == AssertionFailedError.class ->
           inPlaceOf(

@@ -9,13 +9,19 @@ import static java.time.Duration.ofNanos;
 
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.LoadTest;
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
+import io.orcastrike.api.Rate;
 import io.orcastrike.core.Orca;
+import io.orcastrike.report.Baseline;
+import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +30,7 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests as people write them: run by other tests, never by the build itself. */
 final class Examples {
@@ -158,12 +165,81 @@ final class Examples {
   }
 
   @ExtendWith(OrcaExtension.class)
+  static class Expecting {
+    @Test
+    void failsAsExpected(OrcaRunner orca) throws Exception {
+      orca.run(Orca.test(Shop::new).parameter("fails", "true"), Verdict.FAILED);
+    }
+
+    @Test
+    void passesUnexpectedly(OrcaRunner orca) throws Exception {
+      orca.run(Orca.test(Shop::new), Verdict.FAILED);
+    }
+
+    @Test
+    void startsUnexpectedly(OrcaRunner orca) throws Exception {
+      orca.run(Orca.test(Shop::new), Verdict.NOT_PREPARED);
+    }
+  }
+
+  /** Takes as long as it is told to, and has an arrival rate if asked for one. */
+  static final class Slow implements LoadTest {
+    @Override
+    public Plan plan(Parameters parameters) {
+      long millis = parameters.integer("millis", 0);
+      boolean works = parameters.flag("works", true);
+      return Plan.named("slow")
+          .load(
+              "load",
+              parameters.flag("open", false)
+                  ? LoadProfile.arrivalRate(Rate.perSecond(100)).hold(ofMillis(200))
+                  : iterations(200).users(200))
+          .scenario(
+              "wait",
+              it -> {
+                it.step("wait", () -> Thread.sleep(millis));
+                it.require("works", works);
+              })
+          .threshold(Metric.errorRate().below(0.5))
+          .build();
+    }
+  }
+
+  @ExtendWith(OrcaExtension.class)
+  static class Compared {
+    @Test
+    void getsSlower(OrcaRunner orca, @TempDir Path folder) throws Exception {
+      Baseline baseline = Baseline.in(folder).ignoring("millis");
+      orca.run(Orca.test(Slow::new).parameter("millis", 1), baseline);
+      orca.run(Orca.test(Slow::new).parameter("millis", 900), baseline);
+    }
+  }
+
+  @ExtendWith(OrcaExtension.class)
+  static class Searching {
+    @Test
+    void neverPasses(OrcaRunner orca) throws Exception {
+      orca.findCapacity(
+          () -> Orca.test(Slow::new).parameter("open", "true").parameter("works", "false"),
+          search -> search.settle(ofMillis(0)).hold(ofMillis(1_000)).maxTrials(1));
+    }
+
+    @Test
+    void passes(OrcaRunner orca) throws Exception {
+      Capacity capacity =
+          orca.findCapacity(
+              () -> Orca.test(Slow::new).parameter("open", "true"),
+              search -> search.settle(ofMillis(0)).hold(ofMillis(1_000)).to(100).repeats(1));
+      Assertions.assertThat(capacity.low()).hasValue(100);
+    }
+  }
+
+  @ExtendWith(OrcaExtension.class)
   static class Own {
     @Test
     void runsTwice(OrcaRunner orca) throws Exception {
-      assertThat(orca.run(Orca.test(Shop::new))).passed();
-      RunReport report = orca.run(Orca.test(Shop::new).parameter("fails", "true"));
-      assertThat(report).hasVerdict(Verdict.PASSED);
+      orca.run(Orca.test(Shop::new));
+      orca.run(Orca.test(Shop::new).parameter("fails", "true"));
     }
 
     @RepeatedTest(2)

@@ -1,8 +1,11 @@
 package io.orcastrike.junit;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,8 +75,19 @@ class OrcaTestTest {
 
   @Test
   void writesReportAndPublishesItsPath() {
-    List<Map<String, String>> published = published(run(Examples.Good.class));
+    PrintStream out = System.out;
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    List<Map<String, String>> published;
+    System.setOut(new PrintStream(printed, true, UTF_8));
+    try {
+      published = published(run(Examples.Good.class));
+    } finally {
+      System.setOut(out);
+    }
 
+    assertThat(printed.toString(UTF_8))
+        .contains("PASSED  shop", "iterations: 30 succeeded, 0 failed", "p95(checkout) < ")
+        .contains("report: " + published.getFirst().get("orca.report"));
     Path folder = reports.resolve(Examples.Good.class.getName());
     assertThat(published)
         .extracting(entry -> Path.of(URI.create(entry.get("orca.report"))))
@@ -186,6 +201,8 @@ class OrcaTestTest {
     EngineExecutionResults results = run(Examples.Own.class);
 
     assertThat(failure(results, "runsTwice"))
+        .hasMessageContaining("expected the verdict to be PASSED")
+        .hasMessageContaining("observed 100%")
         .hasMessageContaining("/runsTwice/report.html")
         .hasMessageContaining("/runsTwice-2/report.html");
     Path folder = reports.resolve(Examples.Own.class.getName());
@@ -193,6 +210,53 @@ class OrcaTestTest {
     assertThat(folder)
         .isDirectoryContaining("glob:**/runsAgain")
         .isDirectoryContaining("glob:**/runsAgain-2");
+  }
+
+  @Test
+  void requiresExpectedVerdict() {
+    EngineExecutionResults results = run(Examples.Expecting.class);
+
+    results.testEvents().assertStatistics(stats -> stats.succeeded(1).failed(2));
+    assertThat(failure(results, "passesUnexpectedly")).hasMessageContaining("to be FAILED");
+  }
+
+  @Test
+  void smokeRunNeedNotFailAsExpected() {
+    settings.put("orca.smoke", "true");
+    EngineExecutionResults results = run(Examples.Expecting.class);
+
+    results.testEvents().assertStatistics(stats -> stats.succeeded(2).failed(1));
+    assertThat(failure(results, "startsUnexpectedly")).hasMessageContaining("to be NOT_PREPARED");
+  }
+
+  @Test
+  @Tag("machine")
+  void failsRunThatIsWorseThanBaseline() {
+    assertThat(failure(run(Examples.Compared.class), "getsSlower"))
+        .hasMessageContaining("compared with the baseline: WORSE")
+        .hasMessageContaining("delete slow--*.json");
+  }
+
+  @Test
+  @Tag("machine")
+  void smokeModeSkipsBaselineAndSearch() {
+    settings.put("orca.smoke", "true");
+
+    run(Examples.Compared.class).testEvents().assertStatistics(stats -> stats.succeeded(1));
+    run(Examples.Searching.class)
+        .testEvents()
+        .assertStatistics(stats -> stats.aborted(1).failed(1));
+  }
+
+  @Test
+  @Tag("machine")
+  void requiresSearchToFindCapacity() {
+    EngineExecutionResults results = run(Examples.Searching.class);
+
+    assertThat(results.testEvents().failed().map(OrcaTestTest::failure))
+        .singleElement()
+        .asString()
+        .contains("capacity search INCONCLUSIVE", "/neverPasses/report.html");
   }
 
   @Test

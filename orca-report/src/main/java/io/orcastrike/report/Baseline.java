@@ -4,13 +4,17 @@ import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunInfoBuilder;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Compares runs with earlier good runs of the same plan and load, which it stores in a folder.
@@ -26,10 +30,12 @@ import java.util.Optional;
 public final class Baseline {
   private final Path folder;
   private final CompareSettings settings;
+  private final Set<String> ignored;
 
-  private Baseline(Path folder, CompareSettings settings) {
+  private Baseline(Path folder, CompareSettings settings, Set<String> ignored) {
     this.folder = folder;
     this.settings = settings;
+    this.ignored = Set.copyOf(ignored);
   }
 
   /** Returns the baseline in a folder, which is created when the first run is stored. */
@@ -39,7 +45,17 @@ public final class Baseline {
 
   /** Like {@link #in(Path)}, with other limits for the changes that matter. */
   public static Baseline in(Path folder, CompareSettings settings) {
-    return new Baseline(folder, settings);
+    return new Baseline(folder, settings, Set.of());
+  }
+
+  /**
+   * Returns a baseline that also compares runs which differ in these parameters, such as a random
+   * port. By default, each combination of parameter values has its own stored runs.
+   */
+  public Baseline ignoring(String... parameters) {
+    Set<String> all = new HashSet<>(ignored);
+    all.addAll(List.of(parameters));
+    return new Baseline(folder, settings, all);
   }
 
   /** Whether a run became part of the baseline. */
@@ -89,11 +105,12 @@ public final class Baseline {
 
   /** Compares a run with the baseline, and stores it if it passed and is no worse. */
   public Result check(RunReport report) {
-    BaselineFolder runs = new BaselineFolder(folder);
+    BaselineFolder runs = new BaselineFolder(folder, ignored);
     Optional<RunReport> reference = runs.baselineFor(report);
     List<String> warnings = new ArrayList<>(runs.troubles());
     Optional<Comparison> comparison =
-        reference.map(before -> RunComparer.runs(before, report, settings));
+        reference.map(
+            before -> RunComparer.runs(withParametersOf(report, before), report, settings));
     Storage storage;
     if (!BaselineFolder.isGood(report)) {
       storage = Storage.INELIGIBLE;
@@ -109,6 +126,13 @@ public final class Baseline {
       }
     }
     return new Result(report.verdict(), reference, comparison, storage, warnings);
+  }
+
+  /** Keeps ignored parameters from counting as a different load. All others are equal already. */
+  private static RunReport withParametersOf(RunReport report, RunReport before) {
+    RunInfo info =
+        RunInfoBuilder.builder(before.info()).parameters(report.info().parameters()).build();
+    return RunReportBuilder.builder(before).info(info).build();
   }
 
   /** Returns the prefix of the names of a plan's files. Deleting them resets its baseline. */

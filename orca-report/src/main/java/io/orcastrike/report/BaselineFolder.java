@@ -15,8 +15,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -38,10 +41,12 @@ final class BaselineFolder {
   private record StoredRun(Path file, RunReport report) {}
 
   private final Path folder;
+  private final Set<String> ignored;
   private final List<String> troubles = new ArrayList<>();
 
-  BaselineFolder(Path folder) {
+  BaselineFolder(Path folder, Set<String> ignored) {
     this.folder = folder;
+    this.ignored = ignored;
   }
 
   /** Returns the median stored run with the same plan and load, if any. */
@@ -115,12 +120,18 @@ final class BaselineFolder {
     }
   }
 
-  private static boolean isSameLoad(RunReport one, RunReport other) {
+  private boolean isSameLoad(RunReport one, RunReport other) {
     return one.info().plan().equals(other.info().plan())
-        && one.info().parameters().equals(other.info().parameters())
+        && parameters(one).equals(parameters(other))
         && one.info().scale() == other.info().scale()
         && one.info().planned().equals(other.info().planned())
         && one.workloads().keySet().equals(other.workloads().keySet());
+  }
+
+  private Map<String, String> parameters(RunReport report) {
+    Map<String, String> parameters = new HashMap<>(report.info().parameters());
+    parameters.keySet().removeAll(ignored);
+    return parameters;
   }
 
   private static long slowness(RunReport report) {

@@ -9,10 +9,10 @@ import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Totals;
+import java.text.NumberFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -57,6 +57,13 @@ final class ReportDescription {
         .collect(Collectors.joining(", "));
   }
 
+  /** Formats a share, 0 to 1, such as {@code 2.5%}. */
+  static String percent(double share) {
+    NumberFormat format = NumberFormat.getPercentInstance(Locale.ROOT);
+    format.setMaximumFractionDigits(4);
+    return format.format(share);
+  }
+
   private static void line(StringBuilder text, String what, String line) {
     text.append("\n  ").append(what).append(": ").append(line);
   }
@@ -75,16 +82,11 @@ final class ReportDescription {
   }
 
   private static String threshold(ThresholdResult threshold) {
-    Optional<String> observed =
-        threshold.observed().stream()
-            .boxed()
-            .findFirst()
-            .map(value -> String.format(Locale.ROOT, "%.3f", value));
     return "%s %s, observed %s%s"
         .formatted(
             threshold.expression(),
             threshold.state().name().toLowerCase(Locale.ROOT).replace('_', ' '),
-            observed.orElse("nothing"),
+            threshold.observed().isPresent() ? threshold.observedText() : "nothing",
             threshold.explanation().isEmpty() ? "" : ": " + threshold.explanation());
   }
 

@@ -63,7 +63,7 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
     double failures = nonNullReport().totals().failed();
     return rule(
         failures <= maxFailures * (failures + nonNullReport().totals().succeeded()),
-        "at most %s%% of the iterations to fail".formatted(maxFailures * 100));
+        "at most %s of the iterations to fail".formatted(ReportDescription.percent(maxFailures)));
   }
 
   /** Verifies that one of the verdict's reasons contains a text. */
@@ -156,8 +156,13 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
     long passed = checks.stream().mapToLong(CheckResult::passed).sum();
     long all = passed + checks.stream().mapToLong(CheckResult::failed).sum();
     rule(all > 0, "a check \"%s\"".formatted(name));
-    return Assertions.assertThat((double) passed / all)
-        .as(() -> "rate of check \"%s\" in %s".formatted(name, ReportDescription.of(actual)));
+    double rate = (double) passed / all;
+    return Assertions.assertThat(rate)
+        .as(
+            () ->
+                "rate of check \"%s\" (%s) in %s"
+                    .formatted(
+                        name, ReportDescription.percent(rate), ReportDescription.of(actual)));
   }
 
   /** Begins assertions on the iterations of all scenarios together. */

@@ -95,8 +95,9 @@ public final class SeriesAssert {
   public AbstractDoubleAssert<?> errorRate() {
     double all = count(IterationOutcome.SUCCEEDED, IterationOutcome.FAILED);
     requireData(all > 0);
-    return Assertions.assertThat(count(IterationOutcome.FAILED) / all)
-        .as(() -> description("error rate"));
+    double rate = count(IterationOutcome.FAILED) / all;
+    return Assertions.assertThat(rate)
+        .as(() -> description(ReportDescription.percent(rate) + " error rate"));
   }
 
   /** Verifies that at least one ran and none failed. */

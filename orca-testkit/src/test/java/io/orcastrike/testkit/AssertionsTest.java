@@ -48,7 +48,7 @@ class AssertionsTest {
         .hasMessageContaining("plan \"shop\": FAILED")
         .hasMessageContaining("because: threshold p95(scenario-0) < 5 ms failed")
         .hasMessageContaining("totals: 2006 planned, 2003 started, 2000 succeeded, 3 failed")
-        .hasMessageContaining("threshold: p95(shop) < 5 ms failed, observed 9.500")
+        .hasMessageContaining("threshold: p95(shop) < 5 ms failed, observed 9.5 ms")
         .hasMessageContaining("error: once in shop-0/shop: shop 0")
         .hasMessageContaining("warning: shop");
     fails(() -> assertThat(failed).scenario("shop-0").p99().isLessThan(ofMillis(1)))
