@@ -83,6 +83,8 @@
     <!-- Logs through SLF4J by itself since 1.3. -->
     <commons-logging.version>1.3.6</commons-logging.version>
     <elasticsearch.version>8.19.12</elasticsearch.version>
+    <!-- The version that the client above depends on. -->
+    <elasticsearch-rest.version>8.19.0</elasticsearch-rest.version>
     <!-- What the sink is tested with. -->
     <elasticsearch-server.version>9.5.3</elasticsearch-server.version>
     <!-- 130 MB, which only -Pmachine and -Plong need. -->

@@ -39,7 +39,7 @@
     <dependency>
       <groupId>org.elasticsearch.client</groupId>
       <artifactId>elasticsearch-rest-client</artifactId>
-      <version>${elasticsearch.version}</version>
+      <version>${elasticsearch-rest.version}</version>
     </dependency>
     <!-- Newer than the client's version, which does not log through SLF4J. -->
     <dependency>

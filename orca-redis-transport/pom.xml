@@ -30,6 +30,11 @@
       <groupId>io.lettuce</groupId>
       <artifactId>lettuce-core</artifactId>
     </dependency>
+    <!-- Optional in Lettuce 6, which Spring Boot 3 chooses. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-resolver-dns</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-testkit</artifactId>

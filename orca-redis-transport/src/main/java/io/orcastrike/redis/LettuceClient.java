@@ -81,7 +81,7 @@ final class LettuceClient implements AutoCloseable {
     if (trusted != null) {
       tls.trustManager(trusted.toFile());
     }
-    return ClientOptions.builder()
+    return optionsBuilder()
         .protocolVersion(ProtocolVersion.RESP3)
         .autoReconnect(false)
         .disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS)
@@ -100,8 +100,15 @@ final class LettuceClient implements AutoCloseable {
                         .build())
                 .build())
         .sslOptions(tls.build())
-        .maintNotificationsConfig(MaintNotificationsConfig.disabled())
         .build();
+  }
+
+  private static ClientOptions.Builder optionsBuilder() {
+    try {
+      return ClientOptions.builder().maintNotificationsConfig(MaintNotificationsConfig.disabled());
+    } catch (NoClassDefFoundError e) {
+      return ClientOptions.builder(); // Spring Boot 3 chooses Lettuce 6, which has none to disable
+    }
   }
 
   RedisClient lettuce() {

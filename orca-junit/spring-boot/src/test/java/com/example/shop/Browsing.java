@@ -20,7 +20,7 @@ public class Browsing implements LoadTest {
   @Override
   public Plan plan(Parameters parameters) {
     return Plan.named("browsing")
-        .load("visitors", arrivalRate(perSecond(100)).hold(ofSeconds(10)))
+        .load("visitors", arrivalRate(perSecond(100)).hold(ofSeconds(20)).warmUp(ofSeconds(10)))
         .scenario("browse", this::browse)
         .threshold(p95("browse").below(ofMillis(500)))
         .build();
