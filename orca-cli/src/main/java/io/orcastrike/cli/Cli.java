@@ -26,6 +26,7 @@ import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.result.Verdict;
 import java.io.PrintWriter;
+import java.nio.file.InvalidPathException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -92,7 +93,14 @@ final class Cli {
     line.registerConverter(Duration.class, new DurationConverter());
     line.registerConverter(LossPolicy.class, new LossPolicyConverter());
     line.setDefaultValueProvider(configuration::defaultValue);
-    line.setOut(new PrintWriter(console.out(), true, console.out().charset()));
+    line.setOut(
+        new PrintWriter(console.out(), true, console.out().charset()) {
+          @Override
+          public void write(String text) {
+            flush();
+            console.print(text); // adapts it to the code page
+          }
+        });
     line.setColorScheme(
         CommandLine.Help.defaultColorScheme(
             console.outCapabilities().color() ? Ansi.ON : Ansi.OFF));
@@ -178,6 +186,9 @@ final class Cli {
       console.screen().line("orca: " + problem.getMessage());
       exitCode = problem.exitCode();
       shown = problem.getCause();
+    } else if (thrown instanceof InvalidPathException invalid) {
+      console.screen().line("orca: invalid file name: " + invalid.getMessage());
+      exitCode = Verdict.USAGE.exitCode();
     } else {
       console
           .screen()

@@ -297,12 +297,12 @@ class ArchitectureTest {
         .check(in("core.internal.protocol"));
   }
 
-  /** A debug run only shows how long its steps took, and measures nothing. */
+  /** A debug run only shows how long its steps took, and measures nothing; nor does the timer. */
   @ParameterizedTest
   @EnumSource(names = {"API", "CORE"})
   void accessesTimeOnlyThroughClock(Module module) {
     noClasses()
-        .that(named("SystemClock|DebugRun|StandaloneIteration").negate())
+        .that(named("SystemClock|DebugRun|StandaloneIteration|WindowsTimer").negate())
         .should()
         .callMethodWhere(call("java\\.lang\\.System", "nanoTime|currentTimeMillis"))
         .orShould()

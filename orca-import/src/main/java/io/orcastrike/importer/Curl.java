@@ -25,6 +25,10 @@ final class Curl {
    * @throws IllegalArgumentException if it is not a curl command, or has no URL
    */
   static Exchange read(String command) {
+    if (command.strip().matches("(?s)curl(\\.exe)? \\^\".*")) {
+      throw new IllegalArgumentException(
+          "the command is quoted for cmd.exe; use the browser's \"Copy as cURL (bash)\"");
+    }
     List<String> words = words(command.strip());
     if (words.isEmpty() || !words.getFirst().equals("curl")) {
       throw new IllegalArgumentException("not a curl command; use the browser's \"Copy as cURL\"");
@@ -119,6 +123,8 @@ final class Curl {
         isBegun = false;
       } else if (command.startsWith("\\\n", i)) {
         i++;
+      } else if (command.startsWith("\\\r\n", i)) {
+        i += 2;
       } else {
         word.append(c == '\\' && i + 1 < command.length() ? command.charAt(++i) : c);
         isBegun = true;

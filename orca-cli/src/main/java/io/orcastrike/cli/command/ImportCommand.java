@@ -44,7 +44,9 @@ public final class ImportCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "FILE",
       arity = "0..1",
-      description = "A HAR file, saved by a browser's network tools or by Playwright.")
+      description =
+          "A HAR file, saved by a browser's network tools or by Playwright; or a .curl file with"
+              + " one curl command.")
   private @Nullable Path har;
 
   @Option(names = "--curl", paramLabel = "COMMAND", description = "Instead of FILE: one request.")
@@ -94,9 +96,13 @@ public final class ImportCommand implements Callable<Integer> {
 
   private TestFromRecording test(String type) throws CliException {
     try {
-      return har == null
-          ? TestFromRecording.ofCurl(String.valueOf(curl), type)
-          : TestFromRecording.ofHar(console.directory().resolve(har), type, hosts, resources);
+      if (har == null) {
+        return TestFromRecording.ofCurl(String.valueOf(curl), type);
+      }
+      Path file = console.directory().resolve(har);
+      return file.toString().endsWith(".curl") // cmd.exe cannot pass several lines as an argument
+          ? TestFromRecording.ofCurl(Files.readString(file), type)
+          : TestFromRecording.ofHar(file, type, hosts, resources);
     } catch (IOException | IllegalArgumentException e) {
       throw CliException.of(
           "cannot read the recording: " + e.getMessage(),

@@ -43,12 +43,10 @@ public final class KeysCommand implements Callable<Integer> {
     Path open = console.directory().resolve(name + ".pub");
     KeyPair pair = SigningKeys.generate();
     try {
-      Files.createFile(
-          secret,
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+      createPrivate(secret);
       Files.writeString(secret, SigningKeys.pem(pair.getPrivate()));
       Files.writeString(open, SigningKeys.pem(pair.getPublic()), StandardOpenOption.CREATE_NEW);
-    } catch (IOException | UnsupportedOperationException e) {
+    } catch (IOException e) {
       throw CliException.of(
           "cannot write the keys: " + e,
           secret.toAbsolutePath(),
@@ -57,5 +55,15 @@ public final class KeysCommand implements Callable<Integer> {
     }
     console.print("%s (keep it secret), %s (give it to drones)%n".formatted(secret, open));
     return 0;
+  }
+
+  /** Without POSIX permissions, as on Windows, the file inherits those of its folder. */
+  private static void createPrivate(Path file) throws IOException {
+    if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      Files.createFile(
+          file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    } else {
+      Files.createFile(file);
+    }
   }
 }

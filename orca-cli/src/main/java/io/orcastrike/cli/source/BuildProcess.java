@@ -2,20 +2,28 @@ package io.orcastrike.cli.source;
 
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
+import io.orcastrike.core.internal.bundle.Platform;
 import io.orcastrike.report.internal.text.TerminalText;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Runs a build tool as a process of its own, quietly. */
 final class BuildProcess {
   private static final int MAX_LINES = 15;
+
+  /** On Windows, the file without an extension is a shell script that cannot be started. */
+  private static final List<String> EXTENSIONS =
+      Platform.IS_WINDOWS ? List.of(".cmd", ".bat", ".exe") : List.of("");
 
   private final Console console;
   private final String program;
@@ -46,16 +54,18 @@ final class BuildProcess {
   /** Returns the wrapper in the nearest folder that has one, else the program of the PATH. */
   Path find(Path project) throws CliException {
     for (Path folder = project.toAbsolutePath(); folder != null; folder = folder.getParent()) {
-      Path wrapper = folder.resolve(program + "w");
-      if (Files.isExecutable(wrapper)) {
-        return wrapper;
+      Optional<Path> wrapper = executable(folder, program + "w");
+      if (wrapper.isPresent()) {
+        return wrapper.get();
       }
     }
     String path = console.environment().getOrDefault("PATH", "");
     for (String folder : path.split(File.pathSeparator, -1)) {
-      Path found = Path.of(folder, program);
-      if (!folder.isEmpty() && Files.isExecutable(found)) {
-        return found;
+      Optional<Path> found =
+          Platform.resolve(Path.of(""), folder.replace("\"", ""))
+              .flatMap(valid -> executable(valid, program));
+      if (!folder.isEmpty() && found.isPresent()) {
+        return found.get();
       }
     }
     throw CliException.of(
@@ -63,6 +73,13 @@ final class BuildProcess {
         "PATH=" + path,
         "it is not installed, or the project has no %sw".formatted(program),
         "install it, or run a jar: orca run <the test's jar>");
+  }
+
+  private static Optional<Path> executable(Path folder, String name) {
+    return EXTENSIONS.stream()
+        .map(extension -> folder.resolve(name + extension))
+        .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+        .findFirst();
   }
 
   /**
@@ -79,10 +96,9 @@ final class BuildProcess {
       log.toFile().deleteOnExit(); // in case a signal kills this process
       try {
         int exitCode = start(folder, command, environment, log);
-        String text = new String(Files.readAllBytes(log), Charset.defaultCharset());
-        return new Output(exitCode, text.lines().toList());
+        return new Output(exitCode, read(log).lines().toList());
       } finally {
-        Files.deleteIfExists(log);
+        log.toFile().delete(); // may fail on Windows, if a build daemon has inherited it
       }
     } catch (IOException e) {
       throw CliException.of(
@@ -93,6 +109,17 @@ final class BuildProcess {
     }
   }
 
+  /** Tools print UTF-8 or the system's code page, depending on their version and their JDK. */
+  private static String read(Path log) throws IOException {
+    try {
+      return Files.readString(log);
+    } catch (CharacterCodingException e) {
+      Charset system =
+          Charset.forName(System.getProperty("native.encoding"), StandardCharsets.ISO_8859_1);
+      return new String(Files.readAllBytes(log), system);
+    }
+  }
+
   private static int start(
       Path folder, List<String> command, Map<String, String> environment, Path log)
       throws IOException, InterruptedException {
@@ -100,13 +127,14 @@ final class BuildProcess {
         new ProcessBuilder(command)
             .directory(folder.toAbsolutePath().toFile())
             .redirectErrorStream(true)
-            .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
             .redirectOutput(log.toFile());
     builder.environment().putAll(environment);
     Process process = builder.start();
     try {
+      process.getOutputStream().close();
       return process.waitFor();
     } finally {
+      process.descendants().forEach(ProcessHandle::destroy); // a script's JVM would outlive it
       process.destroy();
     }
   }

@@ -3,6 +3,7 @@ package io.orcastrike.cli.source;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.ShellQuoting;
+import io.orcastrike.core.internal.bundle.Platform;
 import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.core.loader.InlineBundleLoader;
 import io.orcastrike.core.loader.TestFiles;
@@ -91,10 +92,9 @@ public final class JavaSource {
     Path folder = file.toAbsolutePath().resolveSibling("").normalize();
     Matcher names = NAME.matcher(Files.readString(file));
     while (names.find()) {
-      Path named = folder.resolve(names.group(1)).normalize();
-      if (named.startsWith(folder) && Files.isRegularFile(named)) {
-        files.put(folder.relativize(named).toString(), named);
-      }
+      Platform.resolve(folder, names.group(1))
+          .filter(named -> named.startsWith(folder) && Files.isRegularFile(named))
+          .ifPresent(named -> files.put(folder.relativize(named).toString(), named));
     }
     for (String named : named(FILES)) {
       String[] parts = named.split("=", 2);

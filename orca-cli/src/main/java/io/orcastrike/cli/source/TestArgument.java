@@ -32,6 +32,9 @@ public final class TestArgument {
     try {
       address = TestAddress.parse(test);
     } catch (InvalidPathException e) {
+      if (Coordinates.isCoordinates(test)) { // Windows rejects colons in file names
+        return maven.loader(console).allowAll().build();
+      }
       throw missing(test, Path.of(""));
     }
     Path file = console.directory().resolve(address.file());

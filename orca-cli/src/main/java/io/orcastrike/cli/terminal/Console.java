@@ -1,5 +1,6 @@
 package io.orcastrike.cli.terminal;
 
+import io.orcastrike.core.internal.bundle.Platform;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.result.RunReport;
@@ -8,7 +9,10 @@ import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The process's streams and environment, which tests can replace.
@@ -31,14 +35,29 @@ public record Console(
   public static Console ofThisProcess() {
     Charset outCharset = System.out.charset();
     Charset errCharset = System.err.charset();
-    Map<String, String> environment = System.getenv();
+    Map<String, String> environment =
+        Platform.IS_WINDOWS ? ofWindows(System.getenv()) : System.getenv();
     return new Console(
-        new PrintStream(new FileOutputStream(FileDescriptor.out), false, outCharset),
-        new Screen(new PrintStream(new FileOutputStream(FileDescriptor.err), true, errCharset)),
+        new CodePageStream(new FileOutputStream(FileDescriptor.out), false, outCharset),
+        new Screen(new CodePageStream(new FileOutputStream(FileDescriptor.err), true, errCharset)),
         environment,
         Path.of(""),
         TerminalCapabilities.of(environment, Terminals.isTerminal(1), outCharset),
         TerminalCapabilities.of(environment, Terminals.isTerminal(2), errCharset));
+  }
+
+  /**
+   * Returns the variables with names that ignore case, since PATH is usually spelled Path. Turns
+   * colors off in the classic console, which prints their escape codes.
+   */
+  static Map<String, String> ofWindows(Map<String, String> variables) {
+    Map<String, String> environment = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    environment.putAll(variables);
+    if (Stream.of("WT_SESSION", "TERM", "TERM_PROGRAM", "FORCE_COLOR")
+        .noneMatch(environment::containsKey)) {
+      environment.put("NO_COLOR", "1");
+    }
+    return Collections.unmodifiableMap(environment);
   }
 
   /** Returns a console that does not truncate results, if {@code whole}. */

@@ -1,5 +1,6 @@
 package io.orcastrike.core.loader;
 
+import io.orcastrike.core.internal.bundle.Platform;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -67,7 +68,7 @@ final class FolderClassPathEntry implements ClassPathEntry {
   }
 
   private String name(Path file) {
-    return path.relativize(file).toString().replace('\\', '/');
+    return Platform.portable(path.relativize(file).toString());
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.orcastrike.core.loader;
 
 import io.orcastrike.api.LoadTest;
+import io.orcastrike.core.internal.bundle.Platform;
 import io.orcastrike.core.internal.bundle.Sha256;
 import io.orcastrike.spi.Transport;
 import java.io.ByteArrayOutputStream;
@@ -74,7 +75,8 @@ public final class InlineBundle {
     Map<String, Source> entries = new TreeMap<>();
     classes.forEach(
         (type, bytes) -> entries.put(type.replace('.', '/') + ".class", zip -> zip.write(bytes)));
-    files.forEach((path, file) -> entries.put(path, zip -> Files.copy(file, zip)));
+    files.forEach(
+        (path, file) -> entries.put(Platform.portable(path), zip -> Files.copy(file, zip)));
     className.ifPresent(
         type -> entries.put(DECLARED, zip -> zip.write(type.getBytes(StandardCharsets.UTF_8))));
     for (int i = 0; i < libraries.size(); i++) {

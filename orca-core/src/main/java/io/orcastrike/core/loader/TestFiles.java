@@ -2,6 +2,7 @@ package io.orcastrike.core.loader;
 
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.core.internal.bundle.BundleLock.Digests;
+import io.orcastrike.core.internal.bundle.Platform;
 import io.orcastrike.core.internal.bundle.Sha256;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.LoadedBundle;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -155,7 +157,9 @@ public record TestFiles(
     for (Path file : classPath) {
       if (isSources(file)) {
         for (Path data : data(file)) {
-          lock.add(new LockedFile(file.relativize(data).toString(), Sha256.hex(data)));
+          lock.add(
+              new LockedFile(
+                  Platform.portable(file.relativize(data).toString()), Sha256.hex(data)));
         }
       } else {
         lock.add(Digests.lock(file));
@@ -169,14 +173,15 @@ public record TestFiles(
    * files may be large and unrelated to the test.
    */
   private List<Path> data(Path folder) throws IOException {
-    Set<Path> data = new TreeSet<>();
+    Set<Path> data =
+        new TreeSet<>(Comparator.comparing(file -> Platform.portable(file.toString())));
     try (Stream<Path> files = Files.list(folder)) {
       files.filter(file -> file.toString().matches(".*" + DATA)).forEach(data::add);
     }
     NAMED
         .matcher(Files.readString(main))
         .results()
-        .map(named -> folder.resolve(named.group(1).replaceFirst("^/", "")).normalize())
+        .flatMap(named -> Platform.resolve(folder, named.group(1).replaceFirst("^/", "")).stream())
         .filter(file -> file.startsWith(folder))
         .forEach(data::add);
     return data.stream().filter(Files::isRegularFile).toList();

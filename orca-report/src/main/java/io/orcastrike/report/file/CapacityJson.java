@@ -2,6 +2,7 @@ package io.orcastrike.report.file;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.report.capacity.CapacitySearchResult;
+import io.orcastrike.report.internal.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -2,6 +2,7 @@ package io.orcastrike.report.file;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.file.Path;

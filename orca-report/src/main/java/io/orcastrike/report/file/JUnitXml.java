@@ -1,5 +1,6 @@
 package io.orcastrike.report.file;
 
+import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;

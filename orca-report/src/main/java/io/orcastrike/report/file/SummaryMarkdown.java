@@ -3,6 +3,7 @@ package io.orcastrike.report.file;
 import static io.orcastrike.report.internal.format.MarkdownFormatter.plain;
 import static io.orcastrike.report.internal.format.NumberFormatter.percent;
 
+import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.result.Delivery;

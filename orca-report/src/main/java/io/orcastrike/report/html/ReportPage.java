@@ -2,17 +2,13 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.AtomicMoveNotSupportedException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,23 +89,6 @@ public final class ReportPage {
 
   /** Writes the page to a file atomically, creating its folder if needed. */
   public void writeTo(Path file) throws IOException {
-    Path folder = file.toAbsolutePath().getParent();
-    if (folder == null) {
-      throw new IOException("report path must have a file name, was " + file);
-    }
-    Files.createDirectories(folder);
-    // Avoid createTempFile: only its owner could read it.
-    String unique = Long.toHexString(ThreadLocalRandom.current().nextLong());
-    Path part = folder.resolve(".report." + unique + ".part");
-    try {
-      Files.write(part, html().getBytes(StandardCharsets.UTF_8));
-      try {
-        Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-      } catch (AtomicMoveNotSupportedException e) {
-        Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
-      }
-    } finally {
-      Files.deleteIfExists(part);
-    }
+    AtomicFile.write(file, html());
   }
 }

@@ -86,18 +86,22 @@ public final class BundleLock {
      */
     private static byte[] ofFolder(Path folder) throws IOException {
       MessageDigest digest = Sha256.digest();
-      for (Path file : filesBelow(folder)) {
-        String name = folder.relativize(file).toString().replace('\\', '/');
+      for (String name : namesBelow(folder)) {
         digest.update(name.getBytes(StandardCharsets.UTF_8));
         digest.update((byte) 0);
-        digest.update(Sha256.of(file));
+        digest.update(Sha256.of(folder.resolve(name)));
       }
       return digest.digest();
     }
 
-    private static List<Path> filesBelow(Path folder) throws IOException {
+    /** Sorts names, not paths, whose order differs between systems. */
+    private static List<String> namesBelow(Path folder) throws IOException {
       try (Stream<Path> files = Files.walk(folder)) {
-        return files.filter(Files::isRegularFile).sorted().toList();
+        return files
+            .filter(Files::isRegularFile)
+            .map(file -> Platform.portable(folder.relativize(file).toString()))
+            .sorted()
+            .toList();
       }
     }
   }

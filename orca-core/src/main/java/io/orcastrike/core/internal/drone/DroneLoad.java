@@ -71,7 +71,7 @@ public final class DroneLoad {
       }
       warmUp = Math.min(warmUp, schedule.profile().bounds().warmUp().toNanos());
     }
-    this.probe = new TimerProbe(clock, recorder, t0 + warmUp);
+    this.probe = new TimerProbe(clock, recorder, t0 + warmUp, WindowsTimer.TICK_NANOS);
   }
 
   /** Starts the drivers. No iteration starts before the run does. */

@@ -18,6 +18,8 @@ final class TimerProbe implements Runnable {
   private final Clock clock;
   private final MetricsRecorder recorder;
   private final AtomicLong next;
+  private final long tick;
+  private final WindowsTimer timer = new WindowsTimer();
   private final Thread thread = Thread.ofVirtual().name("orca-probe").unstarted(this);
   private volatile boolean stopped;
 
@@ -25,20 +27,25 @@ final class TimerProbe implements Runnable {
    * Creates a probe.
    *
    * @param from when it begins: the end of warm-up
+   * @param tick the timer's resolution in nanoseconds. It is not counted as lag, because it does
+   *     not delay a thread that waits for a response.
    */
-  TimerProbe(Clock clock, MetricsRecorder recorder, long from) {
+  TimerProbe(Clock clock, MetricsRecorder recorder, long from, long tick) {
+    this.tick = tick;
     this.clock = clock;
     this.recorder = recorder;
     this.next = new AtomicLong(from);
   }
 
   void start() {
+    timer.start();
     thread.start();
   }
 
   void stop() {
     stopped = true;
     thread.interrupt();
+    timer.stop();
   }
 
   /**
@@ -53,7 +60,7 @@ final class TimerProbe implements Runnable {
   private void recordUpTo(long time, long now) {
     for (long due = next.get(); due <= time && !stopped; due = next.get()) {
       if (next.compareAndSet(due, due + EVERY)) {
-        recorder.probe(due, now - due);
+        recorder.probe(due, Math.max(0, now - due - tick));
       }
     }
   }

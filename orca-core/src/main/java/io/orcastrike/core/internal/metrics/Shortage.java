@@ -27,6 +27,7 @@ public enum Shortage {
       "ran out of memory for sockets",
       "raise the system's socket memory limits, or add drones",
       "No buffer space available",
+      "No buffer space available (maximum connections reached?): connect",
       "Cannot allocate memory"),
   /** The heap is full, or no thread can be made. */
   MEMORY("ran out of memory", "increase the heap (-Xmx), or add drones"),

@@ -118,7 +118,8 @@ public final class JournalFile implements AutoCloseable {
   private static void lock(FileChannel channel, Path file) throws IOException {
     FileLock lock;
     try {
-      lock = channel.tryLock();
+      // On Windows a lock also blocks readers, so it covers a byte far beyond the content.
+      lock = channel.tryLock(Long.MAX_VALUE - 1, 1, false);
     } catch (OverlappingFileLockException e) {
       lock = null;
     }

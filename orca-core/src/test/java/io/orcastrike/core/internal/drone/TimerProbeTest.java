@@ -10,6 +10,8 @@ import io.orcastrike.result.DroneHealth;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(10)
 class TimerProbeTest {
@@ -19,7 +21,7 @@ class TimerProbeTest {
     ManualClock clock = new ManualClock();
     long from = clock.nanos() + 5 * Bench.MILLI;
     MetricsRecorder recorder = new MetricsRecorder(clock.nanos(), Set.of(), text -> text);
-    TimerProbe probe = new TimerProbe(clock, recorder, from);
+    TimerProbe probe = new TimerProbe(clock, recorder, from, 0);
     probe.start();
     clock.set(from);
     Distribution seen = Distribution.EMPTY;
@@ -38,5 +40,25 @@ class TimerProbeTest {
 
     assertThat(seen.max()).isBetween(989_000L, 991_000L);
     assertThat(seen.percentile(50)).isBetween(489_000L, 501_000L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"15, 0", "16, 375"})
+  void doesNotCountTheTimersResolutionAsLag(long lateMillis, long recordedMicros) {
+    ManualClock clock = new ManualClock();
+    long from = clock.nanos();
+    MetricsRecorder recorder = new MetricsRecorder(from, Set.of(), text -> text);
+    TimerProbe probe = new TimerProbe(clock, recorder, from, 15_625_000);
+    clock.set(from + lateMillis * Bench.MILLI);
+
+    probe.start();
+    Distribution seen = Distribution.EMPTY;
+    while (seen.count() < 2) {
+      seen = seen.plus(recorder.cutAll(1, DroneHealth.UNKNOWN).drone().probe());
+      Thread.yield();
+    }
+    probe.stop();
+
+    assertThat(seen.max()).isBetween(recordedMicros, recordedMicros + 5);
   }
 }

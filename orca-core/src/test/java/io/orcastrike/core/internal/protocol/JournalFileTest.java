@@ -104,4 +104,13 @@ class JournalFileTest {
     assertThatThrownBy(() -> journal.append(new byte[] {1})).isInstanceOf(IOException.class);
     assertThatThrownBy(journal::sync).isInstanceOf(IOException.class);
   }
+
+  @Test
+  void leavesContentUnlockedForReaders() throws IOException {
+    Path file = folder.resolve("journal");
+    try (JournalFile journal = JournalFile.create(file);
+        FileChannel other = open(journal, file)) {
+      assertThat(other.tryLock(0, 1L << 50, false)).isNotNull();
+    }
+  }
 }

@@ -14,6 +14,7 @@ import java.util.random.RandomGenerator;
  * @param from when the delays begin
  * @param to when they end
  * @param onlyFirst whether the other drones are undisturbed
+ * @param tick timers fire only at multiples of this; 0 if they are exact
  */
 record Disturbance(
     NavigableMap<Double, Double> freezes,
@@ -21,9 +22,14 @@ record Disturbance(
     double lateWakeUps,
     double from,
     double to,
-    boolean onlyFirst) {
+    boolean onlyFirst,
+    double tick) {
   /** An idle machine. */
-  static final Disturbance NONE = new Disturbance(new TreeMap<>(), 0, 0, 0, 0, false);
+  static final Disturbance NONE = new Disturbance(new TreeMap<>(), 0, 0, 0, 0, false, 0);
+
+  /** An idle machine with the default timer of Windows. */
+  static final Disturbance COARSE_TIMER =
+      new Disturbance(new TreeMap<>(), 0, 0, 0, 0, false, 0.015625);
 
   static Disturbance draw(RandomGenerator random, Design design) {
     double end = design.seconds() + design.grace();
@@ -45,7 +51,7 @@ record Disturbance(
       from = Math.max(from, design.warmUp());
     }
     return new Disturbance(
-        freezes, kind == 2 ? delay : 0, kind == 3 ? delay : 0, from, to, random.nextInt(3) == 0);
+        freezes, kind == 2 ? delay : 0, kind == 3 ? delay : 0, from, to, random.nextInt(3) == 0, 0);
   }
 
   /** Returns when a thread of a drone runs that is ready at a time. */
@@ -55,7 +61,16 @@ record Disturbance(
 
   /** Returns when an arrival starts that is due at a time. */
   double start(int drone, double time, RandomGenerator random) {
-    return delayed(drone, time, Math.max(lateStarts, lateWakeUps), random);
+    return delayed(drone, nextTick(time), Math.max(lateStarts, lateWakeUps), random);
+  }
+
+  /** Returns when a thread of a drone runs that sleeps until a time. */
+  double sleep(int drone, double time, RandomGenerator random) {
+    return wakeUp(drone, nextTick(time), random);
+  }
+
+  private double nextTick(double time) {
+    return tick == 0 ? time : Math.ceil(time / tick) * tick;
   }
 
   /** Returns when the drone is next not frozen. */

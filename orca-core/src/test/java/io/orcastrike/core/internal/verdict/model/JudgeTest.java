@@ -3,6 +3,8 @@ package io.orcastrike.core.internal.verdict.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.RandomCases;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +21,24 @@ class JudgeTest {
   @MethodSource("seeds")
   void givesTheRightVerdict(long seed) {
     assertThat(Judge.check(seed)).isEmpty();
+  }
+
+  static LongStream undisturbedSeeds() {
+    return LongStream.range(0, RandomCases.times(40))
+        .filter(seed -> ModelRun.familyOf(seed) != ModelRun.Family.DISTURBED);
+  }
+
+  @ParameterizedTest
+  @MethodSource("undisturbedSeeds")
+  void coarseTimerKeepsTheVerdict(long seed) {
+    ModelRun run = ModelRun.of(seed);
+
+    RunReport report = run.with(Disturbance.COARSE_TIMER).report();
+
+    assertThat(report.invalid()).as("%s", run).isEmpty();
+    assertThat(report.verdict() == Verdict.PASSED)
+        .as("%s%n%s", report.reasons(), run)
+        .isEqualTo(run.family() == ModelRun.Family.HEALTHY);
   }
 
   @Tag("machine")

@@ -193,10 +193,10 @@ final class Replay {
 
     private void probeUpTo(double now) {
       while (probeDue <= now) {
-        double woke = generator.wakeUp(index, probeDue, noise);
+        double woke = generator.sleep(index, probeDue, noise);
         for (; probeDue <= Math.min(now, woke); probeDue += 0.01) {
-          recorder.probe(
-              nanos(probeDue), mistake == Mistake.BLIND_PROBE ? 0 : nanos(woke - probeDue));
+          double late = Math.max(0, woke - probeDue - generator.tick()); // as TimerProbe does
+          recorder.probe(nanos(probeDue), mistake == Mistake.BLIND_PROBE ? 0 : nanos(late));
         }
       }
     }

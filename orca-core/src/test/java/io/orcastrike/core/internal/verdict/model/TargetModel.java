@@ -302,7 +302,7 @@ final class TargetModel {
         double end =
             step.pause() == 0
                 ? now
-                : generator.wakeUp(
+                : generator.sleep(
                     droneOf(trip.owner), now + step.pause() * random.nextDouble(0.5, 1), noise);
         trip.paused += Math.min(end, cutOff) - now;
         resumeAt(end, this::next);

@@ -1,19 +1,26 @@
-package io.orcastrike.report.file;
+package io.orcastrike.report.internal.file;
 
+import io.orcastrike.core.internal.bundle.Platform;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AtomicMoveNotSupportedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
 
 /** Writes files atomically. */
-final class AtomicFile {
+public final class AtomicFile {
+  private static final int MAX_ATTEMPTS = Platform.IS_WINDOWS ? 20 : 1;
+  private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(100);
+
   private AtomicFile() {}
 
   /** Writes a file in UTF-8, creating its folder if needed. Readers never see a partial file. */
-  static void write(Path file, String text) throws IOException {
+  public static void write(Path file, String text) throws IOException {
     Path folder = file.toAbsolutePath().getParent();
     if (folder == null) {
       throw new IOException("result path must have a file name, was " + file);
@@ -24,9 +31,24 @@ final class AtomicFile {
     Path part = folder.resolve("." + file.getFileName() + "." + unique + ".part");
     try {
       Files.write(part, text.getBytes(StandardCharsets.UTF_8)); // half a surrogate pair becomes ?
-      move(part, file);
+      replace(part, file);
     } finally {
       Files.deleteIfExists(part);
+    }
+  }
+
+  /** Windows cannot move or replace a file while a reader or a virus scanner has it open. */
+  private static void replace(Path part, Path file) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        move(part, file);
+        return;
+      } catch (FileSystemException e) {
+        if (attempt == MAX_ATTEMPTS) {
+          throw e;
+        }
+        LockSupport.parkNanos(BETWEEN_ATTEMPTS.toNanos());
+      }
     }
   }
 

@@ -1,0 +1,14 @@
+package io.orcastrike.cli.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class ShellQuotingTest {
+  @Test
+  void quotesForWindows() {
+    assertThat(ShellQuoting.quote("C:\\tests\\Shop.java", true)).isEqualTo("C:\\tests\\Shop.java");
+    assertThat(ShellQuoting.quote("C:\\my tests\\", true)).isEqualTo("\"C:\\my tests\\\\\"");
+    assertThat(ShellQuoting.quote("a=\"b\"&c", true)).isEqualTo("\"a=\"\"b\"\"&c\"");
+  }
+}

@@ -1,0 +1,5 @@
+/** Writes files. */
+@NullMarked
+package io.orcastrike.report.internal.file;
+
+import org.jspecify.annotations.NullMarked;
