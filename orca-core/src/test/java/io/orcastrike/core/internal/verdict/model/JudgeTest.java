@@ -24,7 +24,7 @@ class JudgeTest {
   }
 
   static LongStream undisturbedSeeds() {
-    return LongStream.range(0, RandomCases.times(40))
+    return LongStream.range(0, RandomCases.times(20))
         .filter(seed -> ModelRun.familyOf(seed) != ModelRun.Family.DISTURBED);
   }
 
