@@ -3,6 +3,7 @@ package io.orcastrike.result;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
@@ -17,25 +18,54 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Distribution {
   /** No values. */
-  public static final Distribution EMPTY = new Distribution(DistributionBuilder.histogram());
+  public static final Distribution EMPTY = new Distribution(new long[0], 0);
+
+  /**
+   * Up to this many values are kept as a list. A histogram takes at least 16 KB, and a plan can
+   * have thousands of series with a few values per second each.
+   */
+  static final int FEW = 64;
+
+  /** Tells which values are equal to three digits. It stays empty. */
+  private static final Histogram PRECISION = DistributionBuilder.histogram();
 
   private static final int MIN_BYTES = 64 << 10;
+
+  /** A histogram of values below this needs less than {@link #MIN_BYTES}. */
+  private static final long MIN_BYTES_BELOW = 1 << 16;
 
   private final long count;
   private final @Nullable Histogram histogram;
   private final byte @Nullable [] packed;
+  private final long @Nullable [] few;
+
+  /** The size of the histogram that the few values were decoded from, or 0. */
+  private final int decodedBytes;
 
   /** The histogram must not change afterwards. */
   Distribution(Histogram histogram) {
     this.count = histogram.getTotalCount();
     this.histogram = histogram;
     this.packed = null;
+    this.few = null;
+    this.decodedBytes = 0;
+  }
+
+  /** The values must be sorted, and must not change afterwards. */
+  Distribution(long[] few, int decodedBytes) {
+    this.count = few.length;
+    this.histogram = null;
+    this.packed = null;
+    this.few = few;
+    this.decodedBytes = decodedBytes;
   }
 
   private Distribution(long count, byte[] packed) {
     this.count = count;
     this.histogram = null;
     this.packed = packed;
+    this.few = null;
+    this.decodedBytes = 0;
   }
 
   /**
@@ -44,7 +74,17 @@ public final class Distribution {
    * @throws IllegalArgumentException if the bytes are not a valid distribution
    */
   public static Distribution decode(byte[] encoded) {
-    return new Distribution(DistributionCodec.decode(encoded));
+    Histogram decoded = DistributionCodec.decode(encoded);
+    if (decoded.getTotalCount() > FEW) {
+      return new Distribution(decoded);
+    }
+    long[] values = new long[(int) decoded.getTotalCount()];
+    for (HistogramIterationValue bucket : decoded.recordedValues()) {
+      int end = (int) bucket.getTotalCountToThisValue();
+      int start = end - (int) bucket.getCountAtValueIteratedTo();
+      Arrays.fill(values, start, end, bucket.getValueIteratedTo());
+    }
+    return new Distribution(values, decoded.getEstimatedFootprintInBytes());
   }
 
   /** Returns how many values there are. */
@@ -63,6 +103,11 @@ public final class Distribution {
    * @param percent above 0, at most 100
    */
   public long percentile(double percent) {
+    if (few != null && !isEmpty() && percent > 0) {
+      // The rank as in HdrHistogram's getValueAtPercentile.
+      int rank = (int) Math.ceil(Math.min(Math.nextDown(percent), 100) * few.length / 100);
+      return PRECISION.highestEquivalentValue(few[Math.max(rank, 1) - 1]);
+    }
     return isEmpty() ? 0 : histogram().getValueAtPercentile(percent);
   }
 
@@ -78,6 +123,9 @@ public final class Distribution {
 
   /** Returns the largest value, exact to three digits; 0 when empty. */
   public long max() {
+    if (few != null) {
+      return percentile(100);
+    }
     return isEmpty() ? 0 : histogram().getMaxValue();
   }
 
@@ -130,7 +178,7 @@ public final class Distribution {
    * decoded on every access, except for its count.
    */
   public Distribution packed() {
-    return packed != null || isEmpty() ? this : new Distribution(count, encoded());
+    return histogram == null || isEmpty() ? this : new Distribution(count, encoded());
   }
 
   /**
@@ -138,10 +186,25 @@ public final class Distribution {
    * seconds, in microseconds, because merged distributions soon grow that large.
    */
   public int unpackedBytes() {
+    if (few != null && (decodedBytes > 0 || max() < MIN_BYTES_BELOW)) {
+      return Math.max(MIN_BYTES, decodedBytes);
+    }
     return Math.max(MIN_BYTES, histogram().getEstimatedFootprintInBytes());
   }
 
+  /** Returns the values if they are kept as a list, which must not be changed. */
+  long @Nullable [] few() {
+    return few;
+  }
+
   Histogram histogram() {
+    if (few != null) {
+      Histogram all = DistributionBuilder.histogram();
+      for (int i = few.length - 1; i >= 0; i--) { // the largest first, to resize only once
+        all.recordValue(few[i]);
+      }
+      return all;
+    }
     return histogram == null ? DistributionCodec.decode(requireNonNull(packed)) : histogram;
   }
 

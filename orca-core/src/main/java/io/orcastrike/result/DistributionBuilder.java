@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import java.util.Arrays;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,12 @@ public final class DistributionBuilder {
   /** Values are kept to three digits. */
   static final int DIGITS = 3;
 
+  private static final long[] NONE = {};
+
+  /** The values, until there are too many for a list and the histogram takes over. */
+  private long[] few = NONE;
+
+  private int size;
   private @Nullable Histogram histogram;
 
   static Histogram histogram() {
@@ -26,7 +33,14 @@ public final class DistributionBuilder {
    * @param value negative ones count as 0
    */
   public void record(long value) {
-    collecting().recordValue(Math.max(0, value));
+    if (histogram != null || size == Distribution.FEW) {
+      collecting().recordValue(Math.max(0, value));
+      return;
+    }
+    if (size == few.length) {
+      few = Arrays.copyOf(few, Math.max(4, 2 * size));
+    }
+    few[size++] = Math.max(0, value);
   }
 
   /** Adds a value several times. */
@@ -36,7 +50,10 @@ public final class DistributionBuilder {
 
   /** Adds the values of a distribution. */
   public DistributionBuilder add(Distribution other) {
-    if (!other.isEmpty()) {
+    long[] values = other.few();
+    if (values != null) {
+      recordAll(values, values.length);
+    } else if (!other.isEmpty()) {
       collecting().add(other.histogram());
     }
     return this;
@@ -48,23 +65,37 @@ public final class DistributionBuilder {
     if (added != null && added.getTotalCount() > 0) {
       collecting().add(added);
     }
+    recordAll(other.few, other.size);
     return this;
+  }
+
+  private void recordAll(long[] values, int count) {
+    for (int i = 0; i < count; i++) {
+      record(values[i]);
+    }
   }
 
   /** Returns how many values there are. */
   public long count() {
-    return histogram == null ? 0 : histogram.getTotalCount();
+    return histogram == null ? size : histogram.getTotalCount();
   }
 
   /** Returns the distribution so far. The builder stays usable. */
   public Distribution build() {
-    return histogram == null || count() == 0
-        ? Distribution.EMPTY
-        : new Distribution(histogram.copy());
+    if (count() == 0) {
+      return Distribution.EMPTY;
+    }
+    if (histogram != null) {
+      return new Distribution(histogram.copy());
+    }
+    long[] sorted = Arrays.copyOf(few, size);
+    Arrays.sort(sorted);
+    return new Distribution(sorted, 0);
   }
 
   /** Removes all values and keeps the memory for reuse. */
   public void clear() {
+    size = 0;
     if (histogram != null) {
       histogram.reset();
     }
@@ -73,6 +104,9 @@ public final class DistributionBuilder {
   private Histogram collecting() {
     if (histogram == null) {
       histogram = histogram();
+      recordAll(few, size);
+      few = NONE;
+      size = 0;
     }
     return histogram;
   }

@@ -81,6 +81,7 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
     if (isWithin(maxLag) || isWithin(NORMAL)) {
       return warnings;
     }
+    double meanWakeUp = wakeUps.mean();
     for (SeriesStats series : all) {
       SeriesKey key = series.key();
       if (key.isIteration() && key.outcome() == IterationOutcome.SUCCEEDED && !key.warmUp()) {
@@ -88,7 +89,7 @@ public record GeneratorDelay(Distribution lag, Distribution wakeUps) {
         long estimate =
             lateStart(series.response(), series.service(), 95)
                 + wakeUps.percentile(95)
-                + Math.round((stepsOf(key, all) - 1) * wakeUps.mean());
+                + Math.round((stepsOf(key, all) - 1) * meanWakeUp);
         long own = Math.min(p95 - series.service().min(), estimate);
         if (own > MAX_SILENT_MICROS && own > p95 / 10) {
           warnings.add(

@@ -7,6 +7,8 @@ import io.orcastrike.core.RandomCases;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
@@ -21,6 +23,31 @@ class DistributionCodecTest {
     for (long seed = 0; seed < 300; seed++) {
       Distribution distribution = random(seed);
       assertThat(Distribution.decode(distribution.encoded())).isEqualTo(distribution);
+    }
+  }
+
+  @Test
+  void shortListsAnswerLikeHdrHistogram() {
+    Random random = new Random(1);
+    for (int count = 1; count <= Distribution.FEW + 2; count++) {
+      Histogram expected = DistributionBuilder.histogram();
+      DistributionBuilder even = new DistributionBuilder();
+      DistributionBuilder odd = new DistributionBuilder();
+      for (int i = 0; i < count; i++) {
+        long value = random.nextLong(1L << random.nextInt(40));
+        expected.recordValue(value);
+        (i % 2 == 0 ? even : odd).record(value);
+      }
+      Distribution sum = even.build().plus(odd.build());
+      for (Distribution actual :
+          List.of(sum, Distribution.decode(sum.encoded()), even.add(odd).build())) {
+        assertThat(actual.encoded()).isEqualTo(DistributionCodec.encode(expected));
+        assertThat(actual.max()).isEqualTo(expected.getMaxValue());
+        assertThat(actual.unpackedBytes()).isEqualTo(new Distribution(expected).unpackedBytes());
+        for (double percent : new double[] {0.001, 10, 25, 50, 90, 99.9, 100}) {
+          assertThat(actual.percentile(percent)).isEqualTo(expected.getValueAtPercentile(percent));
+        }
+      }
     }
   }
 

@@ -163,6 +163,12 @@ public final class MetricsAggregator {
     return merge(selected, SeriesAggregator::judged);
   }
 
+  /** Returns one series' times that latency thresholds evaluate, without searching all series. */
+  public Distribution judgedOf(SeriesKey key) {
+    SeriesAggregator found = series.get(key);
+    return found == null ? Distribution.EMPTY : found.judged().build();
+  }
+
   /** Returns the sum of series' service times. */
   Distribution service(Predicate<SeriesKey> selected) {
     return merge(selected, SeriesAggregator::service);

@@ -48,7 +48,7 @@ final class Slowdowns {
       }
       // With pauses, the time of an iteration does not tell when it began.
       if (!key.isPart() && series.pausedMicros() == 0) {
-        Distribution micros = second.counts().judged(key::equals);
+        Distribution micros = second.counts().judgedOf(key);
         long delay =
             micros.max() > StepHistory.FLOOR_MICROS
                 ? lag.delay(Selection.of(key), micros.max())
