@@ -7,6 +7,7 @@ import static io.orcastrike.report.internal.format.NumberFormatter.millis;
 import static io.orcastrike.report.internal.format.NumberFormatter.percent;
 import static io.orcastrike.report.internal.format.NumberFormatter.threeDigits;
 
+import io.orcastrike.report.internal.format.ThresholdList;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.IterationOutcome;
@@ -29,7 +30,8 @@ record MarkdownTables(RunReport report) {
     }
     StringBuilder table =
         new StringBuilder("\n| | threshold | observed | first failed at |\n|---|---|---:|---:|\n");
-    for (ThresholdResult threshold : report.thresholds()) {
+    ThresholdList thresholds = new ThresholdList(report.thresholds());
+    for (ThresholdResult threshold : thresholds.shown()) {
       String mark =
           switch (threshold.state()) {
             case PASSED -> "✅";
@@ -48,6 +50,9 @@ record MarkdownTables(RunReport report) {
               threshold.firstBreach().isPresent()
                   ? threshold.firstBreach().getAsLong() + " s"
                   : ""));
+    }
+    if (!thresholds.folded().isEmpty()) {
+      table.append(row("✅", thresholds.foldedText(), "", ""));
     }
     return table.toString();
   }

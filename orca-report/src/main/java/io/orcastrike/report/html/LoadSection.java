@@ -24,7 +24,7 @@ final class LoadSection {
     addIfAny(sums, "dropped by late commands", totals.dropped().late());
     addIfAny(sums, "interrupted", totals.interrupted());
     addIfAny(sums, "not reached", totals.notReached());
-    addIfAny(sums, "undelivered by lost drones", totals.undelivered());
+    addIfAny(sums, "undelivered (no results received)", totals.undelivered());
     return String.join(" · ", sums);
   }
 

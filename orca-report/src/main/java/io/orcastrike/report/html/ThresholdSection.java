@@ -4,6 +4,7 @@ import io.orcastrike.report.internal.chart.ChartColor;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.report.internal.format.ThresholdFormatter;
+import io.orcastrike.report.internal.format.ThresholdList;
 import io.orcastrike.result.ThresholdResult;
 import java.util.List;
 import java.util.Locale;
@@ -20,10 +21,15 @@ final class ThresholdSection {
       html.element("p", "The plan defines no thresholds.", "class", "quiet");
     }
     html.begin("div", "class", "cards");
-    thresholds.stream()
+    ThresholdList list = new ThresholdList(thresholds);
+    list.shown().stream()
         .limit(200)
         .forEach(threshold -> card(html, new ThresholdFormatter(threshold)));
-    html.end().end();
+    html.end();
+    if (!list.folded().isEmpty()) {
+      html.element("p", list.foldedText(), "class", "quiet");
+    }
+    html.end();
   }
 
   private static void card(HtmlWriter html, ThresholdFormatter judged) {

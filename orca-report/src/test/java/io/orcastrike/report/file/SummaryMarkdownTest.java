@@ -3,8 +3,14 @@ package io.orcastrike.report.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.internal.format.MarkdownFormatter;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.RunReportBuilder;
+import io.orcastrike.result.ThresholdResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +38,22 @@ class SummaryMarkdownTest {
             "| pay |  | succeeded | 3 | 7.00 |",
             "</details>",
             "Run `20260101-000000-7f3a` of `shop`");
+  }
+
+  @Test
+  void foldsPassedDefaultsIntoOneRow() {
+    ThresholdResult passed =
+        new ThresholdResult(
+            "errorRate(pay) < 5% by default",
+            ThresholdResult.State.PASSED, OptionalDouble.of(0), 0.05, OptionalLong.empty(), "");
+    RunReport report =
+        RunReportBuilder.builder(Reports.full())
+            .thresholds(Collections.nCopies(300, passed))
+            .build();
+
+    assertThat(SummaryMarkdown.text(report))
+        .contains("| ✅ | 300 default thresholds passed |")
+        .doesNotContain("by default");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.orcastrike.report.internal.text;
 
 import io.orcastrike.report.internal.format.NumberFormatter;
+import io.orcastrike.report.internal.format.ThresholdList;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunReport;
@@ -85,12 +86,8 @@ public final class Summary {
     }
     title("thresholds");
     TextTable table = new TextTable(capabilities, "", "", "", "").left(1, 3);
-    List<ThresholdResult> folded =
-        report.thresholds().stream().filter(Summary::isPassedDefault).toList();
-    for (ThresholdResult threshold : report.thresholds()) {
-      if (isPassedDefault(threshold)) {
-        continue;
-      }
+    ThresholdList thresholds = new ThresholdList(report.thresholds());
+    for (ThresholdResult threshold : thresholds.shown()) {
       ThresholdMark mark = new ThresholdMark(threshold);
       String breach =
           threshold.firstBreach().isPresent()
@@ -105,17 +102,11 @@ public final class Summary {
           mark.observed(),
           joined(threshold.marginText(), breach, isReason ? "" : threshold.explanation()));
     }
-    if (!folded.isEmpty()) {
-      ThresholdMark passed = new ThresholdMark(folded.getFirst());
-      String text = NumberFormatter.plural(folded.size(), "default threshold") + " passed";
-      table.row(style(passed), passed.mark(capabilities), text, "", "");
+    if (!thresholds.folded().isEmpty()) {
+      ThresholdMark passed = new ThresholdMark(thresholds.folded().getFirst());
+      table.row(style(passed), passed.mark(capabilities), thresholds.foldedText(), "", "");
     }
     lines.addAll(table.lines());
-  }
-
-  private static boolean isPassedDefault(ThresholdResult threshold) {
-    return threshold.state() == ThresholdResult.State.PASSED
-        && threshold.expression().endsWith(" by default");
   }
 
   private TextStyle style(ThresholdMark mark) {
@@ -139,7 +130,7 @@ public final class Summary {
     addCount(rest, "dropped by generator lag", totals.dropped().generator());
     addCount(rest, "dropped by late commands", totals.dropped().late());
     addCount(rest, "not reached", totals.notReached());
-    addCount(rest, "undelivered by lost drones", totals.undelivered());
+    addCount(rest, "undelivered (no results received)", totals.undelivered());
     if (!rest.isEmpty()) {
       lines.add("  " + String.join("  ", rest));
     }
