@@ -89,6 +89,12 @@ public record Progress(
     invalid = List.copyOf(invalid);
   }
 
+  /** Tells whether the figures are up to date: drones are reporting, and none is behind. */
+  public boolean hasCurrentData() {
+    return drones.stream().anyMatch(DroneStatus::working)
+        && drones.stream().noneMatch(DroneStatus::late);
+  }
+
   /** Returns how much of the planned time has passed. It stops while the last iterations finish. */
   public Duration elapsedOfPlan() {
     return elapsed.compareTo(planned) < 0 ? elapsed : planned;

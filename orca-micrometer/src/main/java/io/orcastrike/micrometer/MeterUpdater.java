@@ -25,7 +25,8 @@ final class MeterUpdater {
     run(meters, true, progress.elapsed());
     meters.gauge(
         "load.factor", NONE, progress.steering().paused() ? 0 : progress.steering().factor());
-    meters.gauge("valid", NONE, progress.invalid().isEmpty() ? 1 : 0);
+    double valid = progress.hasCurrentData() ? 1 : Double.NaN;
+    meters.gauge("valid", NONE, progress.invalid().isEmpty() ? valid : 0);
     totals(meters, progress.totals());
     series(meters, progress.series());
     thresholds(meters, progress.thresholds());

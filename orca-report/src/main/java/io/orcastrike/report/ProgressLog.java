@@ -63,11 +63,12 @@ public final class ProgressLog implements ResultSink {
   private static String line(Progress progress) {
     ProgressSummary now = new ProgressSummary(progress);
     Distribution response = now.response();
-    return "t=%ss target=%s/s started=%s/s err=%s%% p50=%s p95=%s p99=%s thresholds=%s/%s drones=%s/%s valid=%s%s"
+    boolean isCurrent = progress.hasCurrentData();
+    return "t=%ss target=%s started=%s err=%s%% p50=%s p95=%s p99=%s thresholds=%s/%s drones=%s/%s valid=%s%s%s"
         .formatted(
             progress.elapsed().toSeconds(),
-            rate(now.target()),
-            rate(now.started()),
+            isCurrent ? rate(now.target()) : "-",
+            isCurrent ? rate(now.started()) : "-",
             String.format(Locale.ROOT, "%.2f", now.errorRate() * 100),
             millis(response, 50),
             millis(response, 95),
@@ -77,15 +78,16 @@ public final class ProgressLog implements ResultSink {
             now.working(),
             progress.drones().size(),
             valid(progress),
-            steered(progress.steering()));
+            steered(progress.steering()),
+            isCurrent ? "" : " note=\"no current data\"");
   }
 
-  /** Validity is unknown while no drone reports, e.g. if Redis is down. */
+  /** Validity is unknown without current data, e.g. if Redis is down. */
   private static String valid(Progress progress) {
-    if (progress.drones().stream().noneMatch(Progress.DroneStatus::working)) {
-      return "unknown";
+    if (!progress.invalid().isEmpty()) {
+      return "no";
     }
-    return progress.invalid().isEmpty() ? "yes" : "no";
+    return progress.hasCurrentData() ? "yes" : "unknown";
   }
 
   /** Describes the load change; empty if none. */
@@ -95,7 +97,7 @@ public final class ProgressLog implements ResultSink {
   }
 
   private static String rate(double perSecond) {
-    return TerminalText.ungrouped(TerminalText.rate(perSecond));
+    return TerminalText.ungrouped(TerminalText.rate(perSecond)) + "/s";
   }
 
   private static String millis(Distribution distribution, double percent) {

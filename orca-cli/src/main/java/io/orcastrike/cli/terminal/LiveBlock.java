@@ -88,6 +88,9 @@ public final class LiveBlock {
 
   private String load() {
     TerminalLine line = new TerminalLine(capabilities, width).label("load");
+    if (!progress.hasCurrentData()) {
+      return line.add("no current data" + steered(), TextStyle.DOUBTFUL).toString();
+    }
     line.add("target %s/s".formatted(TerminalText.rate(now.target())));
     line.add("   started %s/s".formatted(TerminalText.rate(now.started())));
     line.add("   in flight %s".formatted(TerminalText.count(now.inFlight())));
@@ -238,7 +241,9 @@ public final class LiveBlock {
   private String drones() {
     DroneHealth worst = now.worstHealth();
     boolean made = progress.invalid().isEmpty();
-    String load = capabilities.text("   → ", "   -> ") + (made ? "as planned" : "not as planned");
+    boolean isUnknown = made && !progress.hasCurrentData();
+    String validity = made ? "as planned" : "not as planned";
+    String load = capabilities.text("   → ", "   -> ") + (isUnknown ? "unknown" : validity);
     TerminalLine line = new TerminalLine(capabilities, width - load.length()).label("drones");
     line.add("%s working".formatted(now.working()));
     line.add(
@@ -247,7 +252,8 @@ public final class LiveBlock {
     line.add("   lag p99 %s ms".formatted(TerminalText.millis(now.lagP99())));
     line.add(String.format(Locale.ROOT, "   cpu max %.0f%%", worst.cpuShare() * 100));
     line.add(String.format(Locale.ROOT, "   gc max %.1f%%", worst.gcShare() * 100));
-    return line + (made ? TextStyle.GOOD : TextStyle.BAD).on(load, capabilities);
+    TextStyle style = made ? TextStyle.GOOD : TextStyle.BAD;
+    return line + (isUnknown ? TextStyle.DOUBTFUL : style).on(load, capabilities);
   }
 
   /**

@@ -40,7 +40,26 @@ class ProgressLogTest {
                 drone -> new Progress.DroneStatus(drone.name(), false, false, 0, drone.health(), 0))
             .toList();
 
-    assertThat(line(at(10, silent))).endsWith(" drones=0/2 valid=unknown");
+    assertThat(line(at(10, silent))).endsWith(" drones=0/2 valid=unknown note=\"no current data\"");
+  }
+
+  @Test
+  void showsNoRatesWhileOneDroneIsBehind() {
+    Progress.DroneStatus first = Examples.progress().drones().getFirst();
+    Progress progress =
+        at(10, List.of(first, new Progress.DroneStatus("d2", true, true, 0, first.health(), 0)));
+
+    assertThat(line(progress))
+        .startsWith("t=10s target=- started=- ")
+        .endsWith(" drones=1/2 valid=unknown note=\"no current data\"");
+    assertThat(
+            LiveBlock.lines(
+                Examples.report().info(),
+                progress,
+                new TestConsole().console().screenCapabilities(),
+                120))
+        .anyMatch(line -> line.matches("load +no current data"))
+        .noneMatch(line -> line.contains("as planned"));
   }
 
   private static String line(Progress progress) {

@@ -87,6 +87,9 @@ final class LiveSections {
   }
 
   private ValiditySummary trust() {
+    if (progress.invalid().isEmpty() && !progress.hasCurrentData()) {
+      return new ValiditySummary(StatusStyle.DOUBTFUL, "Unknown: no current data", List.of());
+    }
     return progress.invalid().isEmpty()
         ? new ValiditySummary(StatusStyle.GOOD, "So far: load generated as planned", List.of())
         : new ValiditySummary(
