@@ -69,6 +69,9 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 - --quorum
 - {{ .Values.drones.count | quote }}
 {{- end }}
+{{- if eq .Values.drones.kind "Job" }}
+- --swarm-size={{ .Values.drones.count }}
+{{- end }}
 - --quorum-within
 - {{ .Values.drones.startWithin }}
 {{- if not .Values.leader.claim }}

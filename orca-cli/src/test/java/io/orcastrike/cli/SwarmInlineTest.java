@@ -91,6 +91,17 @@ class SwarmInlineTest {
   }
 
   @Test
+  void printsRefusalAndGivesUpOnceTheQuorumIsImpossible() throws Exception {
+    add("wary", "--allow", "source");
+    swarm.drones();
+
+    SwarmProcess leader = swarm.lead("--quorum", "1", "--swarm-size", "1", "--quorum-within", "1h");
+
+    assertThat(leader.awaitEnd()).as(leader.err()).isEqualTo(3);
+    assertThat(leader.err()).contains("drone wary refused: this drone does not accept tests");
+  }
+
+  @Test
   void droneExitsAfterConfiguredRuns() throws Exception {
     add("two-runs", "--accept-inline", "--runs", "2");
     SwarmProcess drone = swarm.drones().getFirst();

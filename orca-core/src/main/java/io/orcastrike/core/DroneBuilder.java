@@ -9,6 +9,7 @@ import io.orcastrike.core.internal.drone.DroneSettingsBuilder;
 import io.orcastrike.core.internal.drone.DroneWarmUp;
 import io.orcastrike.core.internal.drone.UnsentBatches;
 import io.orcastrike.core.internal.protocol.Identity;
+import io.orcastrike.core.loader.LibraryResolver;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.TestLoader;
 import java.io.IOException;
@@ -33,7 +34,7 @@ public final class DroneBuilder {
   private Clock clock = Clock.system();
   private JvmWarmUp jvmWarmUp = JvmWarmUp.CODE;
   private int maxRuns;
-  private boolean acceptsInline;
+  private Optional<LibraryResolver> inline = Optional.empty();
 
   DroneBuilder(TestLoader loader, Swarm swarm) {
     this.loader = loader;
@@ -69,7 +70,15 @@ public final class DroneBuilder {
 
   /** Accepts any test that a leader sends, even one that the drone's loader would not find. */
   public DroneBuilder acceptInline() {
-    acceptsInline = true;
+    return acceptInline(LibraryResolver.NONE);
+  }
+
+  /**
+   * Accepts any test that a leader sends, and fetches libraries that were too large to send. The
+   * drone refuses the run if their SHA-256 differs from the leader's.
+   */
+  public DroneBuilder acceptInline(LibraryResolver libraries) {
+    inline = Optional.of(libraries);
     return this;
   }
 
@@ -108,7 +117,7 @@ public final class DroneBuilder {
             .secrets(secrets)
             .warmUp(new DroneWarmUp(clock, jvmWarmUp))
             .unsent(new UnsentBatches(folder))
-            .acceptsInline(acceptsInline)
+            .inline(inline)
             .limits(limits)
             .maxRuns(maxRuns)
             .build();

@@ -15,6 +15,7 @@ import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.core.loader.InlineBundleLoader;
+import io.orcastrike.core.loader.LibraryResolver;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.LoadedBundle;
@@ -55,7 +56,16 @@ public final class Orca {
    * tests.
    */
   public static Builder test(InlineBundle bundle) {
-    Builder builder = new Builder(InlineBundleLoader.of(bundle), bundle.address().toString());
+    return test(bundle, LibraryResolver.NONE);
+  }
+
+  /**
+   * Returns a builder for running a test that the leader sends, and whose libraries may not fit in
+   * the bundle. Each drone then fetches them itself, and must get the same files as this resolver.
+   */
+  public static Builder test(InlineBundle bundle, LibraryResolver libraries) {
+    Builder builder =
+        new Builder(InlineBundleLoader.of(bundle, libraries), bundle.address().toString());
     builder.bundle = Optional.of(bundle);
     return builder;
   }
@@ -115,6 +125,7 @@ public final class Orca {
     double scale = 1;
     int drones = 1;
     int maxDrones;
+    int swarmSize;
     LossPolicy losses = LossPolicy.STOP;
     Optional<Swarm> swarm = Optional.empty();
     Optional<List<LockedFile>> lock = Optional.empty();
@@ -151,6 +162,18 @@ public final class Orca {
         throw new IllegalArgumentException("maxDrones must be between 0 and 1,000, was " + count);
       }
       maxDrones = count;
+      return this;
+    }
+
+    /**
+     * Sets how many drones the swarm has, if they were started for this run. The run then ends as
+     * soon as too many have refused for a quorum. By default, or with 0, it waits for other drones.
+     */
+    public Builder swarmSize(int count) {
+      if (count < 0) {
+        throw new IllegalArgumentException("swarmSize must not be negative, was " + count);
+      }
+      swarmSize = count;
       return this;
     }
 

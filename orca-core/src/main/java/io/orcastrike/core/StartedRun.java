@@ -102,7 +102,7 @@ final class StartedRun implements Run {
             log,
             asked.bundle,
             new RunSinks(asked.sinks, folder.path()),
-            isLocal ? asked.drones : 0);
+            isLocal ? asked.drones : asked.swarmSize);
     FutureTask<RunReport> result = new FutureTask<>(() -> lead(leader, asked, local, folder, log));
     Thread.ofPlatform().name("orca-leader").daemon().start(result);
     return new StartedRun(id, leader, result);
@@ -143,7 +143,7 @@ final class StartedRun implements Run {
       }
       local.start();
       RunReport report = leader.lead();
-      if (report.complete()) {
+      if (report.complete() && !log.hasFailed()) {
         folder.removeJournal();
       }
       return report;

@@ -15,6 +15,13 @@ public interface ResultSink extends AutoCloseable {
   /** Returns the sink's name for use in warnings. */
   String name();
 
+  /**
+   * Receives the reason why a drone does not take part, as soon as the leader knows it. This can
+   * happen at any time before {@link #ended}, for up to 1,000 drones. Both texts come from the
+   * drone and may contain control characters.
+   */
+  default void refused(String drone, String reason) throws Exception {}
+
   /** Receives the run's description when the load starts. */
   default void started(RunInfo info) throws Exception {}
 

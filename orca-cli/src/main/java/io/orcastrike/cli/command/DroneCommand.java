@@ -80,7 +80,9 @@ public final class DroneCommand implements Callable<Integer> {
 
   @Option(
       names = "--accept-inline",
-      description = "Run any test that a leader sends. See docs/security.md.")
+      description =
+          "Run any test that a leader sends, and fetch its //DEPS if they are too large to send."
+              + " See docs/security.md.")
   private boolean acceptInline;
 
   @Option(
@@ -152,7 +154,7 @@ public final class DroneCommand implements Callable<Integer> {
         builder.name(name);
       }
       if (acceptInline) {
-        builder.acceptInline();
+        builder.acceptInline(maven.loader(console).build()::libraries);
       }
       if (runs != 0) {
         try {

@@ -137,7 +137,7 @@ public final class FindCommand implements Callable<Integer> {
       return find(
           () -> {
             Orca.Builder builder = led.run();
-            team.applyTo(builder, swarm);
+            team.applyTo(builder, swarm, console);
             return builder;
           },
           led.inline());

@@ -125,7 +125,7 @@ public final class LeadCommand implements Callable<Integer> {
     Orca.Builder builder = led.run();
     load.applyTo(builder, given);
     led.lock().ifPresent(builder::lock);
-    team.applyTo(builder, swarm);
+    team.applyTo(builder, swarm, console);
     team.announce(console, swarms);
     RunFiles files = new RunFiles(console, Optional.ofNullable(output.out));
     led.inline().ifPresent(jar -> builder.sink(new BundleSaver(jar, files::folder)));

@@ -63,6 +63,7 @@ public final class RunObjects {
     ((ObjectNode) only("PodDisruptionBudget", "").path("spec")).put("minAvailable", count + 1);
     ArrayNode arguments = arguments(leader());
     arguments.set(indexOf(arguments, "--quorum") + 1, "" + count);
+    arguments.set(indexOf(arguments, "--swarm-size=1"), "--swarm-size=" + count);
     return this;
   }
 

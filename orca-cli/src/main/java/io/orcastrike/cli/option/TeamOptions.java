@@ -3,6 +3,7 @@ package io.orcastrike.cli.option;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.terminal.Console;
+import io.orcastrike.cli.terminal.RefusalPrinter;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.Swarm;
@@ -32,6 +33,14 @@ public final class TeamOptions {
   private @Nullable Duration quorumWithin;
 
   @Option(
+      names = "--swarm-size",
+      paramLabel = "N",
+      description =
+          "The number of drones started for this run: give up as soon as too many of them have"
+              + " refused for a quorum.")
+  private int swarmSize;
+
+  @Option(
       names = "--on-loss",
       paramLabel = "POLICY",
       description =
@@ -46,14 +55,20 @@ public final class TeamOptions {
   @Nullable
   public Path key;
 
-  /** Sets a run's swarm and team options. */
-  public void applyTo(Orca.Builder builder, Swarm swarm) throws CliException {
+  /** Sets a run's swarm and team options, and prints its drones' refusals. */
+  public void applyTo(Orca.Builder builder, Swarm swarm, Console console) throws CliException {
+    if (swarmSize != 0 && swarmSize < quorum) {
+      throw LoadOptions.slip(
+          "--swarm-size must be at least the quorum of %s, was %s".formatted(quorum, swarmSize),
+          "orca lead --help");
+    }
     try {
       builder.drones(quorum).maxDrones(maxDrones);
     } catch (IllegalArgumentException e) {
       throw LoadOptions.slip("--quorum and --max-drones: " + e.getMessage(), "orca lead --help");
     }
-    builder.onLoss(losses).on(withQuorumTimeout(swarm));
+    builder.swarmSize(swarmSize).onLoss(losses).on(withQuorumTimeout(swarm));
+    builder.sink(new RefusalPrinter(console.screen()));
   }
 
   private Swarm withQuorumTimeout(Swarm swarm) {

@@ -62,7 +62,8 @@ public final class JavaSource {
   TestLoader loader(Optional<String> className) throws CliException {
     if (!named(FILES).isEmpty()) {
       InlineBundle bundle = pack(className);
-      return any -> InlineBundleLoader.of(bundle).find(bundle.address().toString());
+      return any ->
+          InlineBundleLoader.of(bundle, maven::libraries).find(bundle.address().toString());
     }
     List<Path> libraries = libraries();
     List<Path> classPath = new ArrayList<>(libraries);
@@ -76,13 +77,13 @@ public final class JavaSource {
     Map<String, byte[]> classes = compile(libraries);
     String type = className.orElseGet(() -> file.getFileName().toString().replace(".java", ""));
     try {
-      return InlineBundle.pack(type, className, classes, files(), libraries);
+      return InlineBundle.pack(type, className, classes, files(), libraries, named(DEPENDENCIES));
     } catch (IOException | IllegalArgumentException e) {
       throw CliException.of(
           "cannot package the test: " + e.getMessage(),
           file,
-          "a //FILES entry is missing or too large",
-          "ls " + file.toAbsolutePath().getParent());
+          "a data file that the test names is too large or unreadable",
+          "ls -l " + file.toAbsolutePath().getParent());
     }
   }
 

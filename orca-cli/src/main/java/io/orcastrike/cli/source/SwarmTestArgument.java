@@ -8,8 +8,10 @@ import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.loader.InlineAddress;
 import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.core.loader.InlineBundleLoader;
+import io.orcastrike.core.loader.LibraryResolver;
 import io.orcastrike.core.loader.TestAddress;
 import io.orcastrike.maven.Coordinates;
+import io.orcastrike.maven.MavenLoader;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.RunInfo;
@@ -30,39 +32,46 @@ import org.jspecify.annotations.Nullable;
  * @param name the name passed to the leader's and drones' loaders
  * @param loader the leader's own
  * @param inline what the leader hands out to drones; empty: they find the test themselves
+ * @param libraries fetches the libraries that an inline test does not contain
  * @param lock the files it must have; empty: whatever there is now
  */
 public record SwarmTestArgument(
     String name,
     TestLoader loader,
     Optional<InlineBundle> inline,
+    LibraryResolver libraries,
     Optional<List<LockedFile>> lock) {
   /** The file name of an inline test in its run's folder. */
   static final String STORED = "test.jar";
 
   /** Returns a builder for a run. */
   public Orca.Builder run() {
-    return inline.map(Orca::test).orElseGet(() -> Orca.test(loader, name));
+    return inline.map(jar -> Orca.test(jar, libraries)).orElseGet(() -> Orca.test(loader, name));
   }
 
   /** Resolves the TEST argument. Sources are compiled immediately. */
   public static SwarmTestArgument of(String given, Console console, MavenOptions maven)
       throws CliException, InterruptedException {
+    MavenLoader repositories = maven.loader(console).build();
     TestAddress address = Coordinates.isCoordinates(given) ? null : address(given);
     if (address != null) {
       Path file = console.directory().resolve(address.file());
       if (file.toString().endsWith(".java") && Files.isRegularFile(file)) {
-        JavaSource source = new JavaSource(file, maven.loader(console).build());
-        return of(source.pack(address.className()));
+        JavaSource source = new JavaSource(file, repositories);
+        return of(source.pack(address.className()), repositories);
       }
       Optional<TestProject> project = TestProject.in(file, console);
       if (project.isPresent()) {
-        return of(project.get().pack(address.className()));
+        return of(project.get().pack(address.className()), repositories);
       }
     }
     String name = absolute(given, console);
     return new SwarmTestArgument(
-        name, new TestArgument(console, maven).loader(name), Optional.empty(), Optional.empty());
+        name,
+        new TestArgument(console, maven).loader(name),
+        Optional.empty(),
+        LibraryResolver.NONE,
+        Optional.empty());
   }
 
   /** Returns exactly what a stored result ran. */
@@ -72,9 +81,10 @@ public record SwarmTestArgument(
     RunInfo stored = read(file);
     SwarmTestArgument test =
         InlineAddress.parse(stored.test()).isPresent()
-            ? of(stored(stored.test(), file.resolveSibling("")))
+            ? of(stored(stored.test(), file.resolveSibling("")), maven.loader(console).build())
             : of(stored.test(), console, maven);
-    return new SwarmTestArgument(test.name, test.loader, test.inline, Optional.of(stored.lock()));
+    return new SwarmTestArgument(
+        test.name, test.loader, test.inline, test.libraries, Optional.of(stored.lock()));
   }
 
   private static RunInfo read(Path result) throws CliException {
@@ -96,9 +106,13 @@ public record SwarmTestArgument(
         "--lock orca-out/<run>/result.json");
   }
 
-  private static SwarmTestArgument of(InlineBundle jar) {
+  private static SwarmTestArgument of(InlineBundle jar, MavenLoader maven) {
     return new SwarmTestArgument(
-        jar.address().toString(), InlineBundleLoader.of(jar), Optional.of(jar), Optional.empty());
+        jar.address().toString(),
+        InlineBundleLoader.of(jar, maven::libraries),
+        Optional.of(jar),
+        maven::libraries,
+        Optional.empty());
   }
 
   /** Returns a loader for a past run's test. An inline test is read from the run's folder. */
@@ -106,7 +120,8 @@ public record SwarmTestArgument(
     return given -> {
       try {
         return InlineAddress.parse(given).isPresent()
-            ? InlineBundleLoader.of(stored(given, run)).find(given)
+            ? InlineBundleLoader.of(stored(given, run), maven.loader(console).build()::libraries)
+                .find(given)
             : new TestArgument(console, maven).any().find(given);
       } catch (CliException e) {
         throw new TestNotFoundException(String.valueOf(e.getMessage()), e);

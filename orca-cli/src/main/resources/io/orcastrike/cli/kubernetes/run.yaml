@@ -86,6 +86,7 @@ spec:
             - "orca-run"
             - --quorum
             - "1"
+            - --swarm-size=1
             - --quorum-within
             - 10m
             - --out

@@ -38,7 +38,7 @@ class RunObjectsTest {
   void matchesDroneCountToQuorum() throws Exception {
     RunObjects objects = objects();
     assertThat(objects.drones().at("/spec/completions").asInt()).isEqualTo(8);
-    assertThat(arguments(objects.leader())).containsSubsequence("--quorum", "8");
+    assertThat(arguments(objects.leader())).containsSubsequence("--quorum", "8", "--swarm-size=8");
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.orcastrike.cli.Sources;
 import io.orcastrike.cli.TestConsole;
 import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.core.loader.InlineBundleLoader;
+import io.orcastrike.core.loader.LibraryResolver;
 import io.orcastrike.http.Http;
 import io.orcastrike.maven.MavenLoader;
 import io.orcastrike.spi.LoadedBundle;
@@ -81,7 +82,8 @@ class JavaSourceTest {
     Path source = Files.writeString(folder.resolve("Calls.java"), CALLS);
     InlineBundle packed = packed(source);
 
-    try (TestBundle found = InlineBundleLoader.of(packed).find(packed.address().toString());
+    try (TestBundle found =
+            InlineBundleLoader.of(packed, LibraryResolver.NONE).find(packed.address().toString());
         LoadedBundle loaded = found.open()) {
       assertThat(loaded.classLoader().loadClass("io.orcastrike.http.Http")).isSameAs(Http.class);
       assertThatThrownBy(
@@ -99,7 +101,8 @@ class JavaSourceTest {
         Files.writeString(folder.resolve("Rows.java"), Sources.feeding("Rows", "data/rows.csv"));
     InlineBundle packed = packed(source);
 
-    try (TestBundle found = InlineBundleLoader.of(packed).find(packed.address().toString());
+    try (TestBundle found =
+            InlineBundleLoader.of(packed, LibraryResolver.NONE).find(packed.address().toString());
         LoadedBundle loaded = found.open()) {
       assertThat(loaded.classLoader().getResourceAsStream("data/rows.csv"))
           .hasContent("name\nann\n");

@@ -20,7 +20,8 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * A test that the leader sends to the drones in one message. It is a jar with the test's classes,
- * data and nested library jars. On a given JDK, the same content produces the same bytes.
+ * data and nested library jars, or the coordinates of libraries that do not fit. On a given JDK,
+ * the same content produces the same bytes.
  *
  * <p>Immutable.
  */
@@ -29,6 +30,9 @@ public final class InlineBundle {
   public static final int MAX_BYTES = Transport.MAX_BYTES - 1_024;
 
   static final String LIBRARIES = "META-INF/orca/libraries/";
+
+  /** Lists the coordinates of the libraries that were left out, one per line. */
+  static final String DEPENDENCIES = "META-INF/orca/dependencies";
 
   /** The service file that selects one of several tests. */
   private static final String DECLARED = "META-INF/services/" + LoadTest.class.getName();
@@ -72,6 +76,25 @@ public final class InlineBundle {
       Map<String, Path> files,
       List<Path> libraries)
       throws IOException {
+    return pack(name, className, classes, files, libraries, List.of());
+  }
+
+  /**
+   * Packs a test whose libraries come from a repository. If they do not fit, the bundle lists their
+   * coordinates instead, and each participant fetches them with its own {@link LibraryResolver}.
+   *
+   * @param dependencies the coordinates that resolve to the libraries; empty if there are none
+   * @throws IOException if a file cannot be read
+   * @throws IllegalArgumentException if it becomes too large
+   */
+  public static InlineBundle pack(
+      String name,
+      Optional<String> className,
+      Map<String, byte[]> classes,
+      Map<String, Path> files,
+      List<Path> libraries,
+      List<String> dependencies)
+      throws IOException {
     Map<String, Source> entries = new TreeMap<>();
     classes.forEach(
         (type, bytes) -> entries.put(type.replace('.', '/') + ".class", zip -> zip.write(bytes)));
@@ -85,6 +108,18 @@ public final class InlineBundle {
           String.format(Locale.ROOT, "%s%03d-%s", LIBRARIES, i, library.getFileName()),
           zip -> Files.copy(library, zip));
     }
+    byte[] content = zip(entries);
+    if (content.length > MAX_BYTES && !dependencies.isEmpty()) {
+      byte[] list = String.join("\n", dependencies).getBytes(StandardCharsets.UTF_8);
+      entries.keySet().removeIf(path -> path.startsWith(LIBRARIES));
+      entries.put(DEPENDENCIES, zip -> zip.write(list));
+      content = zip(entries);
+    }
+    return of(name, content);
+  }
+
+  /** Writes the jar, but stops after the entry that makes it too large. */
+  private static byte[] zip(Map<String, Source> entries) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
       for (Map.Entry<String, Source> entry : entries.entrySet()) {
@@ -93,10 +128,12 @@ public final class InlineBundle {
         zip.putNextEntry(header);
         entry.getValue().writeTo(zip);
         zip.closeEntry();
-        requireRoom(bytes.size());
+        if (bytes.size() > MAX_BYTES) {
+          break;
+        }
       }
     }
-    return of(name, bytes.toByteArray());
+    return bytes.toByteArray();
   }
 
   /**

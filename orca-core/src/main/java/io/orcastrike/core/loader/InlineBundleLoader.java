@@ -1,5 +1,6 @@
 package io.orcastrike.core.loader;
 
+import io.orcastrike.core.internal.bundle.BundleLock;
 import io.orcastrike.core.internal.bundle.Sha256;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.TestBundle;
@@ -7,6 +8,7 @@ import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ import java.util.zip.ZipFile;
  */
 public final class InlineBundleLoader implements TestLoader {
   private final Source source;
+  private final LibraryResolver resolver;
 
   /** Gets the bytes of a bundle. */
   public interface Source {
@@ -35,14 +38,15 @@ public final class InlineBundleLoader implements TestLoader {
     Optional<byte[]> get(InlineAddress address) throws IOException, InterruptedException;
   }
 
-  /** Creates a loader. */
-  public InlineBundleLoader(Source source) {
+  /** Creates a loader. The files that the resolver fetches are part of a test's lock. */
+  public InlineBundleLoader(Source source, LibraryResolver resolver) {
     this.source = source;
+    this.resolver = resolver;
   }
 
   /** Creates the leader's loader for a bundle. It finds the same files as the drones. */
-  public static InlineBundleLoader of(InlineBundle bundle) {
-    return new InlineBundleLoader(address -> Optional.of(bundle.content()));
+  public static InlineBundleLoader of(InlineBundle bundle, LibraryResolver resolver) {
+    return new InlineBundleLoader(address -> Optional.of(bundle.content()), resolver);
   }
 
   @Override
@@ -53,7 +57,7 @@ public final class InlineBundleLoader implements TestLoader {
       Path folder = Files.createTempDirectory("orca-inline");
       try {
         return unpack(address, content, folder);
-      } catch (IOException | RuntimeException | Error e) {
+      } catch (IOException | TestNotFoundException | RuntimeException | Error e) {
         UnpackedBundle.delete(folder);
         throw e;
       }
@@ -91,8 +95,8 @@ public final class InlineBundleLoader implements TestLoader {
         "start the run from the test's source file");
   }
 
-  private static TestBundle unpack(InlineAddress address, byte[] content, Path folder)
-      throws IOException {
+  private TestBundle unpack(InlineAddress address, byte[] content, Path folder)
+      throws IOException, TestNotFoundException {
     Path jar = Files.write(folder.resolve(address.name() + ".jar"), content);
     List<Path> classPath = new ArrayList<>(List.of(jar));
     List<LockedFile> lock = new ArrayList<>();
@@ -109,8 +113,26 @@ public final class InlineBundleLoader implements TestLoader {
             new LockedFile(
                 entry.getName().substring(InlineBundle.LIBRARIES.length()), Sha256.hex(library)));
       }
+      for (Path library : fetchLibraries(zip)) {
+        classPath.add(library);
+        lock.add(BundleLock.Digests.lock(library));
+      }
     }
     return new UnpackedBundle(
         TestFiles.of(classPath, Optional.empty()).found(address.toString(), lock), folder);
+  }
+
+  private List<Path> fetchLibraries(ZipFile zip) throws IOException, TestNotFoundException {
+    ZipEntry entry = zip.getEntry(InlineBundle.DEPENDENCIES);
+    if (entry == null) {
+      return List.of();
+    }
+    try (InputStream in = zip.getInputStream(entry)) {
+      String list = new String(in.readNBytes(InlineBundle.MAX_BYTES), StandardCharsets.UTF_8);
+      return resolver.resolve(list.lines().toList());
+    } catch (TestNotFoundException e) {
+      throw new TestNotFoundException(
+          "cannot fetch the test's libraries, which are too large to send: " + e.getMessage(), e);
+    }
   }
 }

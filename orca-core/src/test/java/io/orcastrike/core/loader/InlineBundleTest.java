@@ -30,7 +30,8 @@ class InlineBundleTest {
   void unpacksTestWithDataAndLibraries() throws Exception {
     InlineBundle jar = Packed.shop(folder);
     Path file;
-    try (TestBundle found = InlineBundleLoader.of(jar).find(jar.address().toString())) {
+    try (TestBundle found =
+        InlineBundleLoader.of(jar, LibraryResolver.NONE).find(jar.address().toString())) {
       assertThat(found.address()).isEqualTo(jar.address().toString()).startsWith("inline:Shop:");
       assertThat(found.lock())
           .containsExactly(
@@ -88,11 +89,15 @@ class InlineBundleTest {
   void usesNamedClassAsTest() throws Exception {
     Map<String, byte[]> classes = Packed.nothing(folder, "A", "B");
     InlineBundle named = InlineBundle.pack("A", Optional.of("B"), classes, Map.of(), List.of());
-    try (LoadedBundle loaded = InlineBundleLoader.of(named).load(named.address().toString())) {
+    try (LoadedBundle loaded =
+        InlineBundleLoader.of(named, LibraryResolver.NONE).load(named.address().toString())) {
       assertThat(loaded.test().getClass().getName()).isEqualTo("B");
     }
     InlineBundle unnamed = pack("A", classes, List.of());
-    assertThatThrownBy(() -> InlineBundleLoader.of(unnamed).load(unnamed.address().toString()))
+    assertThatThrownBy(
+            () ->
+                InlineBundleLoader.of(unnamed, LibraryResolver.NONE)
+                    .load(unnamed.address().toString()))
         .hasMessageContaining("found 2 load tests");
   }
 
@@ -101,7 +106,8 @@ class InlineBundleTest {
     InlineBundle jar = pack("Größe/../" + "x".repeat(300), Packed.nothing(folder, "A"), List.of());
     assertThat(jar.address().name()).startsWith("Gr__e_.._xxx").hasSize(200);
     assertThat(InlineAddress.parse(jar.address().toString())).hasValue(jar.address());
-    try (LoadedBundle loaded = InlineBundleLoader.of(jar).load(jar.address().toString())) {
+    try (LoadedBundle loaded =
+        InlineBundleLoader.of(jar, LibraryResolver.NONE).load(jar.address().toString())) {
       assertThat(loaded.test()).isNotNull();
     }
   }

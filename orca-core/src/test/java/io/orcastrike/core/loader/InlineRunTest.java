@@ -3,6 +3,7 @@ package io.orcastrike.core.loader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.Orca;
+import io.orcastrike.core.Run;
 import io.orcastrike.core.SwarmDrone;
 import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
@@ -12,13 +13,20 @@ import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.ResultSink;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,6 +47,11 @@ class InlineRunTest {
 
   private void drone(String name) throws IOException {
     drones.add(Orca.drone(InlineRunTest::nothing, swarm).name(name).acceptInline().start());
+  }
+
+  private void drone(String name, LibraryResolver libraries) throws IOException {
+    drones.add(
+        Orca.drone(InlineRunTest::nothing, swarm).name(name).acceptInline(libraries).start());
   }
 
   @AfterEach
@@ -70,11 +83,75 @@ class InlineRunTest {
   }
 
   @Test
-  void reportsDroneThatRejectsInlineTests() throws Exception {
+  void fetchesLibrariesThatDoNotFitAndRefusesDifferentOnes() throws Exception {
+    List<Path> libraries = new ArrayList<>(Packed.libraries(folder));
+    libraries.add(largeJar());
+    InlineBundle bundle = Packed.shop(folder, 1, libraries);
+    LibraryResolver same = Map.of(Packed.DEPENDENCIES, libraries)::get;
+    Path other = Files.createDirectory(folder.resolve("other")).resolve("large.jar");
+    List<Path> changed =
+        List.of(libraries.get(0), libraries.get(1), Files.copy(libraries.get(0), other));
+    drone("changed", coordinates -> changed);
+    drone("none", LibraryResolver.NONE);
+    Refusals refusals = new Refusals();
+
+    try (Run run =
+        Orca.test(bundle, same)
+            .on(swarm.timing(swarm.timing().withQuorumWithin(Duration.ofMinutes(1))))
+            .drones(2)
+            .maxLag(Duration.ofHours(1))
+            .sink(refusals)
+            .start()) {
+      // The run is still waiting for drones when the refusals arrive.
+      assertThat(List.of(refusals.lines.take(), refusals.lines.take()))
+          .satisfiesExactlyInAnyOrder(
+              line -> assertThat(line).contains("changed: ", "large.jar has SHA-256"),
+              line -> assertThat(line).startsWith("none: cannot fetch the test's libraries"));
+      drone("a", same);
+      drone("b", same);
+      RunReport report = run.await();
+
+      assertThat(report.totals().succeeded()).as("%s", report.reasons()).isEqualTo(20);
+      assertThat(report.info().lock())
+          .extracting(LockedFile::name)
+          .containsExactly("Shop.jar", "one.jar", "two.jar", "large.jar");
+      assertThat(refusals.lines).isEmpty();
+    }
+  }
+
+  private Path largeJar() throws IOException {
+    Path jar = folder.resolve("large.jar");
+    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+      zip.setLevel(0);
+      zip.putNextEntry(new ZipEntry("large.bin"));
+      Files.copy(Packed.random(folder, InlineBundle.MAX_BYTES), zip);
+    }
+    return jar;
+  }
+
+  private static final class Refusals implements ResultSink {
+    final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
+
+    @Override
+    public String name() {
+      return "refusals";
+    }
+
+    @Override
+    public void refused(String drone, String reason) {
+      lines.add(drone + ": " + reason);
+    }
+
+    @Override
+    public void ended(RunReport report) {}
+  }
+
+  @Test
+  void endsAtOnceWhenItsOnlyDroneRejectsInlineTests() throws Exception {
     InlineBundle bundle = Packed.shop(folder, 1);
     drones.add(Orca.drone(InlineRunTest::nothing, swarm).name("a").start());
-    Swarm hasty = swarm.timing(swarm.timing().withQuorumWithin(Duration.ofSeconds(3)));
-    RunReport report = Orca.test(bundle).on(hasty).start().await();
+    Swarm patient = swarm.timing(swarm.timing().withQuorumWithin(Duration.ofHours(1)));
+    RunReport report = Orca.test(bundle).on(patient).swarmSize(1).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons().toString()).contains("a refused: this drone has no test");
   }

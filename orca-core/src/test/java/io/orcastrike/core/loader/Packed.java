@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 
 /** Tests that are packed to be handed out. */
 final class Packed {
+  static final List<String> DEPENDENCIES = List.of("lib:one:1", "lib:two:1");
+
   private static final String TEST =
       """
       import io.orcastrike.api.*;
@@ -46,7 +48,16 @@ final class Packed {
 
   /** The same with so many bytes that no zip makes smaller. */
   static InlineBundle shop(Path folder, int bytes) throws IOException {
-    List<Path> libraries = List.of(library(folder, "one"), library(folder, "two"));
+    return shop(folder, bytes, libraries(folder));
+  }
+
+  /** Returns the two libraries that the test needs. */
+  static List<Path> libraries(Path folder) throws IOException {
+    return List.of(library(folder, "one"), library(folder, "two"));
+  }
+
+  /** The same with these libraries, which are known as {@link #DEPENDENCIES}. */
+  static InlineBundle shop(Path folder, int bytes, List<Path> libraries) throws IOException {
     Map<String, byte[]> classes =
         classes(Compiled.folder(folder, Map.of("Shop.java", TEST), libraries));
     Path data = Files.writeString(folder.resolve("data.csv"), "row");
@@ -55,7 +66,8 @@ final class Packed {
         Optional.empty(),
         classes,
         Map.of("data/rows.csv", data, "data.bin", random(folder, bytes)),
-        libraries);
+        libraries,
+        DEPENDENCIES);
   }
 
   private static Path library(Path folder, String name) throws IOException {

@@ -3,6 +3,7 @@ package io.orcastrike.testkit.loader;
 import io.orcastrike.core.loader.InlineAddress;
 import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.core.loader.InlineBundleLoader;
+import io.orcastrike.core.loader.LibraryResolver;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.testkit.SampleTestFiles;
 import io.orcastrike.testkit.TestLoaderContract;
@@ -20,7 +21,8 @@ class InlineBundleLoaderContractTest extends TestLoaderContract {
 
   @Override
   protected TestLoader loader() {
-    return new InlineBundleLoader(address -> Optional.ofNullable(sent.get(address)));
+    return new InlineBundleLoader(
+        address -> Optional.ofNullable(sent.get(address)), LibraryResolver.NONE);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.core.config.DroneLimits;
 import io.orcastrike.core.config.ProtocolTiming;
+import io.orcastrike.core.loader.LibraryResolver;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.Transport;
@@ -17,7 +18,7 @@ import java.util.function.Function;
  * @param secrets where the test's secrets come from, by name
  * @param warmUp warms the engine; drones of one process share it
  * @param unsent keeps what no leader acknowledged
- * @param acceptsInline whether it runs tests that leaders send
+ * @param inline fetches the libraries of tests that leaders send; empty if it runs no such tests
  * @param limits of the runs it takes part in
  * @param maxRuns the number of runs after which it exits; 0 for no limit
  */
@@ -32,6 +33,6 @@ public record DroneSettings(
     Function<String, Optional<String>> secrets,
     DroneWarmUp warmUp,
     UnsentBatches unsent,
-    boolean acceptsInline,
+    Optional<LibraryResolver> inline,
     DroneLimits limits,
     int maxRuns) {}

@@ -139,8 +139,8 @@ public final class Preparation {
   private LoadedBundle load() throws TestNotFoundException {
     boolean isInline = InlineAddress.parse(announce.test()).isPresent();
     TestLoader loader =
-        isInline && settings.acceptsInline()
-            ? new InlineBundleLoader(this::awaitBundle)
+        isInline && settings.inline().isPresent()
+            ? new InlineBundleLoader(this::awaitBundle, settings.inline().get())
             : settings.loader();
     try (TestBundle found = loader.find(announce.test())) {
       BundleLock.check(found, announce.lock(), "the leader's");

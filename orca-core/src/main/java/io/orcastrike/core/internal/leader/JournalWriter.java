@@ -5,7 +5,6 @@ import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.core.internal.protocol.JournalReader;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -14,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes a run's journal and interval file. The journal holds everything the leader decided and
  * received, so {@link RunRecovery} can produce a report if the leader dies. {@link JournalReader}
- * reads the intervals for sinks. Without a folder, nothing is written.
+ * reads the intervals for sinks. Without a folder, nothing is written. After a failed write, as on
+ * a full disk, nothing more is written, and {@link #sync} throws that failure.
  *
  * <p>Used by one thread at a time.
  */
@@ -22,6 +22,7 @@ public class JournalWriter implements AutoCloseable {
   private final Codec codec = new Codec();
   private final @Nullable JournalFile journal;
   private final @Nullable JournalFile intervals;
+  private @Nullable IOException failure;
 
   public JournalWriter(@Nullable JournalFile journal, @Nullable JournalFile intervals) {
     this.journal = journal;
@@ -60,25 +61,39 @@ public class JournalWriter implements AutoCloseable {
   }
 
   /** Appends an entry to the journal. It is durable after the next {@link #sync}. */
-  void append(JournalEntry entry) throws IOException {
-    if (journal != null) {
-      journal.append(codec.encode(entry));
-    }
+  void append(JournalEntry entry) {
+    write(journal, entry);
   }
 
   void sync() throws IOException {
-    if (journal != null) {
-      journal.sync();
+    if (journal != null && failure == null) {
+      try {
+        journal.sync();
+      } catch (IOException e) {
+        failure = e;
+      }
     }
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  /** Tells whether a write has failed. */
+  public boolean hasFailed() {
+    return failure != null;
   }
 
   /** Adds an interval, or a part of one. */
   void record(JournalEntry interval) {
-    if (intervals != null) {
+    write(intervals, interval);
+  }
+
+  private void write(@Nullable JournalFile file, JournalEntry entry) {
+    if (file != null && failure == null) {
       try {
-        intervals.append(codec.encode(interval));
+        file.append(codec.encode(entry));
       } catch (IOException e) {
-        throw new UncheckedIOException("cannot write the run's intervals", e);
+        failure = e;
       }
     }
   }

@@ -78,6 +78,7 @@ public final class Leader {
   private volatile @Nullable Progress latest;
   private long t0;
   private long progressAt;
+  private boolean journalFailed;
 
   /**
    * Creates the leader of a run.
@@ -173,10 +174,11 @@ public final class Leader {
   }
 
   /** Writes the remaining partial intervals. */
-  private void endRecord() {
+  private void endRecord() throws IOException {
     if (results != null && intervals != null) {
       results.aggregation().close();
       intervals.close();
+      log.sync();
     }
   }
 
@@ -218,8 +220,7 @@ public final class Leader {
   }
 
   /** Applies queued commands. Returns the responses to give after journaling and sending. */
-  private List<Runnable> applyCommand(LeaderStateMachine leader, List<Effect> effects)
-      throws IOException {
+  private List<Runnable> applyCommand(LeaderStateMachine leader, List<Effect> effects) {
     List<Runnable> answers = new ArrayList<>();
     for (SteeringQueue.Request next = requests.next(); next != null; next = requests.next()) {
       SteeringQueue.Request request = next;
@@ -346,22 +347,38 @@ public final class Leader {
     return leader.order(order, ending.reason(), now());
   }
 
-  /** Journals and merges, syncs to disk, and only then sends. */
-  private void perform(List<Effect> effects) throws IOException {
+  /**
+   * Journals and merges, syncs to disk, and only then sends. If the journal fails, the run is
+   * aborted. The drones' remaining batches are still merged, but not acknowledged.
+   */
+  private void perform(List<Effect> effects) {
     take(effects);
-    log.sync();
+    if (!journalFailed) {
+      try {
+        log.sync();
+      } catch (IOException e) {
+        journalFailed = true;
+        end(reports.fail(e));
+      }
+    }
     for (Effect effect : effects) {
-      if (effect instanceof Effect.Send send) {
+      if (effect instanceof Effect.Send send && (!journalFailed || endsLoad(send.envelope()))) {
         send(send.channel(), send.envelope());
       }
     }
   }
 
-  private void take(List<Effect> effects) throws IOException {
+  private static boolean endsLoad(Envelope envelope) {
+    return envelope.message() instanceof Message.LeaderHeartbeat heartbeat
+        && heartbeat.order().compareTo(Message.Order.ABORT) >= 0;
+  }
+
+  private void take(List<Effect> effects) {
     for (Effect effect : effects) {
       switch (effect) {
         case Effect.Log entry -> log.append(new JournalEntry.LoggedMessage(entry.envelope()));
         case Effect.Merge merge -> merge(merge.drone(), merge.batch());
+        case Effect.Refused refused -> sinks.refused(refused.drone(), refused.reason());
         case Effect.Go go -> go(go);
         case Effect.Lost lost -> lost(lost);
         case Effect.Send unused -> {}

@@ -23,7 +23,6 @@ import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
-import java.io.UncheckedIOException;
 import java.lang.module.ModuleDescriptor;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
@@ -108,22 +107,21 @@ public final class ReportAssembler {
   }
 
   /** Records a failure that prevents the run from proceeding. */
-  void fail(Verdict verdict, String reason) {
+  StopReason fail(Verdict verdict, String reason) {
     failure = new StopReason(verdict, reason, true);
+    return failure;
   }
 
   /** Records an exception that stopped the leader. A full disk is not an internal error. */
-  void fail(Exception thrown) {
-    Throwable cause = thrown instanceof UncheckedIOException ? thrown.getCause() : thrown;
-    if (cause instanceof FileSystemException unwritable) {
-      fail(
+  StopReason fail(Exception thrown) {
+    if (thrown instanceof FileSystemException unwritable) {
+      return fail(
           Verdict.NOT_COMPLETED,
           "partial result: the run was stopped because writing to %s failed: %s"
               .formatted(unwritable.getFile(), unwritable.getReason()));
-    } else {
-      LOG.error("the run failed unexpectedly", thrown);
-      fail(Verdict.INTERNAL_ERROR, "the run failed unexpectedly: " + thrown);
     }
+    LOG.error("the run failed unexpectedly", thrown);
+    return fail(Verdict.INTERNAL_ERROR, "the run failed unexpectedly: " + thrown);
   }
 
   /** Records why the run ends early. The first reason wins. */

@@ -88,6 +88,10 @@ public final class RunSinks {
     return refusals.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", refusals));
   }
 
+  void refused(String drone, String reason) {
+    all.forEach(feed -> feed.refused(drone, reason));
+  }
+
   void started(RunInfo info) {
     all.forEach(feed -> feed.started(info));
   }

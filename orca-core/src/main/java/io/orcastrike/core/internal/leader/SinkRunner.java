@@ -67,6 +67,10 @@ final class SinkRunner {
     this.thread = Thread.ofPlatform().name("orca-sink-" + sink.name()).daemon().start(this::feed);
   }
 
+  void refused(String drone, String reason) {
+    calls.add(new Call("refusal", false, () -> sink.refused(drone, reason)));
+  }
+
   void started(RunInfo info) {
     calls.add(
         new Call(

@@ -21,6 +21,9 @@ public sealed interface Effect {
   /** Leader: add a batch to the results. */
   record Merge(int drone, Message.Batch batch) implements OfLeader {}
 
+  /** Leader: a drone has refused the run, or was refused. */
+  record Refused(String drone, String reason) implements OfLeader {}
+
   /** Leader: the team is complete and starts. */
   record Go(List<TeamMember> team, long t0) implements OfLeader {}
 

@@ -4,8 +4,10 @@ import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The leader's side of the protocol, driven by messages and clock ticks.
@@ -39,6 +41,7 @@ public final class LeaderStateMachine {
   private final LeaderEffects effects;
   private final List<String> failures = new ArrayList<>();
   private final List<Loss> losses = new ArrayList<>();
+  private final Set<String> reportedRefusals = new HashSet<>();
   private final LoadChanges steering;
   private Team team = Team.NONE;
   private State state = State.ANNOUNCING;
@@ -236,6 +239,9 @@ public final class LeaderStateMachine {
       if (state == State.RUNNING && team.contains(peer)) {
         lose(peer, why, steady(read));
         releaseWhenFinished(steady(read));
+      } else {
+        reportRefusal(peer);
+        failIfQuorumUnreachable(steady(read));
       }
     }
     return effects.taken();
@@ -251,6 +257,7 @@ public final class LeaderStateMachine {
       effects.answer(from, null, loadStarted, now);
       return;
     }
+    reportRefusal(peer);
     // Batches are ordered separately; one that overtakes a heartbeat must not make it stale.
     boolean news = !(envelope.message() instanceof Message.Batch) && peer.isNewMessage(from);
     if (envelope.message() instanceof Message.Batch batch) {
@@ -274,6 +281,16 @@ public final class LeaderStateMachine {
       case STARTING -> startWhenConfirmed(now);
       case RUNNING -> releaseWhenFinished(now);
       case RELEASING, OVER -> {}
+    }
+  }
+
+  /** Reports each drone's refusal once. The limit keeps a flood from filling the sinks' queues. */
+  private void reportRefusal(RegisteredDrone peer) {
+    if (peer.refusal != null
+        && !peer.lost
+        && reportedRefusals.size() < Team.MAX_DRONES
+        && reportedRefusals.add(peer.process)) {
+      effects.add(new Effect.Refused(peer.name, peer.refusal));
     }
   }
 

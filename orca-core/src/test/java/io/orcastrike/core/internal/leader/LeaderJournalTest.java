@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -51,6 +52,8 @@ class LeaderJournalTest {
   private final Codec codec = new Codec();
   private final InProcessTransport transport = new InProcessTransport();
   private final List<Event> events = new ArrayList<>();
+  private final AtomicLong iterations = new AtomicLong();
+  private Duration load = Duration.ofMillis(1_200);
   private Predicate<Message> syncFails = message -> false;
 
   private enum What {
@@ -62,7 +65,7 @@ class LeaderJournalTest {
   private record Event(What what, String sender, Message message) {}
 
   private final class NotingLog extends JournalWriter {
-    private Message last;
+    private boolean failed;
 
     NotingLog() {
       super(null, null);
@@ -79,13 +82,13 @@ class LeaderJournalTest {
     }
 
     private void note(String sender, Message message) {
-      last = message;
+      failed |= syncFails.test(message);
       events.add(new Event(What.WRITTEN, sender, message));
     }
 
     @Override
     void sync() throws IOException {
-      if (syncFails.test(last)) {
+      if (failed) {
         throw new FileSystemException("/runs/1", null, "no space left on device");
       }
       events.add(new Event(What.SYNCED, "", null));
@@ -119,11 +122,15 @@ class LeaderJournalTest {
     }
   }
 
-  private static final class Tiny implements LoadTest {
+  private final class Tiny implements LoadTest {
     @Override
     public Plan plan(Parameters parameters) {
       return Script.plan(
-          users(2).hold(Duration.ofMillis(1_200)), it -> it.pause(Duration.ofMillis(10)));
+          users(2).hold(load),
+          it -> {
+            iterations.incrementAndGet();
+            it.pause(Duration.ofMillis(10));
+          });
     }
   }
 
@@ -237,13 +244,16 @@ class LeaderJournalTest {
   }
 
   @Test
-  void acknowledgesNothingAndReleasesDronesAfterFailedSync() throws Exception {
+  void collectsButDoesNotAcknowledgeResultsAfterFailedSync() throws Exception {
     syncFails = message -> message instanceof Message.Batch;
+    load = Duration.ofHours(1);
     RunReport report = lead();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons().getFirst())
         .contains("the run was stopped", "writing to /runs/1 failed: no space left on device");
-    assertThat(report.complete()).isFalse();
+    assertThat(report.complete()).isTrue();
+    assertThat(report.losses()).isEmpty();
+    assertThat(report.totals().started()).isGreaterThanOrEqualTo(iterations.get()).isPositive();
     List<Message> sent =
         events.stream()
             .filter(event -> event.what() == What.SENT)
