@@ -140,7 +140,7 @@ class SwarmCoordinatesTest {
     List<SwarmProcess> drones = swarm.drones();
     SwarmResult result = SwarmResult.of(leader);
     assertThat(result.json().at("/info/test").asText()).isEqualTo("com.acme:calls:" + first);
-    assertThat(lock(result).getFirst().name()).isEqualTo("com.acme:calls:" + first);
+    assertThat(lock(result).getFirst().name()).isEqualTo("com.acme:calls:2-SNAPSHOT");
     assertThat(result.team()).containsExactlyInAnyOrder("early", "late");
     result.assertUndisturbed(swarm.target(), drones);
   }

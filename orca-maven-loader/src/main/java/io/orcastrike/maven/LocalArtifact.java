@@ -45,8 +45,10 @@ record LocalArtifact(Path path, LockedFile locked) {
       if (expected.isPresent() && !expected.get().equalsIgnoreCase(actual)) {
         throw damaged(path, "its SHA-1 is %s, not %s".formatted(actual, expected.get()));
       }
+      // Without a snapshot's timestamp: mvn deploy also installs the same jar locally, without one.
+      String name = name(artifact.setVersion(artifact.getBaseVersion()));
       return new LocalArtifact(
-          path, new LockedFile(name(artifact), HexFormat.of().formatHex(sha256.digest())));
+          path, new LockedFile(name, HexFormat.of().formatHex(sha256.digest())));
     } catch (IOException e) {
       throw damaged(path, String.valueOf(e.getMessage()));
     }

@@ -8,7 +8,9 @@ import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,12 +52,28 @@ class SnapshotTest {
     TestBundle driven = on(drone).find(led.address());
 
     assertThat(led.address()).isEqualTo(FIRST);
-    assertThat(led.lock()).extracting(LockedFile::name).containsExactly(FIRST);
+    assertThat(led.lock())
+        .extracting(LockedFile::name)
+        .containsExactly("com.acme:shop:1.0-SNAPSHOT");
     assertThat(driven.lock()).isEqualTo(led.lock());
     assertThat(driven.address()).isEqualTo(led.address());
     try (LoadedBundle loaded = driven.open()) {
       assertThat(loaded.test().getClass().getSimpleName()).isEqualTo("First");
     }
+  }
+
+  @Test
+  void locksInstalledAndDeployedCopiesOfASnapshotAlike() throws Exception {
+    Path installed = leader.localRepository().root().resolve("com/acme/shop/1.0-SNAPSHOT");
+    Files.createDirectories(installed);
+    for (String type : List.of(".jar", ".pom")) {
+      Files.copy(
+          repository.root().resolve("com/acme/shop/1.0-SNAPSHOT/shop-1.0-20261122.101112-1" + type),
+          installed.resolve("shop-1.0-SNAPSHOT" + type));
+    }
+    TestBundle led = leader.loader().snapshots(true).build().find("com.acme:shop:1.0-SNAPSHOT");
+
+    assertThat(on(drone).find(led.address()).lock()).isEqualTo(led.lock());
   }
 
   @Test
@@ -85,16 +103,15 @@ class SnapshotTest {
         .deploy(
             Artifact.test("com.acme:shop:2", "com.acme.ShopTest").needing("org.lib:a:1-SNAPSHOT"));
     TestBundle led = on(leader).find("com.acme:shop:2");
-    repository.deploy(Artifact.of("org.lib:a:1-SNAPSHOT"), "20261122.111213", 2);
+    repository.deploy(Artifact.test("org.lib:a:1-SNAPSHOT", "org.lib.Added"), "20261122.111213", 2);
 
     TestBundle driven = on(drone).find(led.address());
 
     assertThat(led.lock())
         .extracting(LockedFile::name)
-        .containsExactly("com.acme:shop:2", "org.lib:a:1-20261122.101112-1");
-    assertThat(driven.lock())
-        .extracting(LockedFile::name)
-        .containsExactly("com.acme:shop:2", "org.lib:a:1-20261122.111213-2");
+        .containsExactly("com.acme:shop:2", "org.lib:a:1-SNAPSHOT");
+    assertThat(driven.lock().getFirst()).isEqualTo(led.lock().getFirst());
+    assertThat(driven.lock().getLast().sha256()).isNotEqualTo(led.lock().getLast().sha256());
   }
 
   @Test
