@@ -36,7 +36,7 @@ for %%f in (orca-cli-*.jar) do set "_jar=%_lib%\%%f"
 popd
 rem The script "orca" explains these options.
 set "_flags=-XX:MetaspaceSize=128m -XX:-OmitStackTraceInFastThrow"
-"%_jdk%\bin\java.exe" %_flags% "-Dorca.home=%_root%" %ORCA_JAVA_OPTS% -jar "%_jar%" %*
+"%_jdk%\bin\java.exe" %_flags% %ORCA_JAVA_OPTS% -jar "%_jar%" %*
 exit /b %errorlevel%
 
 rem Sets _jdk to the given directory if that has Java 21 or newer, unless one has been found.
