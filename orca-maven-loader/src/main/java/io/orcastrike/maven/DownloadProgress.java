@@ -1,11 +1,14 @@
 package io.orcastrike.maven;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import org.eclipse.aether.AbstractRepositoryListener;
 import org.eclipse.aether.RepositoryEvent;
 import org.eclipse.aether.RepositoryListener;
+import org.eclipse.aether.artifact.Artifact;
 import org.eclipse.aether.transfer.AbstractTransferListener;
 import org.eclipse.aether.transfer.TransferCancelledException;
 import org.eclipse.aether.transfer.TransferEvent;
@@ -25,8 +28,8 @@ final class DownloadProgress {
   private volatile boolean cancelled;
 
   // All below are guarded by the lock.
-  private int descriptions;
-  private int files;
+  private final Set<String> descriptions = new HashSet<>();
+  private final Set<String> files = new HashSet<>();
   private int expected;
   private long bytes;
   private boolean overLimit;
@@ -65,7 +68,9 @@ final class DownloadProgress {
     lock.lock();
     try {
       String count =
-          expected == 0 ? "%s POMs".formatted(descriptions) : files + " of " + expected + " files";
+          expected == 0
+              ? "%s POMs".formatted(descriptions.size())
+              : files.size() + " of " + expected + " files";
       String size = String.format(Locale.ROOT, "%.1f MB", bytes / 1e6);
       return "%s: %s, %s%s"
           .formatted(wanted, count, size, from.isEmpty() ? " fetched" : " from " + from);
@@ -100,12 +105,10 @@ final class DownloadProgress {
 
   private void arrived(RepositoryEvent event) {
     if (event.getFile() != null) {
-      boolean description = event.getArtifact().getExtension().equals("pom");
-      update(
-          () -> {
-            descriptions += description ? 1 : 0;
-            files += description ? 0 : 1;
-          });
+      // The resolver may report the same file several times.
+      Artifact artifact = event.getArtifact();
+      Set<String> counted = artifact.getExtension().equals("pom") ? descriptions : files;
+      update(() -> counted.add(event.getFile().getPath()));
     }
   }
 
