@@ -122,8 +122,8 @@ public final class OrcaRunner {
               .map(
                   found -> lines("compared with the baseline: " + found.outcome(), found.reasons()))
               .orElse(
-                  "no baseline yet for this plan and load with the parameters %s; use Baseline.ignoring for those that change in every run"
-                      .formatted(report.info().parameters().keySet()));
+                  "no baseline yet for this plan, load and parameters; if every run prints this,"
+                      + " leave out a changing parameter with Baseline.ignoring");
       if (!result.passed()) {
         throw new AssertionError(
             "%s\n  to accept this run, delete %s*.json from the baseline's folder and run again"

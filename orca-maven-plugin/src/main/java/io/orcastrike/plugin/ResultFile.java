@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -13,6 +16,11 @@ import java.util.stream.Collectors;
  * can halt its JVM with 0.
  */
 final class ResultFile {
+  private static final int USAGE = 2;
+  private static final String USAGE_HINT =
+      " In Maven, choose a test with -Dorca.test=com.acme.ShopTest, pass other options with"
+          + " -Dorca.args, and run mvn deploy before orca:lead.";
+
   private final Path file;
   private final JsonNode earlierRun;
 
@@ -22,13 +30,17 @@ final class ResultFile {
     earlierRun = runId(read());
   }
 
-  /** Returns why the build must fail, or empty if the run passed. */
-  Optional<String> failure(int exitCode) {
+  /**
+   * Returns why the build must fail, or empty if the run passed. If the run wrote nothing, an
+   * earlier run's files get the suffix {@code .earlier}, so that a CI server does not publish them.
+   */
+  Optional<String> failure(int exitCode) throws IOException {
     JsonNode result = read();
     if (runId(result).equals(earlierRun) || !result.path("verdict").isTextual()) {
+      renameEarlierFiles();
       return Optional.of(
-          "Orca exited with code %s and wrote no result. See its output above."
-              .formatted(exitCode));
+          "Orca exited with code %s and wrote no result. See its output above.%s"
+              .formatted(exitCode, exitCode == USAGE ? USAGE_HINT : ""));
     }
     String verdict = result.path("verdict").asText();
     String report = " Report: " + file.resolveSibling("report.html");
@@ -51,6 +63,16 @@ final class ResultFile {
               .formatted(exitCode, explain(exitCode), report));
     }
     return Optional.empty();
+  }
+
+  private void renameEarlierFiles() throws IOException {
+    for (String name : List.of("result.json", "report.html", "junit.xml", "summary.md")) {
+      Path earlier = file.resolveSibling(name);
+      if (Files.exists(earlier)) {
+        Files.move(
+            earlier, file.resolveSibling(name + ".earlier"), StandardCopyOption.REPLACE_EXISTING);
+      }
+    }
   }
 
   private static String explain(int exitCode) {

@@ -21,7 +21,7 @@ class ResultFileTest {
   }
 
   @Test
-  void failsWithoutAResultWhateverTheExitCode() {
+  void failsWithoutAResultWhateverTheExitCode() throws IOException {
     assertThat(new ResultFile(folder).failure(0)).get().asString().contains("wrote no result");
   }
 
@@ -29,6 +29,7 @@ class ResultFileTest {
   void ignoresTheResultOfAnEarlierRun() throws IOException {
     write("earlier", "PASSED", true);
     assertThat(new ResultFile(folder).failure(0)).get().asString().contains("wrote no result");
+    assertThat(folder.toFile().list()).containsExactly("result.json.earlier");
   }
 
   @Test
