@@ -20,22 +20,6 @@ public record OwnRepository(Path folder) {
   private static final DateTimeFormatter TIMESTAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd.HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  private static final String METADATA =
-      """
-      <metadata>
-        <groupId>io.orcastrike</groupId>
-        <artifactId>%s</artifactId>
-        <version>%s</version>
-        <versioning>
-          <snapshot>
-            <timestamp>%s</timestamp>
-            <buildNumber>1</buildNumber>
-          </snapshot>
-          <lastUpdated>%s</lastUpdated>
-        </versioning>
-      </metadata>
-      """;
-
   /** Returns the one beside this program's jars; a build folder may have none yet. */
   public static OwnRepository ofThisProgram() {
     // lib/orca-cli.jar, or classes beside lib
@@ -73,8 +57,7 @@ public record OwnRepository(Path folder) {
         String artifact = path.getName(path.getNameCount() - 3).toString();
         Path copy = target.resolve(path);
         if (version.endsWith("-SNAPSHOT")) {
-          String metadata =
-              METADATA.formatted(artifact, version, timestamp, timestamp.replace(".", ""));
+          String metadata = metadata(artifact, version, timestamp);
           write(
               copy.resolveSibling("maven-metadata.xml"), metadata.getBytes(StandardCharsets.UTF_8));
           copy =
@@ -89,6 +72,24 @@ public record OwnRepository(Path folder) {
     Files.writeString(
         target.resolve(".gitattributes"),
         "# Converting line ends would break the checksums.\n* -text\n");
+  }
+
+  private static String metadata(String artifact, String version, String timestamp) {
+    return """
+    <metadata>
+      <groupId>io.orcastrike</groupId>
+      <artifactId>%s</artifactId>
+      <version>%s</version>
+      <versioning>
+        <snapshot>
+          <timestamp>%s</timestamp>
+          <buildNumber>1</buildNumber>
+        </snapshot>
+        <lastUpdated>%s</lastUpdated>
+      </versioning>
+    </metadata>
+    """
+        .formatted(artifact, version, timestamp, timestamp.replace(".", ""));
   }
 
   private static boolean isArtifact(Path file) {
