@@ -17,7 +17,7 @@ class BomTest {
   @Test
   void listsEveryPublishedModule() throws IOException {
     String parent = Files.readString(Path.of("..", "pom.xml"));
-    String published = parent.replaceFirst("(?s)" + UNPUBLISHED + ".*?</profile>", "");
+    String published = parent.replaceAll("(?s)<profile>\\s*<id>(?!publish<).*?</profile>", "");
 
     assertThat(listed())
         .hasSizeGreaterThan(7)

@@ -47,6 +47,7 @@ class ArchitectureTest {
     MICROMETER("micrometer"),
     TESTKIT("testkit"),
     JUNIT("junit"),
+    MAVEN_PLUGIN("plugin"),
     CLI("cli");
 
     private final List<String> roots;
@@ -98,6 +99,15 @@ class ArchitectureTest {
               Stream.of(Module.values()).map(Module::folder).toList());
     }
     assertThat(Module.values()).allMatch(module -> module.classes().size() > 3);
+  }
+
+  @Test
+  void mavenPluginUsesNoOtherModule() {
+    assertThat(Module.MAVEN_PLUGIN.classes())
+        .flatExtracting(JavaClass::getDirectDependenciesFromSelf)
+        .extracting(dependency -> dependency.getTargetClass().getPackageName())
+        .filteredOn(name -> name.startsWith(ORCA))
+        .containsOnly(ORCA + "plugin");
   }
 
   @ParameterizedTest
@@ -255,7 +265,7 @@ class ArchitectureTest {
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
-      names = {"CLI", "JUNIT", "TESTKIT"})
+      names = {"CLI", "MAVEN_PLUGIN", "JUNIT", "TESTKIT"})
   void librariesDoNotPrintExitReadEnvironmentOrLoadServices(Module module) {
     noClasses()
         .should()
