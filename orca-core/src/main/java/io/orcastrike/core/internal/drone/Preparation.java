@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +36,7 @@ public final class Preparation {
   private static final Duration MAX_WAITING = Duration.ofSeconds(10);
   private static final Duration MAX_WAITING_FOR_BUNDLE = Duration.ofSeconds(30);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final int MAX_FRAMES = 15;
 
   private final DroneSettings settings;
   private final String run;
@@ -102,6 +104,12 @@ public final class Preparation {
   private synchronized boolean isKeptAfterCancel() {
     givenUp = true;
     if (stage == Stage.WORKING) {
+      if (thread.isAlive()) {
+        LOG.info(
+            "drone {} is no longer needed, and was still preparing at {}",
+            settings.name(),
+            Stream.of(thread.getStackTrace()).limit(MAX_FRAMES).toList());
+      }
       thread.interrupt();
     }
     return stage == Stage.KEPT;
