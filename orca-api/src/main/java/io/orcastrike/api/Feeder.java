@@ -52,27 +52,30 @@ public final class Feeder<T> {
   private final Source<T> source;
   private final Order order;
   private final boolean sameOnEveryDrone;
+  private final boolean perUser;
 
-  private Feeder(String name, Source<T> source, Order order, boolean sameOnEveryDrone) {
+  private Feeder(
+      String name, Source<T> source, Order order, boolean sameOnEveryDrone, boolean perUser) {
     this.name = name;
     this.source = source;
     this.order = order;
     this.sameOnEveryDrone = sameOnEveryDrone;
+    this.perUser = perUser;
   }
 
   /** Returns the rows of a CSV resource on the test's class path, such as {@code "users.csv"}. */
   public static Feeder<Row> csv(String resource) {
-    return new Feeder<>(resource, new Source.Csv(resource), Order.CIRCULAR, false);
+    return new Feeder<>(resource, new Source.Csv(resource), Order.CIRCULAR, false, false);
   }
 
   /** Returns the rows of a JSON-lines resource on the test's class path. */
   public static Feeder<Row> jsonLines(String resource) {
-    return new Feeder<>(resource, new Source.JsonLines(resource), Order.CIRCULAR, false);
+    return new Feeder<>(resource, new Source.JsonLines(resource), Order.CIRCULAR, false, false);
   }
 
   /** Returns a feeder over a list, which must be identical on every drone. */
   public static <T> Feeder<T> of(String name, List<T> rows) {
-    return new Feeder<>(name, new Source.Rows<>(rows), Order.CIRCULAR, false);
+    return new Feeder<>(name, new Source.Rows<>(rows), Order.CIRCULAR, false, false);
   }
 
   /**
@@ -80,22 +83,34 @@ public final class Feeder<T> {
    * completed. To end the workload with the last row on purpose, use {@link #untilUsedUp} instead.
    */
   public Feeder<T> once() {
-    return new Feeder<>(name, source, Order.ONCE, sameOnEveryDrone);
+    return new Feeder<>(name, source, Order.ONCE, sameOnEveryDrone, perUser);
   }
 
   /** Uses each row once, and ends the workload early if the rows run out. */
   public Feeder<T> untilUsedUp() {
-    return new Feeder<>(name, source, Order.UNTIL_USED_UP, sameOnEveryDrone);
+    return new Feeder<>(name, source, Order.UNTIL_USED_UP, sameOnEveryDrone, perUser);
   }
 
   /** Picks a random row each time. The same seed and iteration give the same row. */
   public Feeder<T> random() {
-    return new Feeder<>(name, source, Order.RANDOM, sameOnEveryDrone);
+    return new Feeder<>(name, source, Order.RANDOM, sameOnEveryDrone, perUser);
   }
 
   /** Gives every drone the same rows instead of splitting them. */
   public Feeder<T> sameOnEveryDrone() {
-    return new Feeder<>(name, source, order, true);
+    return new Feeder<>(name, source, order, true, perUser);
+  }
+
+  /**
+   * Gives each user one row for life, picked by {@link Iteration#user} instead of the iteration
+   * number. Users share rows only if there are more users than rows, or with {@link #random}. With
+   * {@link #once}, a workload that has more users than rows is rejected. In the open model each
+   * arrival is a new user, so nothing changes.
+   *
+   * <p>It cannot be combined with {@link #untilUsedUp} or {@link #sameOnEveryDrone}.
+   */
+  public Feeder<T> perUser() {
+    return new Feeder<>(name, source, order, sameOnEveryDrone, true);
   }
 
   /** Returns the display name. */
@@ -116,6 +131,11 @@ public final class Feeder<T> {
   /** Tells whether every drone gets the same rows. */
   public boolean isSameOnEveryDrone() {
     return sameOnEveryDrone;
+  }
+
+  /** Tells whether each user keeps one row. */
+  public boolean isPerUser() {
+    return perUser;
   }
 
   @Override

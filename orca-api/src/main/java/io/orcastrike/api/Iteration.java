@@ -2,6 +2,10 @@ package io.orcastrike.api;
 
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +68,30 @@ public interface Iteration {
   }
 
   /**
+   * Repeats an attempt until its result meets a condition, as one step. Unlike a {@link #pause},
+   * the wait counts in the times of step and scenario, and is never skipped.
+   *
+   * <pre>{@code
+   * it.poll("job done", ofMillis(500), ofSeconds(30), () -> jobs.state(id), "done"::equals);
+   * }</pre>
+   *
+   * @param interval the wait between the end of one attempt and the start of the next
+   * @param timeout when the last attempt starts; an attempt that is running is not interrupted
+   * @return the result that met the condition
+   * @throws TimeoutException if no result did; its message shows the last one
+   * @throws InterruptedException if the run cuts the iteration off
+   * @throws IllegalArgumentException if interval or timeout is not positive
+   * @throws Exception what an attempt or the condition threw, which ends the polling
+   */
+  <T extends @Nullable Object> T poll(
+      String name,
+      Duration interval,
+      Duration timeout,
+      Callable<T> attempt,
+      Predicate<? super T> until)
+      throws Exception;
+
+  /**
    * Records a successful step that was timed elsewhere and has just ended.
    *
    * @throws IllegalArgumentException if the duration is negative
@@ -88,14 +116,31 @@ public interface Iteration {
   default void exchange(Supplier<String> text) {}
 
   /**
-   * Returns state that the user keeps across iterations, such as a connection or cookies. It is
-   * created on first use and closed when the user ends. In the open model, that happens after each
-   * iteration, and closing does not count towards the iteration's time.
+   * Describes the outcome of the calling thread's current step in a few words, such as a status.
+   * {@code orca check --once} shows the last such text on the step's line.
    *
-   * @param key identifies this piece of the user's state
-   * @return what {@code factory} created for this user and key
+   * @param text called only outside of a run
    */
-  <T extends AutoCloseable> T userState(Object key, Supplier<T> factory);
+  default void note(Supplier<String> text) {}
+
+  /**
+   * Returns state that the user keeps across iterations, such as a login or a connection. It is
+   * created on first use. If it is {@link AutoCloseable}, it is closed when the user ends, newest
+   * first. In the open model, that happens after each iteration, and closing does not count towards
+   * the iteration's time.
+   *
+   * <pre>{@code
+   * String token = it.userState("login", () -> logIn(it));
+   * }</pre>
+   *
+   * <p>Do not keep the iteration, or an object that holds it: the next iteration is another one.
+   *
+   * @param key identifies this piece of the user's state, by {@code equals}
+   * @return what {@code factory} created for this user and key, which may be null
+   * @throws E what the factory threw; nothing is kept, so the next call tries again
+   */
+  <T extends @Nullable Object, E extends Exception> T userState(Object key, Factory<T, E> factory)
+      throws E;
 
   /**
    * Counts an assertion, which does not fail the iteration.
@@ -115,8 +160,23 @@ public interface Iteration {
     }
   }
 
-  /** Waits to simulate think time, which is excluded from response and service time. */
+  /**
+   * Waits to simulate think time, which is excluded from the times of the scenario and of the steps
+   * around it. To wait for the target, use {@link #poll}.
+   */
   void pause(Duration duration) throws InterruptedException;
+
+  /**
+   * Waits for work that is not to be measured, such as fetching an access token. On the iteration's
+   * own thread the wait is excluded like a {@link #pause}, but it is never skipped.
+   *
+   * @param work must end by itself, as it does with a timeout
+   * @return its result
+   * @throws ExecutionException if the work failed
+   */
+  default <T> T pauseUntil(Future<T> work) throws InterruptedException, ExecutionException {
+    return work.get();
+  }
 
   /** Adds to a custom counter; counters of the same name are summed over the swarm. */
   void count(String counter, long amount);
@@ -127,6 +187,18 @@ public interface Iteration {
    * @param value 0 or more
    */
   void record(String distribution, long value);
+
+  /**
+   * Creates a piece of a user's state.
+   *
+   * @param <T> the type of the state
+   * @param <E> what it may throw; the compiler infers it
+   */
+  @FunctionalInterface
+  interface Factory<T extends @Nullable Object, E extends Exception> {
+    /** Returns the new state. */
+    T create() throws E;
+  }
 
   /** An action of a step that returns nothing. */
   @FunctionalInterface

@@ -80,6 +80,14 @@ final class PlanRules {
           once.isEmpty() || !feeder.isSameOnEveryDrone(),
           "%s cannot combine %s with sameOnEveryDrone(): every drone would use the same rows"
               .formatted(feeder, once));
+      mistakes.rule(
+          !feeder.isPerUser() || feeder.order() != Feeder.Order.UNTIL_USED_UP,
+          "%s cannot combine perUser() with untilUsedUp(); use once() for distinct rows"
+              .formatted(feeder));
+      mistakes.rule(
+          !feeder.isPerUser() || !feeder.isSameOnEveryDrone(),
+          "%s cannot combine perUser() with sameOnEveryDrone(): users are numbered across drones"
+              .formatted(feeder));
       String owner = owners.putIfAbsent(feeder, load);
       mistakes.rule(
           owner == null || owner.equals(load),

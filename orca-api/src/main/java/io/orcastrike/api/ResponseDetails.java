@@ -3,6 +3,7 @@ package io.orcastrike.api;
 /**
  * Details of the response that caused an exception. Any client's exception may implement this.
  * Errors are then grouped by status, and the result includes the start of one response per group.
+ * If a result of {@link Iteration#poll} implements it, a timeout shows its text.
  *
  * <p>Called on the iteration's thread, for only a few of the exceptions.
  */

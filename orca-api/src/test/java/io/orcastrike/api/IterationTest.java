@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
@@ -137,8 +137,19 @@ class IterationTest {
     }
 
     @Override
-    public <T extends AutoCloseable> T userState(Object key, Supplier<T> factory) {
-      return factory.get();
+    public <T> T poll(
+        String name,
+        Duration interval,
+        Duration timeout,
+        Callable<T> attempt,
+        Predicate<? super T> until)
+        throws Exception {
+      return step(name, attempt);
+    }
+
+    @Override
+    public <T, E extends Exception> T userState(Object key, Factory<T, E> factory) throws E {
+      return factory.create();
     }
 
     @Override

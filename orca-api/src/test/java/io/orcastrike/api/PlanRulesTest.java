@@ -133,6 +133,18 @@ class PlanRulesTest {
   }
 
   @Test
+  void rejectsRowsPerUserThatRunOutOrRepeatOnEveryDrone() {
+    assertThat(mistakes(Plans.with(FINE).feed(names.perUser().untilUsedUp())))
+        .singleElement()
+        .asString()
+        .contains("cannot combine perUser() with untilUsedUp()");
+    assertThat(mistakes(Plans.with(FINE).feed(names.perUser().sameOnEveryDrone())))
+        .singleElement()
+        .asString()
+        .contains("cannot combine perUser() with sameOnEveryDrone()");
+  }
+
+  @Test
   void rejectsSingleUseRowsWithSameOnEveryDrone() {
     assertThat(mistakes(Plans.with(FINE).feed(names.once().sameOnEveryDrone())))
         .containsExactly(

@@ -109,11 +109,13 @@ class ErrorsTest {
     run("check", "--once", "Pay.java");
     assertThat(console.out())
         .contains("pay / POST /pay, Pay.java:11\n", "http 401 from POST /pay\n", "why p=***")
-        .doesNotContain("User-Agent");
+        .containsPattern("step POST /pay .* failed  401 http://127.0.0.1:\\d+/pay\n")
+        .doesNotContain("User-Agent", "first byte");
 
     console = console.again();
     run("check", "--once", "-v", "Pay.java");
-    assertThat(console.out()).contains("POST /pay HTTP/1.1\n", "User-Agent: ", "p=***\n");
+    assertThat(console.out())
+        .contains("POST /pay HTTP/1.1\n", "User-Agent: ", "p=***\n", "first byte");
   }
 
   private void run(String... arguments) {

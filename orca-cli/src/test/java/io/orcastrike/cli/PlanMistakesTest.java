@@ -57,6 +57,18 @@ class PlanMistakesTest {
   }
 
   @Test
+  void foldsOutputOfLoop() throws Exception {
+    write(
+        "",
+        "iterations(2)",
+        "for (int i = 0; i < 105; i++) it.pause(java.time.Duration.ofHours(1));",
+        "");
+
+    assertThat(checkOnce()).isZero();
+    assertThat(console.out()).hasLineCount(12).contains("95 more not shown: pause");
+  }
+
+  @Test
   void reportsUndeclaredFeeder() throws Exception {
     String words = "scenario \"login\" must declare feeder \"rows\" with feed(...)";
     write("", "iterations(2)", "it.row(rows);", "");

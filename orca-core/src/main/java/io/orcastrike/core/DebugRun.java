@@ -184,8 +184,17 @@ public record DebugRun(
   }
 
   private static IterationEvent withoutSecrets(IterationEvent event, ErrorReader reader) {
-    return event instanceof IterationEvent.Exchange exchange
-        ? new IterationEvent.Exchange(() -> reader.withoutSecrets(exchange.text().get()))
-        : event;
+    return switch (event) {
+      case IterationEvent.Exchange exchange ->
+          new IterationEvent.Exchange(() -> reader.withoutSecrets(exchange.text().get()));
+      case IterationEvent.Step step ->
+          new IterationEvent.Step(
+              step.name(),
+              step.duration(),
+              step.failure(),
+              reader.withoutSecrets(step.note()),
+              step.phase());
+      default -> event;
+    };
   }
 }

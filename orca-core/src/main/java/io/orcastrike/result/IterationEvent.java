@@ -10,8 +10,14 @@ import java.util.function.Supplier;
  * <p>Immutable.
  */
 public sealed interface IterationEvent {
-  /** A step ended. */
-  record Step(String name, Duration duration, Optional<Throwable> failure)
+  /**
+   * A step ended.
+   *
+   * @param note its outcome in a few words, such as a status and an address; may be empty
+   * @param phase whether it is a sub-step that was timed elsewhere, such as connecting
+   */
+  record Step(
+      String name, Duration duration, Optional<Throwable> failure, String note, boolean phase)
       implements IterationEvent {}
 
   /** A check was counted. */
@@ -23,8 +29,8 @@ public sealed interface IterationEvent {
   /** A trace id was set. */
   record Trace(String id) implements IterationEvent {}
 
-  /** The iteration paused. A debug run does not wait. */
-  record Pause(Duration duration) implements IterationEvent {}
+  /** The iteration paused, or skipped a pause. */
+  record Pause(Duration duration, boolean skipped) implements IterationEvent {}
 
   /** A counter was incremented. */
   record Count(String name, long amount) implements IterationEvent {}

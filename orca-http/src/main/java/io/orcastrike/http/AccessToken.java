@@ -5,6 +5,9 @@ import io.orcastrike.http.OAuth.Grant;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
@@ -15,10 +18,14 @@ import org.jspecify.annotations.Nullable;
  * life, so that users do not all ask at once. A wait for a token counts as a pause, not as response
  * time.
  *
+ * <p>If the target answers 401, the token is renewed, once for all users who share it, and the call
+ * is sent once more. A streamed body or a write that was already redirected is not sent again.
+ * Then, and if the new token is rejected too, a 401 causes no renewal for 5 seconds.
+ *
  * <p>Safe for use by many threads.
  */
-public final class AccessToken implements AutoCloseable {
-  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(5);
+public final class AccessToken {
+  private static final Duration AFTER_USELESS_RENEWAL = Duration.ofSeconds(5);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
 
   private final OAuth endpoint;
@@ -27,6 +34,7 @@ public final class AccessToken implements AutoCloseable {
   private @Nullable Grant grant;
   private long renewAt;
   private long expiresAt;
+  private OptionalLong ignoresRejectionsUntil = OptionalLong.empty();
   private @Nullable FutureTask<Grant> pendingRequest;
   private @Nullable Throwable failure;
 
@@ -44,26 +52,56 @@ public final class AccessToken implements AutoCloseable {
    *
    * @throws IOException if the endpoint gives none, and the last one has expired
    */
-  String value(Iteration iteration) throws IOException, InterruptedException {
-    while (true) {
-      synchronized (this) {
-        renew();
-        if (grant != null && nanos.getAsLong() - expiresAt < 0) {
-          return grant.token();
-        }
-        if (failure != null) {
-          throw new IOException(failure.getMessage(), failure);
-        }
+  Grant current(Iteration iteration) throws IOException, InterruptedException {
+    FutureTask<Grant> request;
+    synchronized (this) {
+      renew();
+      if (grant != null && !hasExpired()) {
+        return grant;
       }
-      iteration.pause(BETWEEN_LOOKS);
+      if (pendingRequest == null) {
+        throw failed(Objects.requireNonNull(failure));
+      }
+      request = pendingRequest;
+    }
+    try {
+      return iteration.pauseUntil(request);
+    } catch (ExecutionException e) {
+      throw failed(Objects.requireNonNullElse(e.getCause(), e));
     }
   }
 
-  /**
-   * Collects a finished token request and starts a new one when due. Retries a failure after a
-   * second.
-   */
-  private void renew() {
+  private static IOException failed(Throwable cause) {
+    return new IOException(cause.getMessage(), cause);
+  }
+
+  private boolean hasExpired() {
+    return nanos.getAsLong() - expiresAt >= 0;
+  }
+
+  /** Expires a token that the target rejected, and tells whether another is to be had. */
+  @SuppressWarnings("ReferenceEquality") // an endpoint may grant the same text again
+  synchronized boolean reject(Grant rejected) {
+    collect();
+    if (rejected != grant || hasExpired()) {
+      return true;
+    }
+    long now = nanos.getAsLong();
+    if (now - ignoresRejectionsUntil.orElse(now) < 0) {
+      return false;
+    }
+    expiresAt = now;
+    renewAt = now;
+    return true;
+  }
+
+  /** Spares the endpoint for a while, since the target may reject every token. */
+  synchronized void ignoreRejections() {
+    ignoresRejectionsUntil = OptionalLong.of(nanos.getAsLong() + AFTER_USELESS_RENEWAL.toNanos());
+  }
+
+  /** Collects a finished token request. A failure is retried after a second. */
+  private void collect() {
     FutureTask<Grant> task = pendingRequest;
     if (task != null && task.isDone()) {
       pendingRequest = null;
@@ -74,6 +112,11 @@ public final class AccessToken implements AutoCloseable {
         renewAt = answeredAt + AFTER_FAILURE.toNanos();
       }
     }
+  }
+
+  /** Starts a token request when one is due. */
+  private void renew() {
+    collect();
     boolean isFirst = grant == null && failure == null;
     if (pendingRequest == null && (isFirst || nanos.getAsLong() - renewAt >= 0)) {
       Grant last = grant;
@@ -93,7 +136,7 @@ public final class AccessToken implements AutoCloseable {
 
   private void take(Grant granted) {
     grant = granted;
-    long life = Duration.ofSeconds(Math.max(1, granted.seconds())).toNanos();
+    long life = granted.life().toNanos();
     expiresAt = answeredAt + life;
     renewAt = answeredAt + (long) (life * ThreadLocalRandom.current().nextDouble(0.7, 0.8));
   }
@@ -109,11 +152,5 @@ public final class AccessToken implements AutoCloseable {
       }
     }
     return endpoint.requestToken(form);
-  }
-
-  /** Forgets the token; its user has ended. */
-  @Override
-  public synchronized void close() {
-    grant = null;
   }
 }

@@ -32,6 +32,10 @@ public final class Http implements AutoCloseable {
   private final BoundedCache<Route.Key, Route> routes;
   private final BoundedCache<String, PartNames> names = new BoundedCache<>(PartNames::of);
 
+  /** The access tokens that all users share. */
+  private final BoundedCache<OAuth.TokenKey, AccessToken> tokens =
+      new BoundedCache<>(OAuth.TokenKey::newToken);
+
   /** Whether any user ever got a cookie: until then, none is looked for. */
   private volatile boolean cookies;
 
@@ -59,7 +63,8 @@ public final class Http implements AutoCloseable {
   }
 
   /**
-   * Returns a source of access tokens that uses this client and its TLS settings.
+   * Returns a source of access tokens that uses this client and its TLS settings. An endpoint on
+   * the client's target also gets the client's headers.
    *
    * @param url the URL of the token endpoint
    * @param client the client id
@@ -85,6 +90,10 @@ public final class Http implements AutoCloseable {
 
   Route route(String method, String path) {
     return routes.of(new Route.Key(method, path));
+  }
+
+  AccessToken token(OAuth.TokenKey key) {
+    return tokens.of(key);
   }
 
   PartNames names(String step) {

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,8 @@ public final class HttpCall {
   private boolean discards;
   private int redirects;
   private boolean redirectsBody;
+  private @Nullable AccessToken token;
+  private OAuth.@Nullable Grant grant;
 
   HttpCall(HttpUser user, @Nullable String step) {
     this.user = user;
@@ -95,11 +98,32 @@ public final class HttpCall {
 
   /**
    * Like {@link #bearer(String)}, with a self-renewing token. Waiting for it counts as a pause.
+   * After a 401 that the call does not accept, it is sent once more with a new token, as {@link
+   * AccessToken} describes.
    *
    * @throws IOException if no token can be obtained
    */
   public HttpCall bearer(AccessToken token) throws IOException, InterruptedException {
-    return bearer(token.value(user.iteration()));
+    OAuth.Grant current = token.current(user.iteration());
+    this.token = token;
+    this.grant = current;
+    return bearer(current.token());
+  }
+
+  /** Reports that the target rejected the call's token, and tells whether another is to be had. */
+  boolean rejectToken() {
+    return token != null && grant != null && token.reject(grant);
+  }
+
+  /** Replaces the rejected token, and waits for the new one if necessary. */
+  void replaceToken() throws IOException, InterruptedException {
+    headers.removeIf(field -> field.is("Authorization"));
+    bearer(Objects.requireNonNull(token));
+  }
+
+  /** Reports that a new token is not known to help. */
+  void keepToken() {
+    Objects.requireNonNull(token).ignoreRejections();
   }
 
   /** Sends a string that is already JSON. */

@@ -21,6 +21,6 @@ final class HttpRequirementException extends RequirementException implements Res
 
   @Override
   public String responseText() {
-    return response.beginning();
+    return response.responseText();
   }
 }

@@ -31,6 +31,6 @@ public final class HttpStatusException extends IOException implements ResponseDe
 
   @Override
   public String responseText() {
-    return response.beginning();
+    return response.responseText();
   }
 }

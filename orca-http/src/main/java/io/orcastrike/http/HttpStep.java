@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class HttpStep {
   private final HttpCall call;
   private final Route route;
+  private final String target;
   private final RedirectingExchange exchange;
   private final Iteration iteration;
   private @Nullable Response response;
@@ -19,6 +20,7 @@ final class HttpStep {
   HttpStep(HttpCall call, Route route, String target) {
     this.call = call;
     this.route = route;
+    this.target = target;
     this.exchange = new RedirectingExchange(call, route, target);
     this.iteration = call.user().iteration();
   }
@@ -40,8 +42,9 @@ final class HttpStep {
   }
 
   private Response exchange() throws IOException, InterruptedException {
-    Response received = exchange.run();
+    Response received = send();
     response = received;
+    iteration.note(received::summary);
     if (!call.accepts(received.status())) {
       throw new HttpStatusException(received);
     }
@@ -62,6 +65,38 @@ final class HttpStep {
       iteration.check("resources loaded", isWhole);
     }
     return received;
+  }
+
+  /** Sends the call, and once more if its access token was rejected. */
+  private Response send() throws IOException, InterruptedException {
+    Response first = exchange.run();
+    if (!isUnauthorized(first) || !call.rejectToken()) {
+      return first;
+    }
+    if (!isRepeatable(first)) {
+      call.keepToken();
+      return first;
+    }
+    call.replaceToken();
+    iteration.count("http retries after 401", 1);
+    Response second = exchange.run();
+    if (isUnauthorized(second)) {
+      call.keepToken();
+    }
+    return second;
+  }
+
+  /** Another origin never saw the token. */
+  private boolean isUnauthorized(Response received) {
+    return received.status() == 401 && !call.accepts(401) && !received.hop().isCrossOrigin();
+  }
+
+  /** A write that was redirected may have been carried out. */
+  private boolean isRepeatable(Response rejected) {
+    CallBody body = call.body();
+    RedirectStep first = route.hop(target, body != null);
+    return (body == null || body.isRepeatable())
+        && (first.method().equals("GET") || first.equals(rejected.hop()));
   }
 
   private void recordParts(String name) {

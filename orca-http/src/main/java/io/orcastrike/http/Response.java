@@ -2,8 +2,10 @@ package io.orcastrike.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.api.ResponseDetails;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.KeptBody;
+import io.orcastrike.http.internal.encoding.PageSummary;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.wire.ResponseHead;
 import java.io.IOException;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Safe for use by many threads, as long as nobody changes the bytes of its body.
  */
-public final class Response {
+public final class Response implements ResponseDetails {
   private static final Pattern CHARSET =
       Pattern.compile("charset\\s*=\\s*\"?([^\\s\";]+)", Pattern.CASE_INSENSITIVE);
 
@@ -53,6 +55,7 @@ public final class Response {
   }
 
   /** Returns the status, such as 200. */
+  @Override
   public int status() {
     return status;
   }
@@ -160,11 +163,29 @@ public final class Response {
   }
 
   /**
-   * Returns the status line and the start of the body. It is longer than what is kept, so a secret
-   * at the cut-off can still be masked.
+   * Returns the status line and the start of the body, for error messages. Of an HTML page it
+   * returns the title and the text.
    */
-  String beginning() {
-    return head.statusLine() + "\n" + text(MAX_SHOWN);
+  @Override
+  public String responseText() {
+    String text = PageSummary.of(text(Transcript.MAX_CHARACTERS), head.first("Content-Type"));
+    // Longer than what a result keeps, so that a secret at the cut-off can still be masked.
+    return head.statusLine() + "\n" + text.substring(0, Math.min(text.length(), MAX_SHOWN));
+  }
+
+  /** Returns the status and the final address. */
+  String summary() {
+    return status
+        + " "
+        + hop.origin().scheme()
+        + "://"
+        + hop.origin().authority()
+        + hop.address().target();
+  }
+
+  /** Returns the request that this response answers. */
+  RedirectStep hop() {
+    return hop;
   }
 
   /** Returns head and body as text. */

@@ -6,7 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,6 +20,8 @@ import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(30)
 class AccessTokenTest {
@@ -130,6 +138,146 @@ class AccessTokenTest {
     assertThat(granted).hasValue(1);
     assertThat(target.asked().getFirst().body())
         .isEqualTo("grant_type=password&password=x&username=ann");
+  }
+
+  @Test
+  void keysTokensByEverythingThatIdentifiesThem() {
+    String url = target.url() + "/token";
+
+    assertThat(http.oauth(url, "a", "x").scope("s").token())
+        .isSameAs(http.oauth(url, "a", "x").scope("s").token());
+    assertThat(login.scope("s").token(it, "ann", "x"))
+        .isSameAs(login.scope("s").token(it, "ann", "x"));
+    assertThat(
+            List.of(
+                http.oauth(url, "a", "x").token(),
+                http.oauth(url, "a", "y").token(),
+                http.oauth(url, "b", "x").token(),
+                http.oauth(url + "2", "a", "x").token(),
+                login.token(),
+                login.scope("s").token(),
+                login.audience("s").token(),
+                login.header("Tenant", "s").token(),
+                login.secretInBody().token(),
+                login.token(it, "ann", "x"),
+                login.token(it, "ann", "y"),
+                login.token(it, "ben", "x"),
+                login.scope("s").token(it, "ann", "x")))
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void sendsSettingsToEndpoint() throws Exception {
+    OAuth set = login.scope("read", "write").audience("shop").secretInBody().header("Tenant", "7");
+    user.request().bearer(set.token());
+
+    assertThat(target.last().body())
+        .isEqualTo(
+            "audience=shop&client_id=load+test&client_secret=se%3Acret&grant_type=client_credentials&scope=read+write");
+    assertThat(target.last().header("Authorization")).isNull();
+    assertThat(target.last().header("Tenant")).isEqualTo("7");
+    assertThat(it.pauses()).isEmpty();
+  }
+
+  @Test
+  void sendsClientHeadersOnlyToEndpointOnTarget() throws Exception {
+    for (String url : List.of(target.url(), "http://127.0.0.1:1")) {
+      try (Http gated =
+          Http.to(url)
+              .header("X-Gate", "1")
+              .header("Accept", "text/html")
+              .sharedConnections(1)
+              .open()) {
+        gated.user(it).request().bearer(gated.oauth(target.url() + "/token", "a", "x").token());
+      }
+    }
+
+    assertThat(target.asked())
+        .extracting(asked -> asked.header("X-Gate"))
+        .containsExactly("1", null);
+    assertThat(target.asked())
+        .extracting(asked -> asked.header("Accept"))
+        .containsOnly("application/json");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"300.0", "299.5", "\"300\"", "3e2", "99999999999999999999"})
+  void readsLifeInAnyNumberFormat(String life) throws Exception {
+    target.on(
+        "/odd",
+        exchange ->
+            Target.answer(
+                exchange, 200, "{\"access_token\": \"t\", \"expires_in\": %s}".formatted(life)));
+    AccessToken token = new OAuth(http, target.url() + "/odd", "load", "", nanos::get).token();
+    user.request().bearer(token);
+    nanos.addAndGet(Duration.ofSeconds(200).toNanos());
+    user.request().bearer(token);
+
+    assertThat(target.asked()).hasSize(1);
+  }
+
+  @Test
+  void renewsOnceForAllUsersAfter401() throws Exception {
+    target.on(
+        "/api",
+        exchange -> {
+          boolean isRevoked =
+              "Bearer t1".equals(exchange.getRequestHeaders().getFirst("Authorization"));
+          Target.answer(exchange, isRevoked ? 401 : 200, "");
+        });
+    Callable<Integer> call =
+        () -> {
+          try (FakeIteration own = new FakeIteration()) {
+            return http.user(own).request().bearer(login.token()).json("{}").post("/api").status();
+          }
+        };
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      assertThat(threads.invokeAll(Collections.nCopies(20, call)))
+          .extracting(Future::resultNow)
+          .containsOnly(200);
+    }
+
+    assertThat(granted).hasValue(2);
+    assertThat(target.last().body()).isEqualTo("{}");
+  }
+
+  @Test
+  void stopsRenewingWhileEveryTokenIsRejected() throws Exception {
+    target.on("/never", exchange -> Target.answer(exchange, 401, ""));
+    user.request().bearer(login.token()).status(401).get("/never");
+    assertThat(granted).as("when 401 is expected").hasValue(1);
+
+    for (int i = 0; i < 10; i++) {
+      assertThatThrownBy(() -> user.request().bearer(login.token()).get("/never"))
+          .hasMessage("http 401 from GET /never");
+      nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+    }
+    assertThat(granted).as("renewed after 0 and 5 s").hasValue(3);
+  }
+
+  @Test
+  void doesNotRepeatRedirectedWriteAfter401() {
+    target.on("/never", exchange -> Target.answer(exchange, 401, ""));
+    target.on("/pay", exchange -> Target.answer(exchange, 303, "", "Location", "/never"));
+
+    assertThatThrownBy(() -> user.request().bearer(login.token()).post("/pay"))
+        .isInstanceOf(HttpStatusException.class);
+    assertThat(target.asked())
+        .extracting(Target.Asked::path)
+        .containsExactly("/token", "/pay", "/never");
+  }
+
+  @Test
+  void masksTokensInUnexpectedResponse() {
+    target.on("/id", exchange -> Target.answer(exchange, 200, "{\"id_token\": \"eyJ\"}"));
+    target.on("/form", exchange -> Target.answer(exchange, 200, "access_token=eyJ&scope=a"));
+
+    for (String path : List.of("/id", "/form?key=eyJ")) {
+      assertThatThrownBy(
+              () -> user.request().bearer(http.oauth(target.url() + path, "a", "").token()))
+          .hasMessageContaining("returned no token: http 200")
+          .hasMessageNotContaining("eyJ");
+    }
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.orcastrike.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.orcastrike.api.RequirementException;
@@ -9,6 +10,7 @@ import io.orcastrike.api.ResponseDetails;
 import io.orcastrike.core.internal.debug.StandaloneIteration;
 import io.orcastrike.result.IterationEvent;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -47,6 +49,44 @@ class FailedCallTest {
     assertThat(thrown.response().header("x-id")).contains("7");
     assertThat(thrown.responseText())
         .isEqualTo("HTTP/1.1 503 Service Unavailable\n{\"why\":\"busy\"}");
+  }
+
+  @Test
+  void showsTitleAndTextOfPage() {
+    String page =
+        "<!DOCTYPE html><title>Shop</title><style>%s</style><nav>Home</nav><h1>Sold\n out</h1><script>go()</script><p>Tea &amp; cups"
+            .formatted("p {}".repeat(10_000));
+    target.on(
+        "/typed", exchange -> Target.answer(exchange, 500, page, "Content-Type", "text/html"));
+    target.on("/untyped", exchange -> Target.answer(exchange, 500, page));
+    target.on(
+        "/xml",
+        exchange -> Target.answer(exchange, 500, "<a code='7'>no</a>", "Content-Type", "text/xml"));
+
+    for (String path : List.of("/typed", "/untyped")) {
+      assertThat(failed(() -> user.get(path)).responseText())
+          .endsWith("Error\nShop\nSold out Tea & cups");
+    }
+    assertThat(failed(() -> user.get("/xml")).responseText()).endsWith("\n<a code='7'>no</a>");
+  }
+
+  @Test
+  void pollShowsLastResponse() {
+    Duration brief = Duration.ofMillis(1);
+
+    assertThatThrownBy(() -> it.poll("job", brief, brief, () -> user.get("/"), response -> false))
+        .hasMessageEndingWith("last result: HTTP/1.1 200 OK\nhello");
+  }
+
+  @Test
+  void notesStatusAndFinalAddress() throws Exception {
+    target.on("/old", exchange -> Target.answer(exchange, 302, "", "Location", "/new?a=1"));
+    it.step("visit", () -> user.get("/old"));
+
+    assertThat(it.events())
+        .filteredOn(event -> event instanceof IterationEvent.Step step && !step.phase())
+        .extracting(event -> ((IterationEvent.Step) event).note())
+        .containsExactly("200 " + target.url() + "/new?a=1", "");
   }
 
   @Test

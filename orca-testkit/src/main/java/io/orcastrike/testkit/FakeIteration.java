@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -17,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A fake iteration for calling a scenario's body outside a run. Steps run, pauses return at once,
- * and everything is recorded. Feeders return the row for the iteration number, unless one is set
- * here.
+ * polls really wait, and everything is recorded. Feeders return the row for the iteration number,
+ * unless one is set here.
  *
  * <p>Follows the threading rules of {@link Iteration}.
  */
@@ -133,6 +134,22 @@ public final class FakeIteration implements Iteration, AutoCloseable {
   }
 
   @Override
+  public <T extends @Nullable Object> T poll(
+      String name,
+      Duration interval,
+      Duration timeout,
+      Callable<T> attempt,
+      Predicate<? super T> until)
+      throws Exception {
+    return debugRun.poll(name, interval, timeout, attempt, until);
+  }
+
+  @Override
+  public void note(Supplier<String> text) {
+    debugRun.note(text);
+  }
+
+  @Override
   public void timed(String name, Duration took) {
     debugRun.timed(name, took);
   }
@@ -143,7 +160,8 @@ public final class FakeIteration implements Iteration, AutoCloseable {
   }
 
   @Override
-  public <T extends AutoCloseable> T userState(Object key, Supplier<T> factory) {
+  public <T extends @Nullable Object, E extends Exception> T userState(
+      Object key, Factory<T, E> factory) throws E {
     return debugRun.userState(key, factory);
   }
 
@@ -160,7 +178,7 @@ public final class FakeIteration implements Iteration, AutoCloseable {
 
   @Override
   public void pause(Duration duration) {
-    debugRun.pause(duration);
+    debugRun.skip(duration);
   }
 
   @Override

@@ -15,9 +15,17 @@ import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
 /** Runs each scenario once and prints every step. */
 final class DebugRunPrinter {
+  /** How often the same event is shown, so that a loop does not fill the screen. */
+  private static final int MAX_REPEATS = 10;
+
+  private static final int MAX_VERBOSE_REPEATS = 100;
+
   private final Console console;
   private final TerminalCapabilities capabilities;
   private final boolean verbose;
@@ -25,7 +33,7 @@ final class DebugRunPrinter {
   /**
    * Creates a printer.
    *
-   * @param verbose whether to print what was sent and received, too
+   * @param verbose whether to print phases, trace ids and what was sent and received, too
    */
   DebugRunPrinter(Console console, boolean verbose) {
     this.console = console;
@@ -52,7 +60,7 @@ final class DebugRunPrinter {
 
   private void print(ScenarioResult result) {
     TextTable table = new TextTable(capabilities, "", "", "").left(0, 2);
-    result.events().forEach(event -> add(event, table));
+    add(result.events(), table);
     StringBuilder text = new StringBuilder();
     text.append(mark(result.failure().isEmpty()))
         .append("  ")
@@ -72,6 +80,45 @@ final class DebugRunPrinter {
     text.more().forEach(line -> to.append("     %s%n".formatted(line)));
   }
 
+  private void add(List<IterationEvent> events, TextTable table) {
+    int max = verbose ? MAX_VERBOSE_REPEATS : MAX_REPEATS;
+    Map<String, Integer> seen = new LinkedHashMap<>();
+    for (IterationEvent event : events) {
+      if ((verbose || !isDetail(event)) && seen.merge(kind(event), 1, Integer::sum) <= max) {
+        add(event, table);
+      }
+    }
+    seen.forEach(
+        (kind, times) -> {
+          if (times > max) {
+            table.row(
+                TextStyle.DIM,
+                "%s more not shown: %s".formatted(TerminalText.count(times - max), kind));
+          }
+        });
+  }
+
+  private static boolean isDetail(IterationEvent event) {
+    return event instanceof IterationEvent.Exchange
+        || event instanceof IterationEvent.Trace
+        || (event instanceof IterationEvent.Step step && step.phase());
+  }
+
+  /** Returns what repeats of an event have in common. A failure never repeats a success. */
+  private static String kind(IterationEvent event) {
+    return switch (event) {
+      case IterationEvent.Step step ->
+          "step " + step.name() + (step.failure().isEmpty() ? "" : " (failed)");
+      case IterationEvent.Check check ->
+          "check " + check.name() + (check.passed() ? "" : " (failed)");
+      case IterationEvent.Exchange exchange -> exchange.text().get().lines().findFirst().orElse("");
+      case IterationEvent.Trace trace -> "trace";
+      case IterationEvent.Pause pause -> "pause";
+      case IterationEvent.Count count -> "count " + count.name();
+      case IterationEvent.Value value -> "value " + value.name();
+    };
+  }
+
   private void add(IterationEvent event, TextTable table) {
     switch (event) {
       case IterationEvent.Step step ->
@@ -79,21 +126,22 @@ final class DebugRunPrinter {
               step.failure().isEmpty() ? TextStyle.PLAIN : TextStyle.BAD,
               "step " + step.name(),
               millis(step.duration()) + " ms",
-              step.failure().isEmpty() ? "" : "failed");
+              (step.failure().isEmpty() ? "" : "failed  ") + step.note());
       case IterationEvent.Check check ->
           table.row(
               check.passed() ? TextStyle.PLAIN : TextStyle.BAD,
               "check " + check.name(),
               "",
               check.passed() ? "passed" : "failed");
-      case IterationEvent.Exchange exchange -> {
-        if (verbose) {
+      case IterationEvent.Exchange exchange ->
           exchange.text().get().lines().forEach(line -> table.row(TextStyle.DIM, "  " + line));
-        }
-      }
       case IterationEvent.Trace trace -> table.row(TextStyle.DIM, "trace", "", trace.id());
       case IterationEvent.Pause pause ->
-          table.row(TextStyle.DIM, "pause", millis(pause.duration()) + " ms", "skipped");
+          table.row(
+              TextStyle.DIM,
+              "pause",
+              millis(pause.duration()) + " ms",
+              pause.skipped() ? "skipped" : "");
       case IterationEvent.Count count ->
           table.row(
               TextStyle.PLAIN, "count " + count.name(), TerminalText.count(count.amount()), "");

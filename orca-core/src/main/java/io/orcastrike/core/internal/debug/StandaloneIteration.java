@@ -3,29 +3,45 @@ package io.orcastrike.core.internal.debug;
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.core.internal.drone.LoneIteration;
+import io.orcastrike.core.internal.drone.Polling;
 import io.orcastrike.core.internal.load.FeederFiles;
 import io.orcastrike.result.IterationEvent;
+import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An iteration outside of any run. It skips pauses and records its events. Otherwise it behaves
+ * An iteration outside of any run. It skips think time and records its events. Otherwise it behaves
  * like a normal iteration.
  *
  * <p>The usage rules of {@link Iteration} apply.
  */
 public final class StandaloneIteration implements Iteration, AutoCloseable {
+  /** After so many pauses the scenario is probably in a loop, which must not spin. */
+  private static final int MAX_INSTANT_PAUSES = 100;
+
+  private static final Duration SHORT_PAUSE = Duration.ofMillis(10);
+
   private final LoneIteration lone;
   private final Iteration real;
   private final Optional<ClassLoader> tests;
   private final List<IterationEvent> events = Collections.synchronizedList(new ArrayList<>());
+  private final AtomicInteger skipped = new AtomicInteger();
+
+  /** The note of each thread's innermost open step. */
+  private final Map<Thread, String> notes = new ConcurrentHashMap<>();
 
   /**
    * Creates an iteration without a plan. Its number selects the row of each feeder.
@@ -82,6 +98,8 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
   @Override
   public <T extends @Nullable Object> T step(String name, Callable<T> action) throws Exception {
     long begin = System.nanoTime();
+    Thread thread = Thread.currentThread();
+    String around = notes.put(thread, "");
     Throwable thrown = null;
     try {
       return real.step(name, action);
@@ -90,14 +108,33 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
       throw e;
     } finally {
       Duration duration = Duration.ofNanos(System.nanoTime() - begin);
-      events.add(new IterationEvent.Step(name, duration, Optional.ofNullable(thrown)));
+      String note =
+          Objects.requireNonNull(around == null ? notes.remove(thread) : notes.put(thread, around));
+      events.add(new IterationEvent.Step(name, duration, Optional.ofNullable(thrown), note, false));
     }
+  }
+
+  @Override
+  public <T extends @Nullable Object> T poll(
+      String name,
+      Duration interval,
+      Duration timeout,
+      Callable<T> attempt,
+      Predicate<? super T> until)
+      throws Exception {
+    Polling poll = new Polling(Clock.system(), name, interval, timeout);
+    return step(name, () -> poll.run(attempt, until));
+  }
+
+  @Override
+  public void note(Supplier<String> text) {
+    notes.replace(Thread.currentThread(), text.get());
   }
 
   @Override
   public void timed(String name, Duration took) {
     real.timed(name, took);
-    events.add(new IterationEvent.Step(name, took, Optional.empty()));
+    events.add(new IterationEvent.Step(name, took, Optional.empty(), "", name.contains(PART)));
   }
 
   @Override
@@ -112,7 +149,8 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
   }
 
   @Override
-  public <T extends AutoCloseable> T userState(Object key, Supplier<T> factory) {
+  public <T extends @Nullable Object, E extends Exception> T userState(
+      Object key, Factory<T, E> factory) throws E {
     return real.userState(key, factory);
   }
 
@@ -129,9 +167,23 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
     return passed;
   }
 
+  /** Skips a pause between steps. One within a step is real: the step is waiting for something. */
   @Override
-  public void pause(Duration duration) {
-    events.add(new IterationEvent.Pause(duration));
+  public void pause(Duration duration) throws InterruptedException {
+    if (notes.containsKey(Thread.currentThread())) {
+      real.pause(duration);
+      events.add(new IterationEvent.Pause(duration, false));
+      return;
+    }
+    skip(duration);
+    if (skipped.incrementAndGet() > MAX_INSTANT_PAUSES) {
+      real.pause(duration.compareTo(SHORT_PAUSE) < 0 ? duration : SHORT_PAUSE);
+    }
+  }
+
+  /** Records a pause without waiting. */
+  public void skip(Duration pause) {
+    events.add(new IterationEvent.Pause(pause, true));
   }
 
   @Override

@@ -14,8 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +47,9 @@ public final class IterationRun implements Iteration {
 
   /** When the current pause began. */
   private volatile long pausingSince = NOT_PAUSING;
+
+  /** The latest poll of the iteration's own thread. */
+  private volatile @Nullable Polling polling;
 
   private @Nullable RandomGenerator random;
 
@@ -120,7 +126,7 @@ public final class IterationRun implements Iteration {
     if (ended.compareAndSet(false, true)) {
       Times times = times();
       Optional<StepRecorder.Mark> stuck =
-          trail.current().filter(step -> step.begin() <= graceStart && pausingSince == NOT_PAUSING);
+          trail.current().filter(step -> step.begin() <= graceStart && !isWaiting());
       recorder.unfinished(
           isWarmUp(),
           times.response,
@@ -128,11 +134,21 @@ public final class IterationRun implements Iteration {
           times.paused,
           times.service + pausedNanos.get(),
           stuck.map(StepRecorder.Mark::name).orElse(""),
-          stuck.map(step -> times.end - step.begin()).orElse(0L));
+          stuck.map(step -> Math.min(times.end - step.begin(), times.service)).orElse(0L));
       recordIfSlow(
           stuck.isPresent() ? IterationOutcome.FAILED : IterationOutcome.INTERRUPTED, times);
     }
     interrupt();
+  }
+
+  /** Tells whether the iteration waits by its own choice, and not for a response. */
+  private boolean isWaiting() {
+    Polling poll = polling;
+    return pausingSince != NOT_PAUSING || (poll != null && poll.isWaiting());
+  }
+
+  private boolean isOwnThread() {
+    return Thread.currentThread().equals(thread);
   }
 
   private void interrupt() {
@@ -211,25 +227,61 @@ public final class IterationRun implements Iteration {
     if (rows == null) {
       rows = new HashMap<>();
     }
-    return (T) rows.computeIfAbsent(feeder, asked -> workload.schedule().row(asked, number));
+    return (T)
+        rows.computeIfAbsent(
+            feeder, asked -> workload.schedule().row(asked, number, user.number()));
   }
 
   @Override
   public <T extends @Nullable Object> T step(String name, Callable<T> action) throws Exception {
     checkName("step", name);
+    requireCurrent(name);
+    long pausedBefore = pausedNanos.get();
     long begin = workload.clock().nanos();
     StepRecorder.Mark mark = trail.begin(name, begin);
     try {
       T result = action.call();
-      recordStep(name, IterationOutcome.SUCCEEDED, begin, mark);
+      recordStep(name, IterationOutcome.SUCCEEDED, pausedBefore, mark);
       return result;
     } catch (Throwable e) {
-      String trace = recordStep(name, outcomeOf(Shortage.of(e)), begin, mark);
+      String trace = recordStep(name, outcomeOf(Shortage.of(e)), pausedBefore, mark);
       if (!ended.get() && counted.isNew(e)) {
         recorder.error(name, e, trace);
       }
       throw e;
     }
+  }
+
+  /** Rejects an iteration that was kept in user state, whose steps would go unrecorded. */
+  private void requireCurrent(String step) {
+    IterationRun current = user.running();
+    if (current != null && current.number != number && current.isOwnThread()) {
+      throw new IllegalStateException(
+          "step \"%s\" belongs to an iteration that has ended; do not keep an Iteration, or an object that holds one such as HttpUser, in user state"
+              .formatted(step));
+    }
+  }
+
+  @Override
+  public <T extends @Nullable Object> T poll(
+      String name,
+      Duration interval,
+      Duration timeout,
+      Callable<T> attempt,
+      Predicate<? super T> until)
+      throws Exception {
+    Polling poll = new Polling(workload.clock(), name, interval, timeout);
+    if (isOwnThread()) {
+      polling = poll;
+    }
+    Callable<T> unlessCutOff =
+        () -> {
+          if (ended.get()) { // an attempt may swallow the interrupt, and other threads get none
+            throw new InterruptedException("the iteration has ended");
+          }
+          return attempt.call();
+        };
+    return step(name, () -> poll.run(unlessCutOff, until));
   }
 
   @Override
@@ -257,7 +309,8 @@ public final class IterationRun implements Iteration {
   }
 
   @Override
-  public <T extends AutoCloseable> T userState(Object key, Supplier<T> factory) {
+  public <T extends @Nullable Object, E extends Exception> T userState(
+      Object key, Factory<T, E> factory) throws E {
     return user.keep(key, factory);
   }
 
@@ -272,14 +325,36 @@ public final class IterationRun implements Iteration {
 
   @Override
   public void pause(Duration duration) throws InterruptedException {
-    long begin = workload.clock().nanos();
-    pausingSince = begin;
+    long begin = beginPause();
     try {
       workload.clock().sleepUntil(begin + duration.toNanos());
     } finally {
-      pausingSince = NOT_PAUSING;
-      pausedNanos.addAndGet(workload.clock().nanos() - begin);
+      endPause(begin);
     }
+  }
+
+  @Override
+  public <T> T pauseUntil(Future<T> work) throws InterruptedException, ExecutionException {
+    if (!isOwnThread()) {
+      return work.get();
+    }
+    long begin = beginPause();
+    try {
+      return work.get();
+    } finally {
+      endPause(begin);
+    }
+  }
+
+  private long beginPause() {
+    long begin = workload.clock().nanos();
+    pausingSince = begin;
+    return begin;
+  }
+
+  private void endPause(long begin) {
+    pausingSince = NOT_PAUSING;
+    pausedNanos.addAndGet(workload.clock().nanos() - begin);
   }
 
   @Override
@@ -311,12 +386,14 @@ public final class IterationRun implements Iteration {
 
   /** Returns the id of the step's trace, or an empty string. */
   private String recordStep(
-      String name, IterationOutcome outcome, long begin, StepRecorder.Mark mark) {
+      String name, IterationOutcome outcome, long pausedBefore, StepRecorder.Mark mark) {
     if (ended.get()) {
       return "";
     }
     long end = workload.clock().nanos();
-    recorder.step(name, outcome, isWarmUp(), end, end - begin);
-    return trail.end(mark, outcome, end);
+    long paused = isOwnThread() ? pausedNanos.get() - pausedBefore : 0;
+    long took = Math.max(0, end - mark.begin() - paused);
+    recorder.step(name, outcome, isWarmUp(), end, took);
+    return trail.end(mark, outcome, mark.begin() + took);
   }
 }

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.drone;
 
-import java.util.function.Supplier;
+import io.orcastrike.api.Iteration;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,10 +17,30 @@ public final class User {
   private final long number;
   private volatile @Nullable IterationRun running;
 
-  /** The newest resource. A linked list, since there are many users with few resources each. */
+  /** The newest state. A linked list, since there are many users with few keys each. */
+  private @Nullable State states;
+
+  /** The resource that was created last. */
   private @Nullable Resource kept;
 
-  private record Resource(Object key, AutoCloseable resource, @Nullable Resource before) {}
+  private record Resource(AutoCloseable resource, @Nullable Resource before) {}
+
+  /**
+   * The value of one key. Each has its own lock, since a factory may wait for threads that need
+   * other keys. A monitor would also pin the virtual thread on Java 21.
+   */
+  private static final class State {
+    final Object key;
+    final @Nullable State before;
+    final ReentrantLock lock = new ReentrantLock();
+    @Nullable Object value;
+    boolean isCreated;
+
+    State(Object key, @Nullable State before) {
+      this.key = key;
+      this.before = before;
+    }
+  }
 
   public User(long number) {
     this.number = number;
@@ -42,17 +63,53 @@ public final class User {
     return running;
   }
 
-  /** Returns the user's resource for a key, creating it if absent. */
-  @SuppressWarnings("unchecked") // each key always maps to one type
-  synchronized <T extends AutoCloseable> T keep(Object key, Supplier<T> factory) {
-    for (Resource each = kept; each != null; each = each.before) {
+  /** Returns the user's state for a key, creating it if absent. */
+  @SuppressWarnings({"unchecked", "NullAway"}) // each key always maps to one type
+  <T extends @Nullable Object, E extends Exception> T keep(
+      Object key, Iteration.Factory<T, E> factory) throws E {
+    State state = state(key);
+    if (state.lock.isHeldByCurrentThread()) {
+      throw new IllegalStateException(
+          "the factory of user state \"%s\" asks for the same key; use another key".formatted(key));
+    }
+    state.lock.lock();
+    try {
+      if (!state.isCreated) {
+        state.value = factory.create();
+        state.isCreated = true;
+        if (state.value instanceof AutoCloseable resource) {
+          closeLater(resource);
+        }
+      }
+      return (T) state.value;
+    } finally {
+      state.lock.unlock();
+    }
+  }
+
+  private synchronized State state(Object key) {
+    for (State each = states; each != null; each = each.before) {
       if (each.key.equals(key)) {
-        return (T) each.resource;
+        return each;
       }
     }
-    T made = factory.get();
-    kept = new Resource(key, made, kept);
-    return made;
+    states = new State(key, states);
+    return states;
+  }
+
+  private synchronized void closeLater(AutoCloseable resource) {
+    kept = new Resource(resource, kept);
+  }
+
+  /** Removes the newest resource. After the last one, the user forgets all its state. */
+  private synchronized @Nullable AutoCloseable nextToClose() {
+    Resource newest = kept;
+    if (newest == null) {
+      states = null;
+      return null;
+    }
+    kept = newest.before;
+    return newest.resource;
   }
 
   /** Avoids the slow identity hash, since each arrival adds its user to a set. */
@@ -67,10 +124,8 @@ public final class User {
   }
 
   /** Ends the user and closes its resources, newest first. */
-  public synchronized void end() {
-    while (kept != null) {
-      AutoCloseable resource = kept.resource;
-      kept = kept.before;
+  public void end() {
+    for (AutoCloseable resource = nextToClose(); resource != null; resource = nextToClose()) {
       try {
         resource.close();
       } catch (Exception e) {

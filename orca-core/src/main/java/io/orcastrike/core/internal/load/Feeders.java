@@ -5,6 +5,7 @@ import io.orcastrike.api.Row;
 import io.orcastrike.api.Workload;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -17,21 +18,44 @@ final class Feeders {
   private final IdentityHashMap<Feeder<?>, Rows> rows = new IdentityHashMap<>();
   private final long seed;
 
+  /** The peak number of users; 0 in the open model, where each iteration is a new user. */
+  private final int users;
+
   private record Rows(List<?> all, AtomicLong issued) {}
 
-  private Feeders(long seed) {
+  private Feeders(long seed, int users) {
     this.seed = seed;
+    this.users = users;
   }
 
-  static Feeders of(Workload workload, long seed, ClassLoader tests) {
-    Feeders feeders = new Feeders(seed);
+  static Feeders of(Workload workload, long seed, int users, ClassLoader tests) {
+    Feeders feeders = new Feeders(seed, users);
     workload.scenarios().stream()
         .flatMap(scenario -> scenario.feeders().stream())
         .forEach(
             feeder ->
                 feeders.rows.computeIfAbsent(
                     feeder, key -> new Rows(FeederFiles.rows(key, tests), new AtomicLong())));
+    feeders.rows.keySet().forEach(feeder -> feeders.requireRowForEachUser(feeder, workload));
     return feeders;
+  }
+
+  private void requireRowForEachUser(Feeder<?> feeder, Workload workload) {
+    if (isByUser(feeder) && feeder.order() == Feeder.Order.ONCE && size(feeder) < users) {
+      throw new IllegalArgumentException(
+          String.format(
+              Locale.ROOT,
+              "workload \"%s\" needs %,d rows of %s, one for each user, but it has %,d; add rows,"
+                  + " or remove once() to let users share them",
+              workload.name(),
+              users,
+              feeder,
+              size(feeder)));
+    }
+  }
+
+  private boolean isByUser(Feeder<?> feeder) {
+    return feeder.isPerUser() && users > 0;
   }
 
   /** Returns the first number for which a feeder of an order has no row left. */
@@ -45,7 +69,7 @@ final class Feeders {
 
   /** Returns the first number for which a feeder has no row left if rows are not reused. */
   long numbers(Feeder<?> feeder, ScenarioMix mix) {
-    return mix.numberOf(size(feeder), feeder);
+    return isByUser(feeder) ? Schedule.UNBOUNDED : mix.numberOf(size(feeder), feeder);
   }
 
   /** Returns how many rows a feeder has. */
@@ -54,13 +78,15 @@ final class Feeders {
     return of == null ? 0 : of.all.size();
   }
 
-  Object row(Feeder<?> feeder, long number, ScenarioMix mix) {
+  Object row(Feeder<?> feeder, long number, long user, ScenarioMix mix) {
     Rows of = rows.get(feeder);
     if (of == null) {
       throw new IllegalArgumentException("a scenario must declare " + feeder + " with feed(...)");
     }
     long ordinal =
-        feeder.isSameOnEveryDrone() ? of.issued.getAndIncrement() : mix.ordinal(number, feeder);
+        feeder.isSameOnEveryDrone()
+            ? of.issued.getAndIncrement()
+            : ordinal(feeder, number, user, mix);
     int size = of.all.size();
     long place =
         switch (feeder.order()) {
@@ -69,6 +95,10 @@ final class Feeders {
           case RANDOM -> Math.floorMod(Seeds.fold(seed ^ feeder.name().hashCode(), ordinal), size);
         };
     return of.all.get((int) place);
+  }
+
+  private long ordinal(Feeder<?> feeder, long number, long user, ScenarioMix mix) {
+    return isByUser(feeder) ? user : mix.ordinal(number, feeder);
   }
 
   /** Returns a feeder's row count and content hash, for the plan's digest. */

@@ -172,7 +172,8 @@ public final class RunPlan {
         lines.add("scenario " + scenario.name() + " weight " + scenario.weight());
         for (Feeder<?> feeder : scenario.feeders()) {
           String reach = feeder.isSameOnEveryDrone() ? " same on every drone " : " ";
-          lines.add(feeder + " " + feeder.order() + reach + schedule.feeders().digest(feeder));
+          String order = feeder.order() + (feeder.isPerUser() ? " per user" : "");
+          lines.add(feeder + " " + order + reach + schedule.feeders().digest(feeder));
         }
       }
       addDueTimes(lines, schedule);

@@ -56,7 +56,7 @@ public final class Schedule {
     this.seed = Seeds.named(overrides.seed(), workload.name());
     this.scale = overrides.scale();
     this.mix = new ScenarioMix(workload.scenarios(), Seeds.named(seed, "mix"));
-    this.feeders = Feeders.of(workload, Seeds.named(seed, "rows"), tests);
+    this.feeders = Feeders.of(workload, Seeds.named(seed, "rows"), users(), tests);
     this.planned =
         profile instanceof ArrivalRate rate
             ? Arrivals.of(rate, scale, Seeds.named(seed, "arrivals"))
@@ -258,8 +258,8 @@ public final class Schedule {
     return mix.scenarioOf(number);
   }
 
-  public Object row(Feeder<?> feeder, long number) {
-    return feeders.row(feeder, number, mix);
+  public Object row(Feeder<?> feeder, long number, long user) {
+    return feeders.row(feeder, number, user, mix);
   }
 
   Feeders feeders() {

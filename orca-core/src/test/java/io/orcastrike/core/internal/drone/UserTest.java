@@ -5,15 +5,19 @@ import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Rate.perSecond;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.core.internal.load.Bench;
 import io.orcastrike.core.internal.load.Plans;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -90,14 +94,75 @@ class UserTest {
     user.keep(
         "b",
         () ->
-            () -> {
-              throw new IllegalStateException("does not close");
-            });
+            (AutoCloseable)
+                () -> {
+                  throw new IllegalStateException("does not close");
+                });
     user.keep("c", () -> new Basket("c"));
     user.end();
     user.end();
 
     assertThat(closed).containsExactly("c", "a");
+  }
+
+  @Test
+  void keepsAnyValueAndRetriesFailedFactory() {
+    User user = new User(7);
+
+    assertThatIOException()
+        .isThrownBy(
+            () ->
+                user.keep(
+                    "name",
+                    () -> {
+                      throw new IOException("refused");
+                    }));
+    assertThat(user.<String, RuntimeException>keep("name", () -> "ann")).isEqualTo("ann");
+    assertThat(user.<String, RuntimeException>keep("name", () -> "ben")).isEqualTo("ann");
+    user.keep("nothing", () -> null);
+    assertThat(user.<String, RuntimeException>keep("nothing", () -> "ben")).isNull();
+    user.end();
+    assertThat(user.<String, RuntimeException>keep("name", () -> "ben")).isEqualTo("ben");
+  }
+
+  @Test
+  void letsFactoryWaitForThreadThatNeedsOtherState() throws Exception {
+    User user = new User(7);
+    user.keep(
+        "session",
+        () -> {
+          FutureTask<Basket> other =
+              new FutureTask<>(() -> user.keep("socket", () -> new Basket("socket")));
+          Thread.ofVirtual().start(other);
+          other.get();
+          return new Basket("session");
+        });
+    user.end();
+
+    assertThat(closed).containsExactly("session", "socket");
+  }
+
+  @Test
+  void rejectsFactoryThatAsksForItsOwnKey() {
+    User user = new User(7);
+
+    assertThatIllegalStateException()
+        .isThrownBy(() -> user.keep("a", () -> user.keep("a", () -> 1)))
+        .withMessageContaining("asks for the same key");
+  }
+
+  @Test
+  void rejectsStepsOfIterationKeptInState() {
+    Bench bench =
+        Bench.started(
+            Plans.of(
+                iterations(2).users(1), it -> it.userState("it", () -> it).step("a", () -> 1)));
+
+    assertThat(bench.at(0).ended().errors())
+        .singleElement()
+        .satisfies(
+            error ->
+                assertThat(error.samples().getFirst()).contains("an iteration that has ended"));
   }
 
   private Basket take(Iteration it) {

@@ -5,6 +5,7 @@ import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Rate.perSecond;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.LoadProfile;
@@ -49,7 +50,7 @@ class FeedersTest {
         Schedule schedule = mixed(HUNDRED, feeder);
         for (long n = drone; n < schedule.numbers(); n += drones) {
           if (schedule.scenario(schedule.scenarioOf(n)).feeders().contains(feeder)) {
-            all.add(schedule.row(feeder, n));
+            all.add(schedule.row(feeder, n, n));
           }
         }
       }
@@ -146,17 +147,52 @@ class FeedersTest {
       Schedule schedule = schedule(HUNDRED, feeder);
       List<Object> given = new ArrayList<>();
       for (long n = drone; n < 15; n += 3) {
-        given.add(schedule.row(feeder, n));
+        given.add(schedule.row(feeder, n, n));
       }
       assertThat(given).isEqualTo(List.of(0, 1, 2, 3, 0));
     }
+  }
+
+  @Test
+  void givesEachUserOneRowForLife() {
+    Feeder<Integer> names = rows(3);
+    for (Feeder<Integer> feeder : List.of(names.perUser(), names.perUser().once())) {
+      for (LoadProfile profile :
+          List.of(iterations(50).users(3), users(3).hold(Duration.ofSeconds(1)))) {
+        Schedule schedule = mixed(profile, feeder);
+
+        assertThat(IntStream.range(0, 3).mapToObj(user -> schedule.row(feeder, 7, user)))
+            .containsExactly(0, 1, 2);
+        assertThat(schedule.row(feeder, 49, 1)).isEqualTo(1);
+        assertThat(schedule.hasRunOut(49)).isFalse();
+        assertThat(schedule.tooFewRows(false)).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void sharesRowsAmongTooManyUsersUnlessSingleUse() {
+    Feeder<Integer> feeder = rows(3).perUser();
+
+    assertThat(schedule(iterations(9).users(4), feeder).row(feeder, 5, 3)).isEqualTo(0);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> schedule(iterations(9).users(4), feeder.once()))
+        .withMessageContaining("needs 4 rows of feeder \"rows\", one for each user, but it has 3");
+  }
+
+  @Test
+  void treatsEachArrivalAsNewUser() {
+    Feeder<Integer> feeder = rows(75).once().perUser();
+
+    assertThat(given(mixed(HUNDRED, feeder), feeder)).hasSize(75).doesNotHaveDuplicates();
+    assertThat(schedule(HUNDRED, feeder).tooFewRows(false)).hasSize(1);
   }
 
   private static List<Object> given(Schedule schedule, Feeder<?> feeder) {
     List<Object> given = new ArrayList<>();
     for (long n = 0; n < schedule.numbers(); n++) {
       if (schedule.scenario(schedule.scenarioOf(n)).feeders().contains(feeder)) {
-        given.add(schedule.row(feeder, n));
+        given.add(schedule.row(feeder, n, n));
       }
     }
     return given;

@@ -60,6 +60,7 @@ class RunPlanTest {
     plans.put("pacing", varied(users(10).hold(SECOND).pacing(SECOND), feeder));
     plans.put("order", varied(RATE, feeder.random()));
     plans.put("same", varied(RATE, feeder.sameOnEveryDrone()));
+    plans.put("per user", varied(RATE, feeder.perUser()));
     plans.put("rows", varied(RATE, Feeder.of("f", List.of("a", "c"))));
     plans.put("more rows", varied(RATE, Feeder.of("f", List.of("a", "b", "a"))));
     plans.put("feeder", varied(RATE, Feeder.of("g", List.of("a", "b"))));

@@ -24,9 +24,7 @@ public final class BoundedCache<K, V> {
       return known;
     }
     V created = factory.apply(key);
-    if (values.size() < MAX_ENTRIES) {
-      values.put(key, created);
-    }
-    return created;
+    V first = values.size() < MAX_ENTRIES ? values.putIfAbsent(key, created) : null;
+    return first == null ? created : first;
   }
 }

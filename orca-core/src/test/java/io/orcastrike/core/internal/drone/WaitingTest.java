@@ -1,0 +1,122 @@
+package io.orcastrike.core.internal.drone;
+
+import static io.orcastrike.api.LoadProfile.iterations;
+import static io.orcastrike.api.LoadProfile.users;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMillis;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.orcastrike.api.Scenario;
+import io.orcastrike.core.internal.debug.StandaloneIteration;
+import io.orcastrike.core.internal.load.Bench;
+import io.orcastrike.core.internal.load.Plans;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.result.IterationEvent;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** How polls and pauses count in the times of steps and scenarios. */
+@Timeout(10)
+class WaitingTest {
+  private final AtomicInteger attempts = new AtomicInteger();
+
+  @Test
+  void countsPollInStepAndScenario() {
+    MetricsSnapshot snapshot =
+        run(
+            it -> it.poll("job", ofMillis(100), ofHours(1), attempts::incrementAndGet, n -> n == 3),
+            100,
+            200);
+
+    assertThat(snapshot.errors()).isEmpty();
+    assertThat(snapshot.series())
+        .hasSize(2)
+        .allSatisfy(series -> assertThat(series.service().max()).isBetween(200_000L, 201_000L));
+  }
+
+  @Test
+  void triesLastAtTimeoutAndShowsLastResult() {
+    MetricsSnapshot snapshot =
+        run(
+            it ->
+                it.poll(
+                    "job",
+                    ofMillis(100),
+                    ofMillis(150),
+                    () -> "state " + attempts.incrementAndGet(),
+                    "done"::equals),
+            100,
+            150);
+
+    assertThat(snapshot.errors().getFirst().samples())
+        .containsExactly(
+            "TimeoutException: condition not met within 0.15 s (3 attempts); last result: state 3");
+  }
+
+  @Test
+  void endsPollWhenCutOff() {
+    AtomicBoolean hasEnded = new AtomicBoolean();
+    Scenario.Body body =
+        it -> {
+          try {
+            it.poll("job", ofMillis(60_000), ofHours(1), () -> false, done -> done);
+          } finally {
+            hasEnded.set(true);
+          }
+        };
+    Bench bench =
+        Bench.started(Plans.of(users(1).hold(ofMillis(1_000)).grace(ofMillis(1_000)), body));
+    bench.at(0).until(() -> bench.clock.isAwaited(bench.t0 + 60_000 * Bench.MILLI));
+    bench.at(1_000).at(2_000).until(hasEnded::get);
+
+    assertThat(bench.ended().errors()).isEmpty();
+  }
+
+  @Test
+  void excludesPauseFromStepAroundIt() {
+    MetricsSnapshot snapshot = run(it -> it.step("visit", () -> it.pause(ofMillis(300))), 300);
+
+    assertThat(snapshot.series()).hasSize(2).allMatch(series -> series.service().max() == 0);
+  }
+
+  @Test
+  void excludesWaitForUnmeasuredWork() {
+    CompletableFuture<String> token = new CompletableFuture<>();
+    Bench bench =
+        Bench.started(Plans.of(iterations(1), it -> it.step("call", () -> it.pauseUntil(token))));
+    bench.at(0).until(() -> token.getNumberOfDependents() > 0).at(300);
+    token.complete("t");
+
+    assertThat(bench.ended().series()).hasSize(2).allMatch(series -> series.service().max() == 0);
+  }
+
+  @Test
+  void skipsOnlyPausesBetweenStepsOutsideOfRun() throws Exception {
+    try (StandaloneIteration it = new StandaloneIteration(0, getClass().getClassLoader())) {
+      it.pause(ofHours(1));
+      it.step("wait", () -> it.pause(ofMillis(1)));
+
+      assertThat(it.events())
+          .startsWith(
+              new IterationEvent.Pause(ofHours(1), true),
+              new IterationEvent.Pause(ofMillis(1), false));
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> it.poll("job", Duration.ZERO, ofHours(1), () -> true, done -> done))
+          .withMessageContaining("must be positive");
+    }
+  }
+
+  /** Runs one iteration, which sleeps until each of the given milliseconds. */
+  private static MetricsSnapshot run(Scenario.Body body, long... wakeUps) {
+    Bench bench = Bench.started(Plans.of(iterations(1), body)).at(0);
+    for (long millis : wakeUps) {
+      bench.until(() -> bench.clock.isAwaited(bench.t0 + millis * Bench.MILLI)).at(millis);
+    }
+    return bench.ended();
+  }
+}
