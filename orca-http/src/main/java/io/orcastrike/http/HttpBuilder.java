@@ -6,12 +6,16 @@ import io.orcastrike.http.HttpSettings.Owner;
 import io.orcastrike.http.HttpSettings.Tracing;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.socket.AddressSettings;
+import io.orcastrike.http.internal.socket.TlsSessions.Scope;
+import io.orcastrike.http.internal.socket.TlsSettings;
 import io.orcastrike.http.internal.socket.TrustAllCertificates;
 import io.orcastrike.http.internal.wire.HttpProxy;
 import io.orcastrike.http.internal.wire.Origin;
 import io.orcastrike.http.internal.wire.Timeouts;
 import io.orcastrike.http.internal.wire.WireSettings;
 import java.lang.module.ModuleDescriptor;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,9 +47,12 @@ public final class HttpBuilder {
   private Duration tls = Timeouts.standard().tls();
   private Duration firstByte = Timeouts.standard().firstByte();
   private Duration body = Timeouts.standard().body();
+  private @Nullable Duration call;
+  private AddressSettings addresses = AddressSettings.STANDARD;
   private @Nullable HttpProxy proxy;
   private @Nullable SSLContext context;
   private boolean trustsAll;
+  private boolean sharesSessions;
   private int redirects = 5;
   private long maxBody = 10_000_000;
   private boolean keepAlive = true;
@@ -108,7 +115,10 @@ public final class HttpBuilder {
     return this;
   }
 
-  /** Sets the connect timeout; 10 s by default. */
+  /**
+   * Sets the connect timeout for all addresses of a host together; 10 s by default. While other
+   * addresses are left, one gets an equal share of the remaining time, and at most 2 s.
+   */
   public HttpBuilder connectTimeout(Duration timeout) {
     connect = timeout;
     return this;
@@ -129,6 +139,18 @@ public final class HttpBuilder {
   /** Sets how long to wait for the next bytes of a body; 30 s by default. */
   public HttpBuilder bodyTimeout(Duration timeout) {
     body = timeout;
+    return this;
+  }
+
+  /**
+   * Sets a timeout for each whole call, from the wait for a connection to the end of the body,
+   * including redirects and retries; none by default. The other timeouts still apply. Each resource
+   * of a page is a call of its own. A DNS lookup counts, but cannot be cut short.
+   *
+   * @param timeout 1 ms to 1 day
+   */
+  public HttpBuilder callTimeout(Duration timeout) {
+    call = timeout;
     return this;
   }
 
@@ -196,7 +218,46 @@ public final class HttpBuilder {
     return this;
   }
 
-  /** Uses custom keys and trusted certificates instead of the JDK's defaults. */
+  /**
+   * Connects to an address instead of looking up a host, on any port, like curl's {@code
+   * --resolve}. The {@code Host} header, SNI and the certificate check still use the name. A drone
+   * that restricts its targets must permit both name and address. With a {@link #proxy}, only the
+   * proxy's own name can be resolved.
+   *
+   * @param host a name without a port, such as {@code shop.example}
+   * @param address an IPv4 or IPv6 address, or several separated by commas; repeated calls for a
+   *     host add addresses, and connections are spread over all of them
+   */
+  public HttpBuilder resolve(String host, String address) {
+    tried(() -> addresses = addresses.withOverride(Origin.hostName(host), address));
+    return this;
+  }
+
+  /**
+   * Connects from these addresses of the machine, each new connection from the next one. Only
+   * addresses of the same family (IPv4 or IPv6) are paired, so a host's addresses of a family that
+   * is missing here are not used.
+   *
+   * @param local one or more IP addresses, such as {@code 10.0.0.7}
+   */
+  public HttpBuilder localAddresses(String... local) {
+    tried(() -> addresses = addresses.withLocal(local));
+    return this;
+  }
+
+  /**
+   * Lets users resume each other's TLS sessions, which saves the target and the drone most full
+   * handshakes. By default, a user with its own connections resumes only its own sessions.
+   */
+  public HttpBuilder sharedTlsSessions() {
+    sharesSessions = true;
+    return this;
+  }
+
+  /**
+   * Uses custom keys and trusted certificates instead of the JDK's defaults. To keep the sessions
+   * of users apart, the context is given a made-up peer port, which its key and trust managers see.
+   */
   public HttpBuilder tls(SSLContext settings) {
     context = settings;
     return this;
@@ -219,7 +280,12 @@ public final class HttpBuilder {
   public Http open(DroneContext drone) {
     HttpSettings settings = settings();
     Consumer<Origin> permission =
-        origin -> drone.requirePermitted(new Target(origin.host(), origin.port()));
+        origin -> {
+          drone.requirePermitted(new Target(origin.host(), origin.port()));
+          for (InetAddress address : settings.wire().addresses().overridesOf(origin.host())) {
+            drone.requirePermitted(new Target(address.getHostAddress(), origin.port()));
+          }
+        };
     permission.accept(settings.origin());
     HttpWarmUp.once(settings, drone);
     return new Http(settings, permission);
@@ -236,7 +302,7 @@ public final class HttpBuilder {
 
   private HttpSettings settings() {
     RequestAddress target = tried(this::target);
-    Timeouts timeouts = tried(() -> new Timeouts(wait, connect, tls, firstByte, body));
+    Timeouts timeouts = tried(() -> new Timeouts(wait, connect, tls, firstByte, body, call));
     if (owner == null) {
       errors.add(
           "no connection pool configured: call sharedConnections(limit) for one pool per drone, or"
@@ -247,6 +313,11 @@ public final class HttpBuilder {
     }
     if (context != null && trustsAll) {
       errors.add("tls(...) and trustAll() are mutually exclusive");
+    }
+    if (proxy != null && addresses.overridesOtherThan(proxy.address().host())) {
+      errors.add(
+          "resolve(...) has no effect with proxy(...), which looks up hosts itself; remove one of"
+              + " them");
     }
     if (!errors.isEmpty()) {
       throw new IllegalArgumentException(String.join("; ", errors));
@@ -261,8 +332,8 @@ public final class HttpBuilder {
         .wire(
             new WireSettings(
                 Objects.requireNonNull(timeouts),
-                trustsAll ? TrustAllCertificates.context() : context,
-                !trustsAll,
+                tlsSettings(),
+                addresses,
                 keepAlive,
                 proxy,
                 MAX_HEAD_BYTES))
@@ -271,6 +342,15 @@ public final class HttpBuilder {
         .parts(parts)
         .tracing(tracing)
         .build();
+  }
+
+  private TlsSettings tlsSettings() {
+    // Without keep-alive, the connections of a shared pool stand for unrelated clients.
+    Scope separate = owner == Owner.DRONE && !keepAlive ? Scope.NONE : Scope.POOL;
+    return new TlsSettings(
+        trustsAll ? TrustAllCertificates.context() : context,
+        !trustsAll,
+        sharesSessions ? Scope.CONTEXT : separate);
   }
 
   private RequestAddress target() {

@@ -109,6 +109,9 @@ final class HttpStep {
     if (exchange.parts().retries() > 0) {
       iteration.count("http retries", exchange.parts().retries());
     }
+    if (exchange.parts().failedAddresses() > 0) {
+      iteration.count("http address failovers", exchange.parts().failedAddresses());
+    }
   }
 
   private void countChecks() {

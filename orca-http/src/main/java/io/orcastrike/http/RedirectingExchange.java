@@ -46,11 +46,12 @@ final class RedirectingExchange {
   }
 
   Response run() throws IOException, InterruptedException {
+    long begin = System.nanoTime();
     beginTrace();
     RedirectStep hop = route.hop(target, call.body() != null);
     for (int followed = 0; ; followed++) {
       WireRequest request = request(hop, followed == 0);
-      PhaseTimings timings = new PhaseTimings();
+      PhaseTimings timings = new PhaseTimings(begin);
       try (WireResponse reply = user.connections().exchange(hop.origin(), request, timings)) {
         if (DefaultHeaders.isAmong(call.headers(), "Connection")) { // always "close"
           reply.last();

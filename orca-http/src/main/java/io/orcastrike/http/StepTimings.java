@@ -22,6 +22,7 @@ final class StepTimings {
   private long body = NONE;
   private long resources = NONE;
   private int retries;
+  private int failedAddresses;
 
   void add(PhaseTimings timings) {
     wait = sum(wait, timings.waited());
@@ -31,6 +32,7 @@ final class StepTimings {
     firstByte = sum(firstByte, timings.firstByte());
     body = sum(body, timings.body());
     retries += timings.retried();
+    failedAddresses += timings.failedAddresses();
   }
 
   private static long sum(long one, long other) {
@@ -44,6 +46,10 @@ final class StepTimings {
 
   int retries() {
     return retries;
+  }
+
+  int failedAddresses() {
+    return failedAddresses;
   }
 
   /** Tells whether the step had to wait for a connection. */

@@ -39,6 +39,22 @@ class PermittedTargetsTest {
   }
 
   @Test
+  void requiresPermissionForTheAddressesOfAResolvedHost() {
+    io.orcastrike.api.Target cdn = io.orcastrike.api.Target.of("http://cdn.test");
+    drone.permitting(cdn, io.orcastrike.api.Target.of(permitted.url()));
+    HttpBuilder direct = Http.to("http://cdn.test").resolve("cdn.test", "127.0.0.2");
+    HttpBuilder indirect = Http.to(permitted.url()).resolve("cdn.test", "127.0.0.2");
+
+    assertThatThrownBy(() -> direct.sharedConnections(1).open(drone))
+        .isInstanceOf(NotPermittedException.class)
+        .hasMessageContaining("127.0.0.2:80");
+    try (Http http = indirect.sharedConnections(1).open(drone)) {
+      assertThatThrownBy(() -> http.user(it).get("http://cdn.test/"))
+          .isInstanceOf(NotPermittedException.class);
+    }
+  }
+
+  @Test
   void rejectsAbsoluteUrlsAndRedirectsToForbiddenTargets() throws Exception {
     permitted.on("/away", exchange -> Target.answer(exchange, 302, "", "Location", other.url()));
     for (HttpBuilder client :

@@ -37,6 +37,28 @@ class ProxyTest {
   }
 
   @Test
+  void keepsTheLoginOfAProxyWithAnUnderscore() throws Exception {
+    try (Target target = new Target();
+        ForwardProxy proxy = new ForwardProxy("Basic bWU6cEBzKw=="); // me:p@s+
+        Http http =
+            Http.to(target.url())
+                .connectionsPerUser(1)
+                .proxy("http://me:p%40s+@my_proxy:" + proxy.port())
+                .resolve("my_proxy", "127.0.0.1")
+                .open();
+        FakeIteration it = new FakeIteration()) {
+      assertThat(http.user(it).get("/").text()).isEqualTo("hello");
+    }
+  }
+
+  @Test
+  void rejectsALoginWithAnUnencodedDelimiter() {
+    assertThatThrownBy(
+            Http.to("http://shop").sharedConnections(1).proxy("http://me:12#3@proxy:3128")::open)
+        .hasMessageContaining("percent-encode special characters");
+  }
+
+  @Test
   void opensATunnelForTls() throws Exception {
     try (Target target = Target.secure(context);
         ForwardProxy proxy = new ForwardProxy(LOGIN);

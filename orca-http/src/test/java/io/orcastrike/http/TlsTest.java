@@ -3,11 +3,14 @@ package io.orcastrike.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpsExchange;
 import io.orcastrike.http.internal.wire.Certificates;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.nio.file.Path;
+import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -21,7 +24,7 @@ class TlsTest {
 
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
-    context = new Certificates(folder, "dns:localhost").context();
+    context = new Certificates(folder, "dns:localhost,dns:shop.test").context();
     target = Target.secure(context);
     target.on(
         "/login",
@@ -54,6 +57,30 @@ class TlsTest {
       http.user(it).get("/cart");
 
       assertThat(target.last().header("Cookie")).isEqualTo("sid=1");
+    }
+  }
+
+  @Test
+  void keepsTheNameOfAResolvedHost() throws Exception {
+    String shop = target.url().replace("localhost", "shop.test");
+    target.on(
+        "/sni",
+        exchange -> {
+          ExtendedSSLSession session =
+              (ExtendedSSLSession) ((HttpsExchange) exchange).getSSLSession();
+          Target.answer(exchange, 200, session.getRequestedServerNames().getFirst().getEncoded());
+        });
+    HttpBuilder client =
+        Http.to(shop).resolve("shop.test", "127.0.0.1").resolve("other.test", "127.0.0.1");
+    try (Http http = client.sharedConnections(1).tls(context).open();
+        FakeIteration it = new FakeIteration()) {
+      assertThat(http.user(it).get("/sni").text()).isEqualTo("shop.test");
+      assertThat("https://" + target.last().header("Host")).isEqualTo(shop);
+
+      assertThatThrownBy(() -> http.user(it).get(shop.replace("shop", "other")))
+          .isInstanceOf(SSLException.class)
+          .hasMessageContaining("matching other.test")
+          .hasMessageEndingWith("(tried 127.0.0.1)");
     }
   }
 

@@ -21,6 +21,7 @@ public enum Shortage {
       "keep connections open, allow more ports (net.ipv4.ip_local_port_range), or add drones",
       "Cannot assign requested address",
       "Can't assign requested address",
+      "has no free local port",
       "Address already in use: connect"),
   /** The system has no memory for sockets. */
   BUFFERS(

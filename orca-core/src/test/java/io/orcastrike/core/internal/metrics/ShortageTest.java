@@ -23,6 +23,8 @@ class ShortageTest {
         .contains(Shortage.BUFFERS);
     assertThat(Shortage.of(new BindException("Cannot assign requested address")))
         .contains(Shortage.PORTS);
+    assertThat(Shortage.of(new BindException("10.0.0.7 has no free local port")))
+        .contains(Shortage.PORTS);
     assertThat(Shortage.of(new IllegalStateException(new OutOfMemoryError("Java heap space"))))
         .contains(Shortage.MEMORY);
     assertThat(Shortage.of(new ConnectException().initCause(new UnknownHostException("shop"))))

@@ -14,17 +14,45 @@ public abstract class Expirable {
   private volatile long due = NEVER;
   private volatile boolean overdue;
 
-  /** Aborts the overdue operation. The watcher calls this once per deadline. */
+  /** The limit for all deadlines. Only the thread that runs the operation uses it. */
+  private long limit = NEVER;
+
+  /** Aborts the overdue operation. The watcher calls this at most once. */
   protected abstract void end();
 
-  /** Sets the deadline, as a {@link System#nanoTime} value. */
+  /** Sets the deadline, as a {@link System#nanoTime} value. An earlier limit wins. */
   public final void dueAt(long nanoTime) {
-    due = nanoTime == NEVER ? NEVER - 1 : nanoTime;
+    long earlier = limited(nanoTime);
+    due = earlier == NEVER ? NEVER - 1 : earlier;
   }
 
-  /** Clears the deadline. {@link #isOverdue} tells whether it had already expired. */
+  /** Sets a limit for a series of operations. It also applies between them. */
+  public final void limitTo(long nanoTime) {
+    limit = nanoTime;
+    due = nanoTime;
+  }
+
+  /** Clears the limit and the deadline. */
+  public final void clearLimit() {
+    limitTo(NEVER);
+  }
+
+  /** Tells whether there is a limit and it has passed. */
+  public final boolean isPastLimit() {
+    return limit != NEVER && System.nanoTime() - limit >= 0;
+  }
+
+  /** Returns the given time, or the limit if that is earlier. */
+  public final long limited(long nanoTime) {
+    return limit != NEVER && limit - nanoTime < 0 ? limit : nanoTime;
+  }
+
+  /**
+   * Clears the deadline, but not the limit. {@link #isOverdue} tells whether it had already
+   * expired.
+   */
   public final void notDue() {
-    due = NEVER;
+    due = limit;
   }
 
   /** Tells whether it was ended, or is about to be. */
@@ -35,7 +63,7 @@ public abstract class Expirable {
   /** Ends it if it is overdue. */
   final void expireIfDue(long nanoTime) {
     long seen = due;
-    if (seen == NEVER || nanoTime - seen < 0) {
+    if (seen == NEVER || nanoTime - seen < 0 || overdue) {
       return;
     }
     // Set first, so that a caller that finishes right now still sees the timeout.

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.Socket;
 import java.nio.channels.SocketChannel;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
@@ -25,26 +26,23 @@ public final class TlsSocket implements ClientSocket {
   /**
    * The server of a handshake.
    *
+   * @param port as {@link TlsSessions} chose it
    * @param isNamed whether the host is a name, which is sent by SNI, rather than an address
    */
   public record Peer(String host, int port, boolean isNamed) {}
 
-  /**
-   * Performs the TLS handshake on an open connection.
-   *
-   * @param context null for the JDK's default
-   */
-  public static TlsSocket over(
-      SocketChannel channel, Peer peer, @Nullable SSLContext context, boolean verifyHost)
+  /** Performs the TLS handshake on an open connection. */
+  public static TlsSocket over(SocketChannel channel, Peer peer, TlsSettings settings)
       throws IOException {
+    Socket plain = new PeerPortSocket(channel.socket(), peer.port());
     SSLSocket socket =
-        (SSLSocket) factory(context).createSocket(channel.socket(), peer.host(), peer.port(), true);
+        (SSLSocket) factory(settings.context()).createSocket(plain, peer.host(), peer.port(), true);
     SSLParameters parameters = socket.getSSLParameters();
     parameters.setApplicationProtocols(new String[] {"http/1.1"});
     if (peer.isNamed()) {
       parameters.setServerNames(List.of(new SNIHostName(peer.host().getBytes(US_ASCII))));
     }
-    if (verifyHost) {
+    if (settings.verifyHosts()) {
       parameters.setEndpointIdentificationAlgorithm("HTTPS");
     }
     socket.setSSLParameters(parameters);

@@ -1,40 +1,62 @@
 package io.orcastrike.http.internal.wire;
 
+import io.orcastrike.http.internal.socket.AddressChooser.Endpoint;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
+import java.net.BindException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Opens a connection, trying the host's addresses in order. */
+/** Opens a connection, trying the host's addresses one after another. */
 final class ConnectionOpener {
+  /** The longest wait for an address while others are left. TCP resends a lost SYN after 1 s. */
+  private static final long MAX_ATTEMPT = Duration.ofSeconds(2).toNanos();
+
   private final ConnectionPool pool;
   private final PhaseTimings timings;
   private final @Nullable HttpProxy proxy;
   private final long begin = System.nanoTime();
+  private final long due;
+
+  /** The addresses tried and why they failed. Sorted, so that equal errors have equal messages. */
+  private final Map<String, String> failures = new TreeMap<>();
+
   private ExchangePhase part = ExchangePhase.CONNECT;
+  private boolean reached;
+
+  /** A lack of local ports, which the failure of a later address must not hide. */
+  private @Nullable BindException shortage;
 
   ConnectionOpener(ConnectionPool pool, PhaseTimings timings) {
     this.pool = pool;
     this.timings = timings;
     this.proxy = pool.settings().proxy();
+    this.due = begin + pool.settings().timeouts().connect().toNanos();
   }
 
   HttpConnection run() throws IOException {
-    InetAddress[] addresses = lookUp(next().host());
+    List<Endpoint> endpoints = pool.addresses().endpoints(next().host(), next().port());
     for (int i = 0; ; i++) {
+      Endpoint endpoint = endpoints.get(i);
+      int left = endpoints.size() - i;
       HttpConnection connection = new HttpConnection(pool);
       boolean opened = false;
       try {
         pool.add(connection);
-        open(connection, addresses[i]);
+        connection.beginCall(timings);
+        connect(connection, endpoint, left);
+        establish(connection);
         opened = true;
         return connection;
       } catch (IOException e) {
-        boolean mayTryNext =
-            part == ExchangePhase.CONNECT && i + 1 < addresses.length && !connection.isAborted();
-        if (!mayTryNext) {
-          throw connection.failed(part, e);
+        recordFailure(connection, endpoint, e);
+        if (reached || left == 1 || connection.isCallAborted() || System.nanoTime() - due >= 0) {
+          throw connection.failed(part, reached || shortage == null ? e : shortage, tried());
         }
+        timings.addressFailed();
       } finally {
         if (!opened) {
           pool.forget(connection);
@@ -48,19 +70,20 @@ final class ConnectionOpener {
     return proxy == null ? pool.origin() : proxy.address();
   }
 
-  private static InetAddress[] lookUp(String host) throws UnknownHostException {
-    try {
-      return InetAddress.getAllByName(host);
-    } catch (UnknownHostException e) {
-      UnknownHostException failure = new UnknownHostException("unknown host: %s".formatted(host));
-      failure.initCause(e);
-      throw failure;
-    }
+  /** Connects within this address's share of the remaining time. */
+  private void connect(HttpConnection connection, Endpoint endpoint, int left) throws IOException {
+    long now = System.nanoTime();
+    long share = Math.min((connection.limited(due) - now) / left, MAX_ATTEMPT);
+    connection.dueAt(left == 1 ? due : now + share);
+    endpoint.connecting();
+    connection.connect(endpoint.nextLocal(), endpoint.remote());
+    connection.dueAt(due);
+    requireInTime(connection);
+    endpoint.connected();
+    reached = true;
   }
 
-  private void open(HttpConnection connection, InetAddress address) throws IOException {
-    connection.dueIn(part, begin);
-    connection.connect(address, next().port());
+  private void establish(HttpConnection connection) throws IOException {
     if (proxy != null && pool.origin().secure()) {
       connection.tunnel(proxy);
     }
@@ -73,8 +96,36 @@ final class ConnectionOpener {
       timings.tls(System.nanoTime() - connected);
     }
     connection.notDue();
+    requireInTime(connection);
+  }
+
+  private static void requireInTime(HttpConnection connection) throws IOException {
     if (connection.isOverdue()) {
       throw new IOException("timed out");
     }
+  }
+
+  private void recordFailure(HttpConnection connection, Endpoint endpoint, IOException cause) {
+    String reason = connection.isOverdue() ? "timed out" : String.valueOf(cause.getMessage());
+    if (reached) {
+      failures.clear(); // the others are not the cause
+    } else if (cause instanceof BindException noPort) {
+      shortage = noPort;
+    } else if (!connection.isCallAborted()) {
+      endpoint.failed();
+    }
+    failures.put(endpoint.remote().getAddress().getHostAddress(), reason);
+  }
+
+  /** Names the addresses tried, unless the URL already does. */
+  private String tried() {
+    if (proxy == null && !pool.origin().isNamed()) {
+      return "";
+    }
+    StringJoiner text =
+        new StringJoiner(", ", proxy == null ? " (tried " : " (tried proxy " + proxy + " at ", ")");
+    failures.forEach(
+        (address, reason) -> text.add(failures.size() == 1 ? address : address + ": " + reason));
+    return text.toString();
   }
 }

@@ -1,7 +1,9 @@
 package io.orcastrike.http.internal.wire;
 
+import io.orcastrike.http.internal.socket.AddressChooser;
 import io.orcastrike.http.internal.socket.PollerPool;
 import io.orcastrike.http.internal.socket.TimeoutWatcher;
+import io.orcastrike.http.internal.socket.TlsSessions;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -23,6 +25,8 @@ final class ConnectionPool {
   private final WireSettings settings;
   private final TimeoutWatcher watcher;
   private final PollerPool pollers;
+  private final AddressChooser addresses;
+  private final TlsSessions sessions;
   private final ReentrantLock lock = new ReentrantLock();
   private final ArrayDeque<HttpConnection> idleConnections;
   private final ArrayDeque<Waiter> waiting = new ArrayDeque<>();
@@ -34,12 +38,19 @@ final class ConnectionPool {
   private volatile boolean closed;
 
   ConnectionPool(
-      Origin origin, int limit, WireSettings settings, TimeoutWatcher watcher, PollerPool pollers) {
+      Origin origin,
+      int limit,
+      WireSettings settings,
+      TimeoutWatcher watcher,
+      PollerPool pollers,
+      AddressChooser addresses) {
     this.origin = origin;
     this.limit = limit;
     this.settings = settings;
     this.watcher = watcher;
     this.pollers = pollers;
+    this.addresses = addresses;
+    this.sessions = new TlsSessions(settings.tls().sessions());
     this.idleConnections = new ArrayDeque<>(Math.min(limit, ROOM));
   }
 
@@ -53,6 +64,14 @@ final class ConnectionPool {
 
   PollerPool pollers() {
     return pollers;
+  }
+
+  AddressChooser addresses() {
+    return addresses;
+  }
+
+  TlsSessions sessions() {
+    return sessions;
   }
 
   int limit() {
@@ -164,6 +183,7 @@ final class ConnectionPool {
       throws IOException, InterruptedException {
     long begin = System.nanoTime();
     watcher.add(waiter);
+    settings.timeouts().limit(waiter, timings);
     waiter.dueAt(begin + settings.timeouts().waiting().toNanos());
     try {
       return waiter.await();

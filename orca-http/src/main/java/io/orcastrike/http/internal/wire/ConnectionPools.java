@@ -37,6 +37,7 @@ final class ConnectionPools implements Connections {
 
   private static WireResponse exchange(ConnectionPool pool, WireRequest asked, PhaseTimings timings)
       throws IOException, InterruptedException {
+    pool.settings().timeouts().requireTimeLeft(timings, pool.origin());
     HttpProxy proxy = pool.settings().proxy();
     WireRequest request =
         proxy == null || pool.origin().secure() ? asked : proxy.forwarded(asked, pool.origin());

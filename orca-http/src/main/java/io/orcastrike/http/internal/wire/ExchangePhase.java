@@ -29,14 +29,15 @@ enum ExchangePhase {
     };
   }
 
-  /** Returns the timeout exception for this phase. */
-  HttpTimeoutException timeoutException(Origin origin, Timeouts timeouts) {
+  /** Returns the timeout exception for this phase, with a detail appended to its message. */
+  HttpTimeoutException timeoutException(Origin origin, Timeouts timeouts, String detail) {
     String how =
         switch (this) {
           case CONNECT, TLS, FIRST_BYTE -> "timed out after";
           case SENDING, BODY -> "stalled for more than";
         };
-    return new HttpTimeoutException("%s %s %s".formatted(at(origin), how, text(limit(timeouts))));
+    return new HttpTimeoutException(
+        "%s %s %s%s".formatted(at(origin), how, text(limit(timeouts)), detail));
   }
 
   /** Formats a duration for messages. */

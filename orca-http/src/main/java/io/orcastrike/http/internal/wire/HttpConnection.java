@@ -9,13 +9,15 @@ import io.orcastrike.http.internal.socket.TlsSocket;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.net.BindException;
 import java.net.ConnectException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.channels.SocketChannel;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.time.Duration;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /** A connection to an origin. It is either owned by one thread or idle in its pool. */
 final class HttpConnection extends Expirable {
@@ -56,9 +58,26 @@ final class HttpConnection extends Expirable {
   }
 
   /** Connects to one of the addresses of a host, the origin's or a proxy's. */
-  void connect(InetAddress address, int port) throws IOException {
+  void connect(@Nullable InetSocketAddress local, InetSocketAddress remote) throws IOException {
     channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-    channel.connect(new InetSocketAddress(address, port));
+    if (local != null) {
+      bind(local);
+    }
+    try {
+      channel.connect(remote);
+    } catch (UnsupportedAddressTypeException e) {
+      throw new IOException("IPv6 is not available", e);
+    }
+  }
+
+  private void bind(InetSocketAddress local) throws IOException {
+    try {
+      channel.bind(local);
+    } catch (BindException e) {
+      // Unlike the system's "Address already in use", a drone recognizes this as its own shortage.
+      throw (BindException)
+          new BindException(local.getHostString() + " has no free local port").initCause(e);
+    }
   }
 
   /** Opens a tunnel to the origin through a proxy. */
@@ -82,9 +101,15 @@ final class HttpConnection extends Expirable {
   }
 
   void handshake() throws IOException {
-    TlsSocket.Peer peer = new TlsSocket.Peer(origin().host(), origin().port(), origin().isNamed());
-    socket = TlsSocket.over(channel, peer, settings().tls(), settings().verifyHosts());
+    int port = pool.sessions().peerPort(origin().port());
+    TlsSocket.Peer peer = new TlsSocket.Peer(origin().host(), port, origin().isNamed());
+    socket = TlsSocket.over(channel, peer, settings().tls());
     input = input(socket);
+  }
+
+  /** Applies the call's timeout until the exchange is done. */
+  void beginCall(PhaseTimings timings) {
+    settings().timeouts().limit(this, timings);
   }
 
   /** Sets the deadline for a phase that starts at the given time. */
@@ -94,7 +119,12 @@ final class HttpConnection extends Expirable {
 
   /** Tells whether the client aborted the connection. */
   boolean isAborted() {
-    return isOverdue() || Thread.currentThread().isInterrupted() || pool.isClosed();
+    return isOverdue() || isCallAborted();
+  }
+
+  /** Tells whether the call must end, so that another connection would not help. */
+  boolean isCallAborted() {
+    return isPastLimit() || Thread.currentThread().isInterrupted() || pool.isClosed();
   }
 
   /**
@@ -112,7 +142,7 @@ final class HttpConnection extends Expirable {
 
   /** Gives it back after an exchange, and closes it unless it can be used again. */
   void done(boolean reusable) {
-    notDue();
+    clearLimit();
     boolean isUsable = input.buffered() == 0 && !input.isAtEnd() && !isOverdue();
     if (reusable && isUsable && settings().keepAlive()) {
       try {
@@ -128,9 +158,17 @@ final class HttpConnection extends Expirable {
 
   /** Returns an exception that names the phase, the origin and the cause. */
   IOException failed(ExchangePhase part, IOException cause) {
+    return failed(part, cause, "");
+  }
+
+  /** Returns such an exception with a detail appended to its message. */
+  IOException failed(ExchangePhase part, IOException cause, String detail) {
     String what = part.at(origin());
+    if (isPastLimit()) {
+      return settings().timeouts().callTimedOut(what + detail);
+    }
     if (isOverdue()) {
-      return part.timeoutException(origin(), settings().timeouts());
+      return part.timeoutException(origin(), settings().timeouts(), detail);
     }
     if (Thread.currentThread().isInterrupted()) {
       return new InterruptedIOException(what + " was interrupted");
@@ -138,7 +176,7 @@ final class HttpConnection extends Expirable {
     if (pool.isClosed()) {
       return new IOException(what + " was aborted: connection pool closed");
     }
-    String message = "%s failed: %s".formatted(what, cause.getMessage());
+    String message = "%s failed: %s%s".formatted(what, cause.getMessage(), detail);
     IOException failure =
         switch (cause) {
           case MalformedResponseException malformed -> new MalformedResponseException(message);

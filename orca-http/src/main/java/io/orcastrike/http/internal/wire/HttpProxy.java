@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 
@@ -34,19 +35,26 @@ public record HttpProxy(Origin address, String login) {
       if (authority == null || !"http".equalsIgnoreCase(parts.getScheme())) {
         throw new IllegalArgumentException(rule);
       }
-      String user = parts.getUserInfo();
-      String login =
-          user == null
-              ? ""
-              : "Proxy-Authorization: Basic %s\r\n"
-                  .formatted(Base64.getEncoder().encodeToString(user.getBytes(UTF_8)));
+      // URI.getUserInfo() is null if the host has an underscore.
+      int at = authority.lastIndexOf('@');
+      if (at < 0 && url.contains("@")) {
+        throw new URISyntaxException(url, "the login contains a delimiter");
+      }
       return new HttpProxy(
-          Origin.of("http", authority.substring(authority.lastIndexOf('@') + 1)), login);
+          Origin.of("http", authority.substring(at + 1)),
+          at < 0 ? "" : login(authority.substring(0, at)));
     } catch (URISyntaxException e) {
       throw new IllegalArgumentException(
           rule
               + "; percent-encode special characters, such as %40 for @"); // e may quote a password
     }
+  }
+
+  private static String login(String userInfo) {
+    String pair = userInfo.contains(":") ? userInfo : userInfo + ":";
+    byte[] decoded = URLDecoder.decode(pair.replace("+", "%2B"), UTF_8).getBytes(UTF_8);
+    return "Proxy-Authorization: Basic %s\r\n"
+        .formatted(Base64.getEncoder().encodeToString(decoded));
   }
 
   /** Returns a request as it is sent to the proxy: with the whole URL, and its login. */

@@ -57,6 +57,20 @@ public record Origin(boolean secure, String host, int port) {
         secure, host, port.isEmpty() ? secure ? HTTPS : HTTP : Integer.parseInt(port));
   }
 
+  /**
+   * Returns a host name as an origin has it.
+   *
+   * @throws IllegalArgumentException if it is not a valid name
+   */
+  public static String hostName(String host) {
+    String name = name(host);
+    if (name.isEmpty()) {
+      throw new IllegalArgumentException(
+          "host must be a name without a port, such as shop.example, was \"%s\"".formatted(host));
+    }
+    return name.toLowerCase(Locale.ROOT);
+  }
+
   /** Returns the host's ASCII form for DNS; empty if it is invalid. */
   private static String name(String host) {
     if (NAME.matcher(host).matches()) {

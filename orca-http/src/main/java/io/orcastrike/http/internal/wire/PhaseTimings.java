@@ -9,6 +9,7 @@ package io.orcastrike.http.internal.wire;
 public final class PhaseTimings {
   private static final long NONE = -1;
 
+  private final long callBegin;
   private long waited = NONE;
   private long connect = NONE;
   private long tls = NONE;
@@ -16,6 +17,21 @@ public final class PhaseTimings {
   private long firstByte = NONE;
   private long body = NONE;
   private int retried;
+  private int failedAddresses;
+
+  /** Creates the timings for a call that begins now. */
+  public PhaseTimings() {
+    this(System.nanoTime());
+  }
+
+  /** Creates the timings for an exchange of a call that began at a {@link System#nanoTime}. */
+  public PhaseTimings(long callBegin) {
+    this.callBegin = callBegin;
+  }
+
+  long callBegin() {
+    return callBegin;
+  }
 
   /** Returns the time spent waiting for a free connection; -1 if there was no wait. */
   public long waited() {
@@ -50,6 +66,15 @@ public final class PhaseTimings {
   /** Returns how often the request was sent again, since the target had closed the connection. */
   public int retried() {
     return retried;
+  }
+
+  /** Returns how often connecting failed and another address of the host was tried. */
+  public int failedAddresses() {
+    return failedAddresses;
+  }
+
+  void addressFailed() {
+    failedAddresses++;
   }
 
   void waited(long nanos) {

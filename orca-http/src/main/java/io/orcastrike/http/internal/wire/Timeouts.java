@@ -2,8 +2,11 @@ package io.orcastrike.http.internal.wire;
 
 import static java.util.Comparator.naturalOrder;
 
+import io.orcastrike.http.internal.socket.Expirable;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The timeouts for the phases of an exchange.
@@ -15,9 +18,15 @@ import java.util.stream.Stream;
  * @param tls the handshake
  * @param firstByte from the end of the request to the end of the response's head
  * @param body between two reads of a response's body, or two writes of a request's
+ * @param call all exchanges of a call together; null for no limit
  */
 public record Timeouts(
-    Duration waiting, Duration connect, Duration tls, Duration firstByte, Duration body) {
+    Duration waiting,
+    Duration connect,
+    Duration tls,
+    Duration firstByte,
+    Duration body,
+    @Nullable Duration call) {
   private static final Duration MAX_TIME = Duration.ofDays(1);
 
   /** Checks the times. */
@@ -27,6 +36,15 @@ public record Timeouts(
     check("tls", tls);
     check("firstByte", firstByte);
     check("body", body);
+    if (call != null) {
+      check("call", call);
+    }
+  }
+
+  /** Creates timeouts without a limit for the whole call. */
+  public Timeouts(
+      Duration waiting, Duration connect, Duration tls, Duration firstByte, Duration body) {
+    this(waiting, connect, tls, firstByte, body, null);
   }
 
   /** Returns 10 s for connect and tls, 30 s for all else. */
@@ -37,7 +55,30 @@ public record Timeouts(
   }
 
   public Duration shortest() {
-    return Stream.of(waiting, connect, tls, firstByte, body).min(naturalOrder()).orElseThrow();
+    return Stream.of(waiting, connect, tls, firstByte, body, call == null ? MAX_TIME : call)
+        .min(naturalOrder())
+        .orElseThrow();
+  }
+
+  /** Limits an operation to the time that is left of its call. */
+  void limit(Expirable operation, PhaseTimings timings) {
+    if (call != null) {
+      operation.limitTo(timings.callBegin() + call.toNanos());
+    }
+  }
+
+  /** Throws if a call has no time left for another request. */
+  void requireTimeLeft(PhaseTimings timings, Origin origin) throws HttpTimeoutException {
+    if (call != null && System.nanoTime() - timings.callBegin() >= call.toNanos()) {
+      throw callTimedOut("before a request to " + origin);
+    }
+  }
+
+  /** Returns the exception for a call that took too long, given what it was doing. */
+  HttpTimeoutException callTimedOut(String activity) {
+    return new HttpTimeoutException(
+        "call timed out after %s: %s"
+            .formatted(ExchangePhase.text(Objects.requireNonNull(call)), activity));
   }
 
   private static void check(String name, Duration time) {

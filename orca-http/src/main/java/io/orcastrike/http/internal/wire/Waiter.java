@@ -59,17 +59,21 @@ final class Waiter extends Expirable {
     }
     return switch (state) {
       case WAITING, SERVED -> given;
-      case LATE ->
-          throw new HttpTimeoutException(
-              String.format(
-                  Locale.ROOT,
-                  "waiting for one of %,d connections to %s timed out after %s",
-                  pool.limit(),
-                  pool.origin(),
-                  ExchangePhase.text(pool.settings().timeouts().waiting())));
+      case LATE -> throw timedOut();
       case REFUSED ->
           throw new IOException("connection pool for %s is closed".formatted(pool.origin()));
     };
+  }
+
+  private HttpTimeoutException timedOut() {
+    Timeouts timeouts = pool.settings().timeouts();
+    String what =
+        String.format(
+            Locale.ROOT, "waiting for one of %,d connections to %s", pool.limit(), pool.origin());
+    return isPastLimit()
+        ? timeouts.callTimedOut(what)
+        : new HttpTimeoutException(
+            what + " timed out after " + ExchangePhase.text(timeouts.waiting()));
   }
 
   /** Leaves the queue, returning any connection or slot received meanwhile. */

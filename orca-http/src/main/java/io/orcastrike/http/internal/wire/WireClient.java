@@ -1,5 +1,6 @@
 package io.orcastrike.http.internal.wire;
 
+import io.orcastrike.http.internal.socket.AddressChooser;
 import io.orcastrike.http.internal.socket.PollerPool;
 import io.orcastrike.http.internal.socket.TimeoutWatcher;
 import java.util.Set;
@@ -16,6 +17,7 @@ public final class WireClient implements AutoCloseable {
   private final WireSettings settings;
   private final Consumer<Origin> permission;
   private final TimeoutWatcher watcher;
+  private final AddressChooser addresses;
   private final PollerPool pollers = new PollerPool();
   private final Set<Connections> owners = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
@@ -33,6 +35,7 @@ public final class WireClient implements AutoCloseable {
   public WireClient(WireSettings settings, Consumer<Origin> permission) {
     this.settings = settings;
     this.permission = permission;
+    this.addresses = new AddressChooser(settings.addresses(), System::nanoTime);
     this.watcher = new TimeoutWatcher(settings.timeouts().shortest());
   }
 
@@ -69,7 +72,7 @@ public final class WireClient implements AutoCloseable {
 
   ConnectionPool pool(Origin origin, int limit) {
     permission.accept(origin);
-    return new ConnectionPool(origin, limit, settings, watcher, pollers);
+    return new ConnectionPool(origin, limit, settings, watcher, pollers, addresses);
   }
 
   void forget(Connections connections) {

@@ -28,6 +28,7 @@ final class WireExchange {
    * @throws UnansweredException if it should be sent again, on another connection
    */
   WireResponse run() throws IOException {
+    connection.beginCall(timings);
     boolean kept = false;
     try {
       WireResponse reply = request.body() == null ? withoutBody() : withBody(request.body());

@@ -1,6 +1,7 @@
 package io.orcastrike.http.internal.wire;
 
-import javax.net.ssl.SSLContext;
+import io.orcastrike.http.internal.socket.AddressSettings;
+import io.orcastrike.http.internal.socket.TlsSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,16 +10,16 @@ import org.jspecify.annotations.Nullable;
  * <p>Immutable.
  *
  * @param timeouts for the phases of an exchange
- * @param tls the trusted certificates and client keys; null for the JDK's own
- * @param verifyHosts whether a certificate must match the requested host
+ * @param tls for handshakes
+ * @param addresses to connect to and from
  * @param keepAlive whether a connection is used for more than one request
  * @param proxy that all connections go to; null: none
  * @param maxHeadBytes how long the head of a response, or its trailers, may be
  */
 public record WireSettings(
     Timeouts timeouts,
-    @Nullable SSLContext tls,
-    boolean verifyHosts,
+    TlsSettings tls,
+    AddressSettings addresses,
     boolean keepAlive,
     @Nullable HttpProxy proxy,
     int maxHeadBytes) {
@@ -34,6 +35,12 @@ public record WireSettings(
 
   /** Returns the standard timeouts, the JDK's TLS with hosts verified, and heads of 64 KB. */
   public static WireSettings standard() {
-    return new WireSettings(Timeouts.standard(), null, true, true, null, HEAD_BYTES);
+    return new WireSettings(
+        Timeouts.standard(),
+        TlsSettings.STANDARD,
+        AddressSettings.STANDARD,
+        true,
+        null,
+        HEAD_BYTES);
   }
 }

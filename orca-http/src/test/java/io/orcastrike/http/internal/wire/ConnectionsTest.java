@@ -258,7 +258,8 @@ class ConnectionsTest {
         for (int i = 0; i < 2; i++) { // room for one is made again
           assertThatThrownBy(() -> connections.exchange(origin, Sent.get(), new PhaseTimings()))
               .isInstanceOf(ConnectException.class)
-              .hasMessage("connecting to %s failed: Connection refused", origin);
+              .hasMessageStartingWith("connecting to %s failed: ", origin)
+              .hasMessageContainingAll("Connection refused", "(tried 127.0.0.1");
         }
       }
       assertThat(wire.openConnections()).isZero();

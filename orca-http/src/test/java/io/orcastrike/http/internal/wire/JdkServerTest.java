@@ -8,6 +8,9 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.orcastrike.http.internal.socket.AddressSettings;
+import io.orcastrike.http.internal.socket.TlsSessions.Scope;
+import io.orcastrike.http.internal.socket.TlsSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -147,7 +150,13 @@ class JdkServerTest {
 
   private static WireClient wire(SSLContext context, boolean verifyHosts) {
     return new WireClient(
-        new WireSettings(Timeouts.standard(), context, verifyHosts, true, null, 65_536));
+        new WireSettings(
+            Timeouts.standard(),
+            new TlsSettings(context, verifyHosts, Scope.POOL),
+            AddressSettings.STANDARD,
+            true,
+            null,
+            65_536));
   }
 
   private static String send(

@@ -3,6 +3,8 @@ package io.orcastrike.http.internal.wire;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.http.internal.socket.AddressSettings;
+import io.orcastrike.http.internal.socket.TlsSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -34,7 +36,9 @@ class MutatedResponseTest {
                   line.hold();
                 });
         WireClient wire =
-            new WireClient(new WireSettings(timeouts, null, true, true, null, 4_096))) {
+            new WireClient(
+                new WireSettings(
+                    timeouts, TlsSettings.STANDARD, AddressSettings.STANDARD, true, null, 4_096))) {
       for (int i = 0; i < RESPONSES; i++) {
         String method = random.nextInt(10) == 0 ? "HEAD" : "POST"; // is not sent again
         try (Connections connections = wire.connections(1);

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.http.internal.socket.AddressSettings;
+import io.orcastrike.http.internal.socket.TlsSessions.Scope;
+import io.orcastrike.http.internal.socket.TlsSettings;
 import io.orcastrike.testkit.FreePort;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -48,7 +51,12 @@ class NginxTest {
     wire =
         new WireClient(
             new WireSettings(
-                Timeouts.standard(), certificates.context(), true, true, null, 65_536));
+                Timeouts.standard(),
+                new TlsSettings(certificates.context(), true, Scope.POOL),
+                AddressSettings.STANDARD,
+                true,
+                null,
+                65_536));
   }
 
   @AfterAll

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.orcastrike.http.internal.socket.AddressSettings;
+import io.orcastrike.http.internal.socket.TlsSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -281,6 +283,8 @@ class ReusedConnectionTest {
   }
 
   private static WireClient wire(Timeouts timeouts) {
-    return new WireClient(new WireSettings(timeouts, null, true, true, null, 65_536));
+    return new WireClient(
+        new WireSettings(
+            timeouts, TlsSettings.STANDARD, AddressSettings.STANDARD, true, null, 65_536));
   }
 }

@@ -3,6 +3,8 @@ package io.orcastrike.http.internal.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.http.internal.socket.AddressSettings;
+import io.orcastrike.http.internal.socket.TlsSettings;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -184,6 +186,8 @@ class TimeoutsTest {
   }
 
   private static WireClient wire(Timeouts timeouts) {
-    return new WireClient(new WireSettings(timeouts, null, true, true, null, 65_536));
+    return new WireClient(
+        new WireSettings(
+            timeouts, TlsSettings.STANDARD, AddressSettings.STANDARD, true, null, 65_536));
   }
 }
