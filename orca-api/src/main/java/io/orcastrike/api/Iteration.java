@@ -79,7 +79,7 @@ public interface Iteration {
    * @param timeout when the last attempt starts; an attempt that is running is not interrupted
    * @return the result that met the condition
    * @throws TimeoutException if no result did; its message shows the last one
-   * @throws InterruptedException if the run cuts the iteration off
+   * @throws InterruptedException if the run is stopped early, or the grace period ends
    * @throws IllegalArgumentException if interval or timeout is not positive
    * @throws Exception what an attempt or the condition threw, which ends the polling
    */

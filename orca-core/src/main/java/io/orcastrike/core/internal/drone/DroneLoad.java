@@ -31,6 +31,7 @@ public final class DroneLoad {
   private final AssignmentTable assignments;
   private final TimerProbe probe;
   private SteeredTime time = SteeredTime.UNSTEERED;
+  private boolean stoppedEarly;
   private boolean aborted;
 
   /** A workload and its execution state. */
@@ -111,8 +112,11 @@ public final class DroneLoad {
     }
   }
 
-  /** Stops starting iterations. Running ones may finish within the grace period. */
+  /**
+   * Stops starting iterations. Running ones may finish within the grace period, unless they poll.
+   */
   public void stop() {
+    stoppedEarly = true;
     parts.forEach(part -> part.driver.stop());
   }
 
@@ -152,6 +156,8 @@ public final class DroneLoad {
       cut(part, IterationRun::abort, now);
     } else if (part.stoppedAt != 0 && now - part.stoppedAt >= grace(part)) {
       cut(part, iteration -> iteration.cutOff(part.stoppedAt), now);
+    } else if (stoppedEarly) {
+      part.run.inFlight().running().filter(IterationRun::isPolling).forEach(IterationRun::abort);
     }
     boolean endless = part.cutAt != 0 && now - part.cutAt >= MAX_UNWINDING;
     part.done = part.stoppedAt != 0 && (endless || part.run.inFlight().isEmpty());

@@ -48,7 +48,7 @@ public final class IterationRun implements Iteration {
   /** When the current pause began. */
   private volatile long pausingSince = NOT_PAUSING;
 
-  /** The latest poll of the iteration's own thread. */
+  /** The poll that the iteration's own thread is in. */
   private volatile @Nullable Polling polling;
 
   private @Nullable RandomGenerator random;
@@ -145,6 +145,10 @@ public final class IterationRun implements Iteration {
   private boolean isWaiting() {
     Polling poll = polling;
     return pausingSince != NOT_PAUSING || (poll != null && poll.isWaiting());
+  }
+
+  boolean isPolling() {
+    return polling != null;
   }
 
   private boolean isOwnThread() {
@@ -271,9 +275,6 @@ public final class IterationRun implements Iteration {
       Predicate<? super T> until)
       throws Exception {
     Polling poll = new Polling(workload.clock(), name, interval, timeout);
-    if (isOwnThread()) {
-      polling = poll;
-    }
     Callable<T> unlessCutOff =
         () -> {
           if (ended.get()) { // an attempt may swallow the interrupt, and other threads get none
@@ -281,7 +282,16 @@ public final class IterationRun implements Iteration {
           }
           return attempt.call();
         };
-    return step(name, () -> poll.run(unlessCutOff, until));
+    if (!isOwnThread()) {
+      return step(name, () -> poll.run(unlessCutOff, until));
+    }
+    Polling around = polling;
+    polling = poll;
+    try {
+      return step(name, () -> poll.run(unlessCutOff, until));
+    } finally {
+      polling = around;
+    }
   }
 
   @Override

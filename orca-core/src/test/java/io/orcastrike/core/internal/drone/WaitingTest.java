@@ -1,7 +1,6 @@
 package io.orcastrike.core.internal.drone;
 
 import static io.orcastrike.api.LoadProfile.iterations;
-import static io.orcastrike.api.LoadProfile.users;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -70,11 +69,24 @@ class WaitingTest {
           }
         };
     Bench bench =
-        Bench.started(Plans.of(users(1).hold(ofMillis(1_000)).grace(ofMillis(1_000)), body));
+        Bench.started(
+            Plans.of(iterations(1).maxDuration(ofMillis(1_000)).grace(ofMillis(1_000)), body));
     bench.at(0).until(() -> bench.clock.isAwaited(bench.t0 + 60_000 * Bench.MILLI));
     bench.at(1_000).at(2_000).until(hasEnded::get);
 
     assertThat(bench.ended().errors()).isEmpty();
+  }
+
+  @Test
+  void interruptsPollAtOnceWhenStopped() {
+    Bench bench =
+        Bench.started(
+            Plans.of(
+                iterations(1),
+                it -> it.poll("job", ofMillis(100), ofHours(1), () -> false, done -> done)));
+    bench.at(0).until(() -> bench.clock.isAwaited(bench.t0 + 100 * Bench.MILLI));
+
+    assertThat(bench.stop().counts().checkBalance().interrupted()).isEqualTo(1);
   }
 
   @Test

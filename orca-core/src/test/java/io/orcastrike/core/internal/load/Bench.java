@@ -43,6 +43,12 @@ public final class Bench {
     return this;
   }
 
+  /** Stops the load early, as a user does. */
+  public Bench stop() {
+    load.stop();
+    return this;
+  }
+
   /** Looks after the load until something is so; a test's time limit ends what never comes. */
   public Bench until(BooleanSupplier so) {
     while (!so.getAsBoolean()) {
