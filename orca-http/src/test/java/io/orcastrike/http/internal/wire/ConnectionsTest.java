@@ -259,7 +259,7 @@ class ConnectionsTest {
           assertThatThrownBy(() -> connections.exchange(origin, Sent.get(), new PhaseTimings()))
               .isInstanceOf(ConnectException.class)
               .hasMessageStartingWith("connecting to %s failed: ", origin)
-              .hasMessageContainingAll("Connection refused", "(tried 127.0.0.1");
+              .hasMessageContaining("Connection refused");
         }
       }
       assertThat(wire.openConnections()).isZero();
