@@ -89,6 +89,7 @@
     <elasticsearch-server.version>9.5.3</elasticsearch-server.version>
     <!-- 130 MB, which only -Pmachine and -Plong need. -->
     <elasticsearch-server.skip>true</elasticsearch-server.skip>
+    <brotli.version>0.1.2</brotli.version>
     <embedded-redis.version>1.4.4</embedded-redis.version>
     <errorprone.version>2.50.0</errorprone.version>
     <!-- Spotless 3.12.0 fails with 1.37.0. -->
@@ -361,6 +362,11 @@
         <groupId>org.jsoup</groupId>
         <artifactId>jsoup</artifactId>
         <version>${jsoup.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.brotli</groupId>
+        <artifactId>dec</artifactId>
+        <version>${brotli.version}</version>
       </dependency>
       <dependency>
         <groupId>org.openjdk.jmh</groupId>

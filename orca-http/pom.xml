@@ -34,6 +34,11 @@
       <groupId>org.jsoup</groupId>
       <artifactId>jsoup</artifactId>
     </dependency>
+    <!-- Google's Brotli decoder, in pure Java. -->
+    <dependency>
+      <groupId>org.brotli</groupId>
+      <artifactId>dec</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-testkit</artifactId>

@@ -4,6 +4,7 @@ module io.orcastrike.http {
   requires transitive io.orcastrike.api;
   requires com.fasterxml.jackson.core;
   requires org.jsoup;
+  requires dec; // org.brotli:dec, named after its file
   requires static io.soabase.recordbuilder.core;
   requires static java.compiler; // for what it generates
   requires static org.jspecify;

@@ -163,6 +163,7 @@ class ArchitectureTest {
         Module.HTTP.classes(),
         "api http",
         "javax.net.ssl",
+        "org.brotli.dec",
         "com.fasterxml.jackson.core",
         "org.jsoup");
     usesOnly(

@@ -26,7 +26,8 @@ final class DecodedBody {
   DecodedBody(WireResponse reply, String call) {
     this.reply = reply;
     this.call = call;
-    this.encoding = reply.head().first("Content-Encoding");
+    boolean isEncoded = reply.head().first("Content-Encoding") != null;
+    this.encoding = isEncoded ? String.join(",", reply.head().all("Content-Encoding")) : null;
   }
 
   /**

@@ -1,124 +1,249 @@
 package io.orcastrike.http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.orcastrike.http.internal.encoding.FormEncoding;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestAddress;
-import io.orcastrike.http.internal.wire.Origin;
+import io.orcastrike.http.internal.html.HtmlForm;
+import io.orcastrike.http.internal.html.HtmlForm.Button;
+import io.orcastrike.http.internal.html.HtmlForm.Entry;
+import io.orcastrike.http.internal.html.HtmlForm.Kind;
+import io.orcastrike.http.internal.html.PageContext;
+import io.orcastrike.http.internal.html.WebCharsets;
+import java.net.URLEncoder;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.NoSuchElementException;
-import java.util.Set;
-import org.jsoup.Connection;
-import org.jsoup.nodes.FormElement;
-import org.jsoup.select.Elements;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An HTML form: its action URL and all fields a browser would send, including hidden ones.
+ * An HTML form with everything a browser would send, including hidden fields. Its first submit
+ * button is pressed, as by Enter, unless you {@link #press} another.
  *
  * <p>Immutable.
  */
 public final class Form {
-  private static final String BUTTONS =
-      "input[type=submit], input[type=image], button:not([type=button], [type=reset])";
+  private static final int LAST = Integer.MAX_VALUE;
 
-  private final String page;
-  private final String action;
-  private final boolean isGet;
-  private final boolean isMultipart;
-  private final Set<String> names;
-  private final Set<String> buttons;
+  private final HtmlForm html;
+  private final @Nullable Button pressed;
   private final List<Field> fields;
 
-  /** A field and its value. */
-  record Field(String name, String value) {}
-
-  private Form(Form of, List<Field> fields) {
-    this.page = of.page;
-    this.action = of.action;
-    this.isGet = of.isGet;
-    this.isMultipart = of.isMultipart;
-    this.names = of.names;
-    this.buttons = of.buttons;
-    this.fields = List.copyOf(fields);
+  /** An entry, and the file that the test chose for it. */
+  private record Field(Entry entry, @Nullable Part part) {
+    Field(Entry entry) {
+      this(entry, null);
+    }
   }
 
-  /** Reads a form with its first submit button selected, as pressing Enter would. */
-  Form(FormElement form, String page) {
-    this.page = page;
-    this.action = form.hasAttr("action") ? form.absUrl("action") : form.baseUri();
-    this.isGet = !form.attr("method").equalsIgnoreCase("post");
-    this.isMultipart = form.attr("enctype").toLowerCase(Locale.ROOT).startsWith("multipart/");
-    this.names = new LinkedHashSet<>(form.elements().eachAttr("name"));
-    Elements pressed = form.select(BUTTONS);
-    this.buttons = Set.copyOf(pressed.eachAttr("name"));
-    List<Field> sent = new ArrayList<>();
-    for (Connection.KeyVal each : form.formData()) {
-      if (!buttons.contains(each.key())) {
-        sent.add(new Field(each.key(), each.value()));
-      }
-    }
-    if (!pressed.isEmpty() && pressed.getFirst().hasAttr("name")) {
-      sent.add(new Field(pressed.getFirst().attr("name"), pressed.getFirst().attr("value")));
-    }
-    this.fields = List.copyOf(sent);
+  private Form(HtmlForm html, @Nullable Button pressed, Stream<Field> fields) {
+    this.html = html;
+    this.pressed = pressed;
+    this.fields = fields.sorted(Comparator.comparingInt(each -> each.entry().place())).toList();
+  }
+
+  static Form of(HtmlForm html) {
+    Button first = html.buttons().isEmpty() ? null : html.buttons().getFirst();
+    Form form = new Form(html, first, html.entries().stream().map(Field::new));
+    return first == null || first.isDisabled() ? form : form.press(first);
   }
 
   /**
-   * Returns a copy with the field set to this value, or with another button pressed.
+   * Returns a copy in which the field has this one value. If a submit button has the name, it is
+   * pressed.
    *
    * @throws NoSuchElementException if the page has no such field; lists the available fields
    */
   public Form with(String name, Object value) {
-    if (!names.contains(name)) {
-      throw new NoSuchElementException(
-          "form has no field %s (fields: %s); use add(...) for fields added by scripts"
-              .formatted(HeaderField.quoted(name), String.join(", ", names)));
+    String text = FormEncoding.text(value);
+    Optional<Button> button = button(each -> each.name().equals(name) && each.value().equals(text));
+    if (button.isEmpty() && !html.places().containsKey(name)) {
+      button = button(each -> each.name().equals(name));
     }
-    Field filled = new Field(name, FormEncoding.text(value));
-    List<Field> changed = new ArrayList<>(fields);
-    if (buttons.contains(name)) {
-      changed.removeIf(field -> buttons.contains(field.name()));
+    // Pressing an image again would reset its other coordinate.
+    Form form =
+        button.filter(each -> !each.equals(pressed) || !has(name)).map(this::press).orElse(this);
+    return form.set(name, text);
+  }
+
+  /**
+   * Returns a copy with a file chosen, such as {@code Part.file("photo", path, "image/png")}. As in
+   * browsers, only a multipart form sends its content; others send its name.
+   *
+   * @param files one, or several for a field that takes several
+   * @throws NoSuchElementException if the page has no field with a part's name
+   */
+  public Form attach(Part... files) {
+    Form form = this;
+    for (Part file : files) {
+      form = form.without(file.name());
     }
-    // A button or an unchecked box is not in the list yet.
-    int place = changed.stream().map(Field::name).toList().indexOf(name);
-    changed.removeIf(field -> field.name().equals(name));
-    changed.add(place < 0 ? changed.size() : place, filled);
-    return new Form(this, changed);
+    Stream<Field> chosen =
+        Stream.of(files)
+            .map(
+                file ->
+                    new Field(
+                        new Entry(place(file.name()), file.name(), file.fileName(), Kind.FILE),
+                        file));
+    return new Form(html, pressed, Stream.concat(form.fields.stream(), chosen));
   }
 
   /** Returns a copy with an extra field, such as one that a script would add. */
   public Form add(String name, Object value) {
-    List<Field> more = new ArrayList<>(fields);
-    more.add(new Field(name, FormEncoding.text(value)));
-    return new Form(this, more);
+    Field extra = new Field(new Entry(LAST, name, FormEncoding.text(value), Kind.FIELD));
+    return new Form(html, pressed, Stream.concat(fields.stream(), Stream.of(extra)));
   }
 
   /** Returns a copy without the field, as if its checkboxes were unticked. */
   public Form without(String name) {
-    return new Form(this, fields.stream().filter(field -> !field.name().equals(name)).toList());
+    return new Form(
+        html, pressed, fields.stream().filter(each -> !each.entry().name().equals(name)));
   }
 
-  /** Returns scheme, host and port of the form's page. */
-  String origin() {
-    Origin origin = RequestAddress.of(page).origin();
-    return origin.scheme() + "://" + origin.authority();
+  /**
+   * Returns a copy with another submit button pressed. Its name and value are sent, and its {@code
+   * formaction}, {@code formmethod} and {@code formenctype} apply.
+   *
+   * @param button its name, or else its text, value or id; the first button that matches is pressed
+   * @throws NoSuchElementException if the form has no such button; lists the available buttons
+   */
+  public Form press(String button) {
+    return html.buttons().stream()
+        .filter(each -> !button.isEmpty() && each.labels().contains(button))
+        .min(Comparator.comparingInt(each -> each.labels().indexOf(button)))
+        .map(this::press)
+        .orElseThrow(
+            () ->
+                missing(
+                    "button",
+                    button,
+                    html.buttons().stream().flatMap(each -> each.labels().stream()),
+                    ""));
   }
 
-  String action() {
-    return action;
+  private Form press(Button button) {
+    Stream<Field> others = fields.stream().filter(each -> each.entry().kind() != Kind.BUTTON);
+    return new Form(html, button, Stream.concat(others, button.entries().stream().map(Field::new)));
+  }
+
+  /** Finds a button by what it sends, preferring the pressed one. */
+  private Optional<Button> button(Predicate<Entry> sends) {
+    return Stream.concat(Stream.ofNullable(pressed), html.buttons().stream())
+        .filter(each -> each.entries().stream().anyMatch(sends))
+        .findFirst();
+  }
+
+  private boolean has(String name) {
+    return fields.stream().anyMatch(each -> each.entry().name().equals(name));
+  }
+
+  /** Gives the first entry of that name the value, and removes the others. */
+  private Form set(String name, String value) {
+    List<Field> changed = new ArrayList<>(fields);
+    int index = fields.stream().map(each -> each.entry().name()).toList().indexOf(name);
+    Kind kind =
+        html.places().containsKey(name) || index < 0
+            ? Kind.FIELD
+            : fields.get(index).entry().kind();
+    int place = index < 0 ? place(name) : fields.get(index).entry().place();
+    changed.removeIf(each -> each.entry().name().equals(name));
+    changed.add(Math.max(0, index), new Field(new Entry(place, name, value, kind)));
+    return new Form(html, pressed, changed.stream());
+  }
+
+  private int place(String name) {
+    Integer place = html.places().get(name);
+    if (place == null) {
+      Stream<String> buttons =
+          html.buttons().stream().flatMap(each -> each.entries().stream()).map(Entry::name);
+      throw missing(
+          "field",
+          name,
+          Stream.concat(html.places().keySet().stream(), buttons),
+          "; use add(...) for fields added by scripts");
+    }
+    return place;
+  }
+
+  private static NoSuchElementException missing(
+      String kind, String name, Stream<String> known, String hint) {
+    String names =
+        known.filter(each -> !each.isEmpty()).distinct().collect(Collectors.joining(", "));
+    return new NoSuchElementException(
+        "form has no %s %s (%ss: %s)%s"
+            .formatted(
+                kind, HeaderField.quoted(name), kind, names.isEmpty() ? "none" : names, hint));
+  }
+
+  PageContext page() {
+    return html.page();
+  }
+
+  RequestAddress action() {
+    return target().address(html.page());
   }
 
   boolean isGet() {
-    return isGet;
+    return !target().method().equals("post");
   }
 
-  boolean isMultipart() {
-    return isMultipart;
+  private HtmlForm.Target target() {
+    return pressed == null ? html.target() : pressed.target();
   }
 
-  List<Field> fields() {
-    return fields;
+  /** Sets the body of a POST. */
+  void writeTo(HttpCall call) {
+    switch (target().encoding()) {
+      case "multipart/form-data" ->
+          call.multipart(fields.stream().map(this::part).toArray(Part[]::new));
+      case "text/plain" -> call.body(plainText(), "text/plain");
+      default -> call.body(urlEncoded().getBytes(ISO_8859_1), FormEncoding.TYPE);
+    }
+  }
+
+  String urlEncoded() {
+    return fields.stream()
+        .map(each -> urlEncoded(each.entry().name()) + "=" + urlEncoded(each.entry().value()))
+        .collect(Collectors.joining("&"));
+  }
+
+  private String urlEncoded(String text) {
+    return URLEncoder.encode(new String(bytes(text), ISO_8859_1), ISO_8859_1);
+  }
+
+  private byte[] plainText() {
+    return WebCharsets.encode(
+        fields.stream()
+            .map(
+                each ->
+                    withCrLf(each.entry().name()) + "=" + withCrLf(each.entry().value()) + "\r\n")
+            .collect(Collectors.joining()),
+        html.charset());
+  }
+
+  private Part part(Field field) {
+    Entry entry = field.entry();
+    Part part = field.part();
+    if (part == null) {
+      part =
+          entry.kind() == Kind.FILE
+              ? Part.noFile(entry.name())
+              : Part.encodedField(entry.name(), bytes(entry.value()));
+    }
+    return part.inForm(withCrLf(entry.name()), html.charset());
+  }
+
+  private byte[] bytes(String text) {
+    return WebCharsets.encode(withCrLf(text), html.charset());
+  }
+
+  private static String withCrLf(String text) {
+    return text.replace("\r\n", "\n").replace('\r', '\n').replace("\n", "\r\n");
   }
 }

@@ -36,8 +36,8 @@ public final class Http implements AutoCloseable {
   private final BoundedCache<OAuth.TokenKey, AccessToken> tokens =
       new BoundedCache<>(OAuth.TokenKey::newToken);
 
-  /** Whether any user ever got a cookie: until then, none is looked for. */
-  private volatile boolean cookies;
+  /** Whether any user ever had cookies or a cache: until then, no state is looked for. */
+  private volatile boolean hasUserState;
 
   /** Creates a client that connects only to permitted origins. */
   Http(HttpSettings settings, Consumer<Origin> permission) {
@@ -104,16 +104,16 @@ public final class Http implements AutoCloseable {
     return shared;
   }
 
-  /** Records that a user received a cookie. */
-  void hasCookies() {
-    if (!cookies) {
-      cookies = true;
+  /** Records that a user has something to keep. */
+  void keepUsers() {
+    if (!hasUserState) {
+      hasUserState = true;
     }
   }
 
   /** Tells whether per-user state may be needed. */
   boolean keepsUsers() {
-    return settings.owner() == Owner.USER || cookies;
+    return settings.owner() == Owner.USER || hasUserState;
   }
 
   UserState newUser() {

@@ -6,6 +6,7 @@ import io.orcastrike.http.internal.encoding.FormEncoding;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.PercentEncoding;
 import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.html.PageContext;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,7 +51,8 @@ public final class HttpCall {
   }
 
   /**
-   * Adds a header field; it takes the place of a default one. With {@code Connection: close} the
+   * Adds a header field; it takes the place of a default one. A {@code Cookie} header is merged
+   * with the user's cookies, and wins where names are equal. With {@code Connection: close} the
    * connection is not used again.
    */
   public HttpCall header(String name, String value) {
@@ -210,7 +212,7 @@ public final class HttpCall {
 
   /**
    * Also loads the page's styles, scripts, images and icons within the step, if they are on the
-   * client's target. Each user caches those that the target marks as cacheable. The check {@code
+   * client's target. Each user caches and revalidates them as a browser does. The check {@code
    * resources loaded} fails if any of them fails to load.
    */
   public HttpCall withResources() {
@@ -297,28 +299,19 @@ public final class HttpCall {
   /**
    * Sends a form of a page, as {@link #send}. Without a name of its own the step is named by method
    * and path, without the query and {@code ;jsessionid=…}, which may differ for each session.
+   *
+   * @throws IllegalArgumentException if a browser would send no HTTP request for the form
    */
   public Response submit(Form form) throws IOException, InterruptedException {
-    RequestAddress address = RequestAddress.of(form.action());
+    RequestAddress address = form.action();
     String path = RequestAddress.withoutQuery(address.target());
-    if (form.isGet()) {
-      query = query == null ? new StringBuilder() : query; // browsers send "?" even without fields
-      form.fields().forEach(field -> query(field.name(), field.value()));
-    } else {
-      String given = address.target().substring(path.length());
-      query = given.length() > 1 ? new StringBuilder(given.substring(1)) : query;
-      if (!DefaultHeaders.isAmong(headers, "Origin")) { // CSRF protection may require it
-        header("Origin", form.origin());
-      }
-      if (form.isMultipart()) {
-        multipart(
-            form.fields().stream()
-                .map(field -> Part.field(field.name(), field.value()))
-                .toArray(Part[]::new));
-      } else {
-        form(form.fields().stream().flatMap(f -> Stream.of(f.name(), f.value())).toArray());
-      }
+    referredBy(form.page(), address);
+    if (!form.isGet()) {
+      headerIfAbsent(
+          "Origin", form.page().policy().origin(form.page().address(), address.origin()));
+      form.writeTo(this);
     }
+    String target = form.isGet() ? path + "?" + form.urlEncoded() : address.target();
     HttpSettings settings = user.http().settings();
     boolean isOwn =
         address.origin().equals(settings.origin()) && path.startsWith(settings.basePath() + "/");
@@ -328,7 +321,19 @@ public final class HttpCall {
             : address.origin().scheme() + "://" + address.origin().authority() + path;
     Route route =
         user.http().route(form.isGet() ? "GET" : "POST", written.replaceAll(";[^/]*", ""));
-    return new HttpStep(this, route, withQuery(path)).run();
+    return new HttpStep(this, route, withQuery(target)).run();
+  }
+
+  /** Adds the {@code Referer} that a browser would send from a page. */
+  HttpCall referredBy(PageContext page, RequestAddress to) {
+    headerIfAbsent("Referer", page.policy().referer(page.address(), to.origin()));
+    return this;
+  }
+
+  private void headerIfAbsent(String name, @Nullable String value) {
+    if (value != null && !DefaultHeaders.isAmong(headers, name)) {
+      header(name, value);
+    }
   }
 
   private String withQuery(String target) {

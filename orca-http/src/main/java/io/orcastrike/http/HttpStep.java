@@ -60,7 +60,7 @@ final class HttpStep {
     }
     if (call.loadsResources()) {
       long begin = System.nanoTime();
-      boolean isWhole = new PageResources(call.user()).load(received);
+      boolean isWhole = new PageResources(call.user(), received).load();
       exchange.parts().resources(System.nanoTime() - begin);
       iteration.check("resources loaded", isWhole);
     }

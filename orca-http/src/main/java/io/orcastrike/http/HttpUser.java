@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.http.internal.cache.ResourceCache;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.wire.Connections;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,6 +94,17 @@ public final class HttpUser {
     return value;
   }
 
+  /**
+   * Sets a cookie for all paths of the client's target, as a script would. It replaces the target's
+   * cookies of that name, and lasts until the target changes it or the user ends.
+   *
+   * @param value sent as it is, without encoding
+   * @throws IllegalArgumentException if a {@code Cookie} header cannot hold the name or the value
+   */
+  public void setCookie(String name, String value) {
+    requiredState().cookies().set(http.settings().origin(), name, value);
+  }
+
   /** Clears the user's cookies, as if the browser had been closed. */
   public void forgetCookies() {
     UserState kept = state();
@@ -120,24 +133,16 @@ public final class HttpUser {
   }
 
   void keep(RequestAddress from, List<String> setCookies) {
-    http.hasCookies();
-    UserState kept = state();
-    if (kept != null) {
-      kept.cookies().store(from, setCookies);
-    }
+    requiredState().cookies().store(from, setCookies);
   }
 
-  /** Marks a resource as cached for the given number of seconds. */
-  void keep(String target, long seconds) {
-    UserState kept = state();
-    if (kept != null) {
-      kept.keep(target, seconds);
-    }
+  ResourceCache cache() {
+    return requiredState().cache();
   }
 
-  boolean hasKept(String target) {
-    UserState kept = state();
-    return kept != null && kept.hasKept(target);
+  private UserState requiredState() {
+    http.keepUsers();
+    return Objects.requireNonNull(state());
   }
 
   private @Nullable UserState state() {

@@ -1,9 +1,10 @@
 package io.orcastrike.http;
 
 import io.orcastrike.http.internal.encoding.HeaderField;
+import io.orcastrike.http.internal.html.HtmlDocument;
+import io.orcastrike.http.internal.html.HtmlForm;
 import java.util.List;
 import java.util.NoSuchElementException;
-import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.FormElement;
@@ -21,10 +22,12 @@ import org.jsoup.nodes.FormElement;
 public final class Page {
   private static final int MAX_SHOWN = 10;
 
+  private final HtmlDocument html;
   private final Document document;
 
-  Page(String html, String address) {
-    this.document = Jsoup.parse(html, address);
+  Page(HtmlDocument html) {
+    this.html = html;
+    this.document = html.tree();
   }
 
   /**
@@ -38,7 +41,7 @@ public final class Page {
       throw new NoSuchElementException(
           "%s matches <%s>, not a form".formatted(HeaderField.quoted(selector), found.tagName()));
     }
-    return new Form(form, document.location());
+    return Form.of(HtmlForm.of(html, form));
   }
 
   /**
@@ -72,6 +75,10 @@ public final class Page {
         .filter(each -> each.hasAttr(name))
         .map(each -> value(each, name))
         .toList();
+  }
+
+  HtmlDocument html() {
+    return html;
   }
 
   private static String value(Element element, String name) {

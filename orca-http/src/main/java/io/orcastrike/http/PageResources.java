@@ -1,17 +1,19 @@
 package io.orcastrike.http;
 
+import io.orcastrike.http.internal.cache.ResourceCache;
+import io.orcastrike.http.internal.cache.StoredResponse;
 import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.html.HtmlDocument;
 import io.orcastrike.http.internal.wire.Origin;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
@@ -21,69 +23,90 @@ import java.util.stream.Stream;
 final class PageResources {
   private static final String LINKS =
       "link[rel~=(?i)(^|\\s)(stylesheet|icon|modulepreload)(\\s|$)]";
-  private static final Pattern MAX_AGE = Pattern.compile("max-age=\"?(\\d{1,9})");
 
   private final HttpUser user;
-  private final Route route;
+  private final ResourceCache cache;
+  private final HtmlDocument page;
+  private final AtomicInteger requests = new AtomicInteger();
 
-  PageResources(HttpUser user) {
+  PageResources(HttpUser user, Response page) {
     this.user = user;
-    this.route = user.http().route("GET", "/{resource}");
+    this.cache = user.cache();
+    this.page = page.page().html();
   }
 
   /** Loads the resources that the user has not cached, and tells whether all succeeded. */
-  boolean load(Response page) throws InterruptedException {
-    List<Callable<Boolean>> missing =
-        targets(page.page()).filter(each -> !user.hasKept(each)).map(this::loading).toList();
-    user.iteration().count("http resources", missing.size());
+  boolean load() throws InterruptedException {
+    List<Callable<Boolean>> loads =
+        addresses().<Callable<Boolean>>map(each -> () -> load(each)).toList();
     boolean isWhole = true;
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Future<Boolean> one : threads.invokeAll(missing)) {
+      for (Future<Boolean> one : threads.invokeAll(loads)) {
         isWhole &= one.get();
       }
     } catch (ExecutionException e) {
       throw new IllegalStateException(e);
     }
+    user.iteration().count("http resources", requests.get());
     return isWhole;
   }
 
-  private Stream<String> targets(Page page) {
+  private Stream<RequestAddress> addresses() {
     Origin origin = user.http().settings().origin();
-    return Stream.of(page.attributes(LINKS, "href"), page.attributes("script, img", "src"))
-        .flatMap(List::stream)
-        .flatMap(PageResources::addresses)
+    return page.select(LINKS + ", script, img").stream()
+        .map(each -> each.attr(each.nameIs("link") ? "href" : "src"))
+        .filter(url -> !url.isBlank())
+        .flatMap(this::resolve)
         .filter(address -> address.origin().equals(origin))
-        .map(RequestAddress::target)
         .distinct();
   }
 
-  /** Parses a URL; empty if it is not a valid HTTP URL. */
-  private static Stream<RequestAddress> addresses(String address) {
+  /** Resolves a URL; empty if it is not a valid HTTP URL. */
+  private Stream<RequestAddress> resolve(String url) {
     try {
-      return Stream.of(RequestAddress.of(address));
+      return Stream.of(page.context().resolve(url));
     } catch (IllegalArgumentException e) {
       return Stream.empty();
     }
   }
 
-  private Callable<Boolean> loading(String target) {
-    return () -> {
-      try {
-        HttpCall call = user.request().discardBody();
-        Response response = new RedirectingExchange(call, route, target).run();
-        user.keep(target, lifetime(response));
-        return response.status() < 400;
-      } catch (IOException e) {
-        return false;
+  /** Follows redirects here, because each response on the way has its own lifetime. */
+  private boolean load(RequestAddress address) throws InterruptedException {
+    int limit = user.http().settings().redirects();
+    RedirectStep hop = new RedirectStep("GET", address, false, false, "");
+    try {
+      for (int followed = 0; followed <= limit; followed++) {
+        StoredResponse response = fetch(hop.address());
+        RedirectStep next = limit == 0 ? null : hop.next(response.status(), response.location());
+        if (next == null) {
+          return response.status() < 400;
+        }
+        hop = next;
       }
-    };
+      return false;
+    } catch (IOException e) {
+      return false;
+    }
   }
 
-  /** Returns how many seconds the response may be cached (RFC 9111). */
-  private static long lifetime(Response response) {
-    String control = String.join(",", response.headers("Cache-Control")).toLowerCase(Locale.ROOT);
-    Matcher age = MAX_AGE.matcher(control);
-    boolean isKept = response.status() == 200 && !control.contains("no-") && age.find();
-    return isKept ? Long.parseLong(age.group(1)) : 0;
+  private StoredResponse fetch(RequestAddress address) throws IOException, InterruptedException {
+    String cookies = user.cookies(address);
+    StoredResponse stored = cache.get(address, cookies);
+    if (stored != null && stored.isFresh(Instant.now())) {
+      return stored;
+    }
+    HttpCall call = user.request().discardBody().redirects(0).referredBy(page.context(), address);
+    if (stored != null) {
+      stored.conditions(call::header);
+    }
+    Origin origin = address.origin();
+    Route route =
+        user.http().route("GET", origin.scheme() + "://" + origin.authority() + "/{resource}");
+    requests.incrementAndGet();
+    Response response = new RedirectingExchange(call, route, address.target()).run();
+    StoredResponse received =
+        new StoredResponse(response.status(), response::headers, stored, cookies, Instant.now());
+    cache.put(address, received);
+    return received;
   }
 }

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.http.internal.encoding.FormEncoding;
 import io.orcastrike.http.internal.encoding.HeaderField;
+import io.orcastrike.http.internal.html.WebCharsets;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +21,19 @@ public final class Part {
   private final @Nullable String fileName;
   private final @Nullable String type;
   private final CallBody content;
+  private final Charset charset;
 
   private Part(String name, @Nullable String fileName, @Nullable String type, CallBody content) {
+    this(name, fileName, type, content, UTF_8);
+  }
+
+  private Part(
+      String name,
+      @Nullable String fileName,
+      @Nullable String type,
+      CallBody content,
+      Charset charset) {
+    this.charset = charset;
     this.name = name;
     this.fileName = fileName;
     this.type = type == null ? null : new HeaderField("Content-Type", type).value();
@@ -29,7 +42,16 @@ public final class Part {
 
   /** Returns a field of a form. */
   public static Part field(String name, Object value) {
-    return new Part(name, null, null, new CallBody.Bytes(FormEncoding.text(value).getBytes(UTF_8)));
+    return encodedField(name, FormEncoding.text(value).getBytes(UTF_8));
+  }
+
+  static Part encodedField(String name, byte[] value) {
+    return new Part(name, null, null, new CallBody.Bytes(value));
+  }
+
+  /** Returns what browsers send for a file field in which nothing is chosen. */
+  static Part noFile(String name) {
+    return file(name, "", new byte[0], BINARY);
   }
 
   /** Returns a file part with the file's own name. The file is read when it is sent. */
@@ -57,7 +79,20 @@ public final class Part {
     if (type != null) {
       head.append("\r\nContent-Type: ").append(type);
     }
-    return head.append("\r\n\r\n").toString().getBytes(UTF_8);
+    return WebCharsets.encode(head.append("\r\n\r\n").toString(), charset);
+  }
+
+  /** Returns a copy for a form whose names are in the given charset. */
+  Part inForm(String fieldName, Charset ofForm) {
+    return new Part(fieldName, fileName, type, content, ofForm);
+  }
+
+  String name() {
+    return name;
+  }
+
+  String fileName() {
+    return fileName == null ? "" : fileName;
   }
 
   CallBody content() {

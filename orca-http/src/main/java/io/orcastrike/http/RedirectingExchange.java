@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.http.HttpSettings.Tracing;
+import io.orcastrike.http.internal.cookie.CookieJar;
 import io.orcastrike.http.internal.encoding.ContentDecoder;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.KeptBody;
@@ -12,7 +13,9 @@ import io.orcastrike.http.internal.wire.ResponseHead;
 import io.orcastrike.http.internal.wire.WireRequest;
 import io.orcastrike.http.internal.wire.WireResponse;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -131,11 +134,19 @@ final class RedirectingExchange {
   private WireRequest request(RedirectStep hop, boolean isFirst) {
     boolean isOwn = route.isOwn() && !hop.isCrossOrigin();
     List<HeaderField> fields = fields(hop);
-    boolean hasCookies =
-        DefaultHeaders.isAmong(fields, "Cookie") || (isOwn && settings.headers().has("Cookie"));
-    String cookies = hasCookies ? null : user.cookies(hop.address());
+    String cookies = user.cookies(hop.address());
+    if (DefaultHeaders.isAmong(fields, "Cookie")
+        || (cookies != null && isOwn && settings.headers().has("Cookie"))) {
+      fields = withCookies(fields, cookies);
+      cookies = null;
+    }
     WireRequest plain = route.plain();
-    if (plain != null && isFirst && trace == null && cookies == null && call.isPlain()) {
+    if (plain != null
+        && isFirst
+        && trace == null
+        && cookies == null
+        && fields.isEmpty()
+        && call.isPlain()) {
       return plain;
     }
     CallBody body = hop.hasBody() ? call.body() : null;
@@ -151,11 +162,26 @@ final class RedirectingExchange {
     return new WireRequest(hop.method(), head.bytes(), body);
   }
 
+  /** Merges the user's cookies and the call's, or else the client's, into one header. */
+  private List<HeaderField> withCookies(List<HeaderField> fields, @Nullable String ofUser) {
+    List<String> own =
+        fields.stream().filter(field -> field.is("Cookie")).map(HeaderField::value).toList();
+    String written =
+        own.isEmpty()
+            ? Objects.requireNonNull(settings.headers().first("Cookie"))
+            : String.join("; ", own);
+    List<HeaderField> merged = new ArrayList<>(fields);
+    merged.removeIf(field -> field.is("Cookie"));
+    merged.add(new HeaderField("Cookie", CookieJar.merge(ofUser, written)));
+    return merged;
+  }
+
   /** Returns the call's headers. Another origin gets only harmless headers and content headers. */
   private List<HeaderField> fields(RedirectStep hop) {
     boolean isLost = call.body() != null && !hop.hasBody();
     return isLost || hop.isCrossOrigin()
         ? call.headers().stream()
+            .filter(field -> !(isLost && field.is("Origin"))) // as in browsers
             .filter(
                 field ->
                     field.describesBody()

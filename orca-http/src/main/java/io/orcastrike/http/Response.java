@@ -7,6 +7,7 @@ import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.KeptBody;
 import io.orcastrike.http.internal.encoding.PageSummary;
 import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.html.HtmlDocument;
 import io.orcastrike.http.internal.wire.ResponseHead;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -107,7 +108,9 @@ public final class Response implements ResponseDetails {
 
   /** Returns the body as an HTML page, to find a form, a text or a link in it. */
   public Page page() {
-    return new Page(text(), uri().toString());
+    return new Page(
+        HtmlDocument.parse(
+            body(), header("Content-Type").orElse(""), headers("Referrer-Policy"), hop.address()));
   }
 
   /**

@@ -1,11 +1,9 @@
 package io.orcastrike.http;
 
+import io.orcastrike.http.internal.cache.ResourceCache;
 import io.orcastrike.http.internal.cookie.CookieJar;
 import io.orcastrike.http.internal.wire.Connections;
 import java.time.InstantSource;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,10 +12,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by many threads.
  */
 final class UserState implements AutoCloseable {
-  private static final int MAX_KEPT = 1_000;
-
   private final @Nullable Connections own;
-  private final Map<String, Long> freshUntil = new ConcurrentHashMap<>();
+  private final ResourceCache cache = new ResourceCache();
   private final CookieJar cookies = new CookieJar(InstantSource.system());
 
   UserState(@Nullable Connections own) {
@@ -29,16 +25,8 @@ final class UserState implements AutoCloseable {
     return own;
   }
 
-  /** Marks a resource as cached, so that it is not requested again until it expires. */
-  void keep(String target, long seconds) {
-    if (seconds > 0 && freshUntil.size() < MAX_KEPT) {
-      freshUntil.put(target, System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds));
-    }
-  }
-
-  boolean hasKept(String target) {
-    Long until = freshUntil.get(target);
-    return until != null && System.nanoTime() - until < 0;
+  ResourceCache cache() {
+    return cache;
   }
 
   CookieJar cookies() {

@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
@@ -69,25 +70,47 @@ class CookiesTest {
   }
 
   @Test
-  void prefersCookiesSetOnCall() throws Exception {
+  void mergesCookiesSetOnCall() throws Exception {
     try (FakeIteration it = new FakeIteration()) {
       HttpUser user = http.user(it);
       user.get("/login?one");
       user.request().header("Cookie", "mine=1").get("/");
 
-      assertThat(target.last().header("Cookie")).isEqualTo("mine=1");
+      assertThat(target.last().header("Cookie")).isEqualTo("sid=one; mine=1");
+
+      user.request().header("Cookie", "a=1").header("cookie", "sid=mine").get("/");
+      assertThat(target.last().header("Cookie")).isEqualTo("a=1; sid=mine");
     }
   }
 
   @Test
-  void prefersCookiesSetOnClient() throws Exception {
+  void setsCookieForOneUser() throws Exception {
+    try (FakeIteration it = new FakeIteration();
+        FakeIteration other = new FakeIteration()) {
+      HttpUser user = http.user(it);
+      user.setCookie("sid", "mine");
+      user.get("/a/b");
+      assertThat(target.last().header("Cookie")).isEqualTo("sid=mine");
+      http.user(other).get("/");
+      assertThat(target.last().header("Cookie")).isNull();
+
+      user.get("/login?new");
+      user.setCookie("only", "mine");
+      assertThat(user.cookie("sid")).isEqualTo("new");
+      assertThat(user.cookie("only")).isEqualTo("mine");
+      assertThatThrownBy(() -> user.setCookie("a", "1; b=2")).hasMessageContaining("semicolons");
+    }
+  }
+
+  @Test
+  void mergesCookiesSetOnClient() throws Exception {
     try (Http own =
             Http.to(target.url()).sharedConnections(1).header("Cookie", "consent=1").open();
         FakeIteration it = new FakeIteration()) {
       own.user(it).get("/login?one");
       own.user(it).get("/");
 
-      assertThat(target.last().header("Cookie")).isEqualTo("consent=1");
+      assertThat(target.last().header("Cookie")).isEqualTo("sid=one; consent=1");
     }
   }
 

@@ -1,5 +1,6 @@
 package io.orcastrike.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -122,7 +123,7 @@ class PageTest {
   @Test
   void sendsPathSessionIdWithoutAddingStep() throws Exception {
     String forms = "<form method=post action='/a;jsessionid=1'></form><form id=b action='/b;s=2'>";
-    Page page = new Page(forms, target.url() + "/");
+    Page page = FormTest.page(forms.getBytes(UTF_8), target.url() + "/");
     user.submit(page.form("form"));
     user.submit(page.form("#b"));
 
@@ -153,16 +154,34 @@ class PageTest {
   @Test
   void usesPageAsFormOriginRegardlessOfBase() throws Exception {
     String html = "<base href='%s'><form method=post action=/a>".formatted(target.url());
-    user.submit(new Page(html, "https://shop.example/cart").form("form"));
+    user.submit(FormTest.page(html.getBytes(UTF_8), "http://shop.example/cart").form("form"));
 
-    assertThat(target.last().header("Origin")).isEqualTo("https://shop.example");
+    assertThat(target.last().header("Origin")).isEqualTo("http://shop.example");
+  }
+
+  @Test
+  void hidesSecurePageFromPlainServer() throws Exception {
+    String html = "<form method=post action='%s'>".formatted(target.url());
+    user.submit(FormTest.page(html.getBytes(UTF_8), "https://shop.example/cart").form("form"));
+
+    assertThat(target.last().header("Origin")).isEqualTo("null");
+    assertThat(target.last().header("Referer")).isNull();
+  }
+
+  @Test
+  void keepsRefererButNotOriginAfterRedirectToGet() throws Exception {
+    target.on("/auth/authenticate", exchange -> Target.answer(exchange, 303, "", "Location", "/"));
+    user.submit(page().form("#login"));
+
+    assertThat(target.last().header("Referer")).isEqualTo(target.url() + "/auth/login");
+    assertThat(target.last().header("Origin")).isNull();
   }
 
   @Test
   void submitsFormWithoutMethodAsQuery() throws Exception {
     user.submit(page().form("form[action=/search]").with("q", "red shoes"));
 
-    assertThat(target.last().path()).isEqualTo("/search?q=red%20shoes");
+    assertThat(target.last().path()).isEqualTo("/search?q=red+shoes");
   }
 
   @Test

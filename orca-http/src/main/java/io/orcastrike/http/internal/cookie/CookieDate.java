@@ -9,8 +9,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads dates of cookies, in whatever order their parts come, by section 5.1.1 of RFC 6265. */
-final class CookieDate {
+/**
+ * Reads dates of cookies and other HTTP dates, in whatever order their parts come, by section 5.1.1
+ * of RFC 6265.
+ */
+public final class CookieDate {
   private static final Pattern DELIMITERS = Pattern.compile("[\\t -/;-@\\[-`{-~]+");
   private static final Pattern TIME = Pattern.compile("(\\d{1,2}):(\\d{1,2}):(\\d{1,2})(\\D.*)?");
   private static final Pattern DAY = Pattern.compile("(\\d{1,2})(\\D.*)?");
@@ -26,7 +29,7 @@ final class CookieDate {
   private CookieDate() {}
 
   /** Parses a date; null if it is invalid. */
-  static @Nullable Instant of(String text) {
+  public static @Nullable Instant of(String text) {
     CookieDate date = new CookieDate();
     for (String token : DELIMITERS.split(text, -1)) {
       date.take(token);

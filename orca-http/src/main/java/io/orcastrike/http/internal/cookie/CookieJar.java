@@ -1,5 +1,6 @@
 package io.orcastrike.http.internal.cookie;
 
+import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.wire.Origin;
 import java.time.Instant;
@@ -9,6 +10,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +47,45 @@ public final class CookieJar {
             .ifPresent(this::put);
       }
     }
+  }
+
+  /**
+   * Sets a cookie for all paths of a host, in place of those of that name that the host gets.
+   *
+   * @throws IllegalArgumentException if the name or the value cannot be sent
+   */
+  public synchronized void set(Origin origin, String name, String value) {
+    HeaderField.requireToken("cookie name", name);
+    if (value.contains(";") || !CookieParser.isSendable(value)) {
+      // Omit the value: it may be a secret.
+      throw new IllegalArgumentException(
+          "value of cookie %s must be ISO-8859-1 without semicolons or control characters; encode it first"
+              .formatted(name));
+    }
+    cookies =
+        cookies.stream()
+            .filter(
+                each ->
+                    !(each.name().equals(name) && each.belongsTo(true, origin.host(), each.path())))
+            .toList();
+    put(new Cookie(name, value, origin.host(), true, "/", false, null));
+  }
+
+  /** Joins two values of {@code Cookie}. Where names are equal, only the written cookie is kept. */
+  public static String merge(@Nullable String stored, String written) {
+    if (stored == null) {
+      return written;
+    }
+    List<String> names = Stream.of(written.split(";", -1)).map(CookieJar::name).toList();
+    Stream<String> others =
+        Stream.of(stored.split("; ", -1)).filter(each -> !names.contains(name(each)));
+    return Stream.concat(others, Stream.of(written))
+        .filter(each -> !each.isBlank())
+        .collect(Collectors.joining("; "));
+  }
+
+  private static String name(String pair) {
+    return pair.split("=", 2)[0].strip();
   }
 
   /** Tells whether the origin may set a secure cookie, which needs TLS or loopback. */

@@ -42,6 +42,7 @@ final class CookieParser {
     if (name.isEmpty() || !isSendable(name) || !isSendable(value) || !isAllowed()) {
       return Optional.empty();
     }
+    hostOnly = hostOnly || PublicSuffixes.contains(domain); // the host itself may be a suffix
     Instant expiry = maxAge == null ? expires : maxAge;
     return Optional.of(new Cookie(name, value, domain, hostOnly, path, secure, expiry));
   }
@@ -65,9 +66,10 @@ final class CookieParser {
     }
   }
 
-  /** A host may set cookies for itself and its parent domains, but not for a top-level domain. */
+  /** A host may set cookies for itself and its parent domains, but not for a public suffix. */
   private boolean isAllowed() {
-    return host.equals(domain) || (domain.indexOf('.') > 0 && Cookie.isWithin(host, domain));
+    return host.equals(domain)
+        || (Cookie.isWithin(host, domain) && !PublicSuffixes.contains(domain));
   }
 
   /** Parses {@code Max-Age}, ignoring non-numeric values. */
@@ -85,7 +87,7 @@ final class CookieParser {
     return slash <= 0 ? "/" : requestPath.substring(0, slash);
   }
 
-  private static boolean isSendable(String text) {
+  static boolean isSendable(String text) {
     return text.chars().allMatch(c -> c == '\t' || (c >= ' ' && c != 0x7f && c <= 0xff));
   }
 }

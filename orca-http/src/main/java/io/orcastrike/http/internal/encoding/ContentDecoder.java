@@ -10,6 +10,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 import java.util.zip.ZipException;
+import org.brotli.dec.BrotliInputStream;
 
 /**
  * Decodes a body according to its {@code Content-Encoding}, and drains any bytes after the
@@ -17,6 +18,7 @@ import java.util.zip.ZipException;
  */
 public final class ContentDecoder {
   private static final int MAX_SKIPPED = 64 * 1024;
+  private static final int MAX_ENCODINGS = 5;
   private static final int ZLIB_METHOD = 8;
 
   private ContentDecoder() {}
@@ -26,13 +28,22 @@ public final class ContentDecoder {
     rest.skip(MAX_SKIPPED);
   }
 
-  /** Returns the decoded body, or the body unchanged if the encoding is unknown. */
-  public static InputStream of(InputStream body, String encoding) throws IOException {
-    return switch (encoding.strip().toLowerCase(Locale.ROOT)) {
-      case "gzip", "x-gzip" -> decoded(body, "gzip");
-      case "deflate" -> decoded(body, "deflate");
-      default -> body;
-    };
+  /**
+   * Returns the decoded body.
+   *
+   * @param encodings separated by commas, in the order in which they were applied
+   * @throws IOException if the body is not empty and an encoding is unknown
+   */
+  public static InputStream of(InputStream body, String encodings) throws IOException {
+    String[] applied = encodings.toLowerCase(Locale.ROOT).split(",", MAX_ENCODINGS);
+    InputStream decoded = body;
+    for (int i = applied.length - 1; i >= 0; i--) {
+      String encoding = applied[i].strip();
+      if (!encoding.isEmpty() && !encoding.equals("identity")) {
+        decoded = decoded(decoded, encoding);
+      }
+    }
+    return decoded;
   }
 
   private static InputStream decoded(InputStream body, String encoding) throws IOException {
@@ -50,10 +61,17 @@ public final class ContentDecoder {
     }
     peeked.unread(first);
     try {
-      return new Decoded(
-          encoding.equals("gzip") ? new GZIPInputStream(peeked) : inflated(peeked, first),
-          peeked,
-          encoding);
+      InputStream decoder =
+          switch (encoding) {
+            case "gzip", "x-gzip" -> new GZIPInputStream(peeked);
+            case "deflate" -> inflated(peeked, first);
+            case "br" -> new BrotliInputStream(peeked);
+            default ->
+                throw new IOException(
+                    "unsupported Content-Encoding: %s (supported: gzip, deflate, br); remove it from Accept-Encoding, or use discardBody()"
+                        .formatted(HeaderField.quoted(encoding)));
+          };
+      return new Decoded(decoder, peeked, encoding);
     } catch (ZipException | EOFException e) {
       throw corrupt(encoding, e);
     }
@@ -71,7 +89,7 @@ public final class ContentDecoder {
     };
   }
 
-  private static IOException corrupt(String encoding, IOException cause) {
+  private static IOException corrupt(String encoding, Exception cause) {
     return new IOException(
         "cannot decode %s body: %s".formatted(encoding, cause.getMessage()), cause);
   }
@@ -103,6 +121,14 @@ public final class ContentDecoder {
         return count;
       } catch (ZipException | EOFException e) {
         throw corrupt(encoding, e);
+      } catch (IOException e) {
+        // The Brotli decoder wraps both its own errors and those of the connection.
+        if (in instanceof BrotliInputStream && e.getCause() instanceof RuntimeException wrapper) {
+          throw wrapper.getCause() instanceof IOException cause
+              ? cause
+              : corrupt(encoding, wrapper);
+        }
+        throw e;
       }
     }
   }

@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CookieJarTest {
   private static final String SHOP = "https://www.shop.example";
@@ -68,6 +70,27 @@ class CookieJarTest {
     set("a=1; Domain=other.example", "b=2; Domain=example", "c=3; Domain=api.www.shop.example");
 
     assertThat(header("/")).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "co.uk, false",
+    "shop.co.uk, true",
+    "github.io, false",
+    "any.ck, false",
+    "www.ck, true",
+    "xn--55qx5d.cn, false",
+    "xn--o1ac.xn--90a3ac, false",
+    "com., false",
+    "shop.internal, true"
+  })
+  void sharesCookieUnlessDomainIsPublicSuffix(String domain, boolean isShared) {
+    jar.store(RequestAddress.of("https://a." + domain), List.of("a=1; Domain=" + domain));
+    jar.store(RequestAddress.of("https://" + domain), List.of("b=2; Domain=" + domain));
+
+    assertThat(jar.header(RequestAddress.of("https://a." + domain)))
+        .isEqualTo(isShared ? "a=1; b=2" : null);
+    assertThat(jar.header(RequestAddress.of("https://" + domain))).endsWith("b=2");
   }
 
   @Test

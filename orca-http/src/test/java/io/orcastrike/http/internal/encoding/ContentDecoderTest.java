@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPOutputStream;
@@ -17,6 +18,10 @@ import org.junit.jupiter.api.Test;
 
 class ContentDecoderTest {
   private static final byte[] TEXT = "a catalog of many items, ".repeat(50).getBytes(UTF_8);
+
+  /** The text as Node.js compresses it. */
+  private static final byte[] BROTLI =
+      HexFormat.of().parseHex("1be104f88d946ede441906d2566e7959c92886250a1cad444dd09c100f02");
 
   @Test
   void decodesGzip() throws IOException {
@@ -31,8 +36,28 @@ class ContentDecoderTest {
   }
 
   @Test
-  void leavesOtherEncodingsUnchanged() throws IOException {
-    assertThat(decoded(TEXT, "br")).isEqualTo(TEXT);
+  void decodesBrotli() throws IOException {
+    assertThat(decoded(BROTLI, "br")).isEqualTo(TEXT);
+    assertThatThrownBy(() -> decoded(Arrays.copyOf(BROTLI, 20), "br"))
+        .hasMessageStartingWith("cannot decode br body: ");
+  }
+
+  @Test
+  void decodesSeveralEncodingsInReverseOrder() throws IOException {
+    ByteArrayOutputStream both = new ByteArrayOutputStream();
+    try (OutputStream out = new GZIPOutputStream(both)) {
+      out.write(BROTLI);
+    }
+
+    assertThat(decoded(both.toByteArray(), "br, gzip")).isEqualTo(TEXT);
+  }
+
+  @Test
+  void namesUnknownEncoding() throws IOException {
+    assertThatThrownBy(() -> decoded(TEXT, "zstd"))
+        .isInstanceOf(IOException.class)
+        .hasMessageStartingWith("unsupported Content-Encoding: \"zstd\"");
+    assertThat(decoded(new byte[0], "zstd")).isEmpty();
     assertThat(decoded(TEXT, "identity")).isEqualTo(TEXT);
   }
 
