@@ -306,12 +306,14 @@ public final class HttpCall {
     RequestAddress address = form.action();
     String path = RequestAddress.withoutQuery(address.target());
     referredBy(form.page(), address);
-    if (!form.isGet()) {
+    if (form.isGet()) { // replaces the action's query; browsers send "?" even without fields
+      StringBuilder fields = new StringBuilder(form.urlEncoded());
+      query = query == null ? fields : fields.isEmpty() ? query : query.append('&').append(fields);
+    } else {
       headerIfAbsent(
           "Origin", form.page().policy().origin(form.page().address(), address.origin()));
       form.writeTo(this);
     }
-    String target = form.isGet() ? path + "?" + form.urlEncoded() : address.target();
     HttpSettings settings = user.http().settings();
     boolean isOwn =
         address.origin().equals(settings.origin()) && path.startsWith(settings.basePath() + "/");
@@ -321,7 +323,7 @@ public final class HttpCall {
             : address.origin().scheme() + "://" + address.origin().authority() + path;
     Route route =
         user.http().route(form.isGet() ? "GET" : "POST", written.replaceAll(";[^/]*", ""));
-    return new HttpStep(this, route, withQuery(target)).run();
+    return new HttpStep(this, route, withQuery(form.isGet() ? path : address.target())).run();
   }
 
   /** Adds the {@code Referer} that a browser would send from a page. */

@@ -36,6 +36,7 @@ final class GeneratedForm {
   private final Random random;
   private final String folder;
   private final String otherOrigin;
+  private final boolean isPost;
 
   final String type;
   final String policy;
@@ -46,6 +47,7 @@ final class GeneratedForm {
     this.random = new Random(seed * 0x9E3779B97F4A7C15L);
     this.folder = "/case/" + seed + "/";
     this.otherOrigin = otherOrigin;
+    this.isPost = random.nextInt(4) > 0;
     String charset =
         any("utf-8", "utf-8", "iso-8859-1", "windows-1251", "shift_jis", "iso-8859-15");
     String meta =
@@ -116,17 +118,18 @@ final class GeneratedForm {
             folder + "to;s=1?",
             otherOrigin + folder + "to");
     boolean isForm = prefix.isEmpty();
+    String method =
+        isForm && isPost ? any("post", "POST") : any("get", "put", isForm ? "" : "post");
+    // Chromium sends a urlencoded body as text/plain if only the button says POST.
+    String plain = isPost ? "text/plain" : "";
+    String encoding =
+        any("multipart/form-data", "MULTIPART/form-data", plain, "multipart/mixed", "");
     return Stream.of(
-            "action=\"" + action + "\"",
-            "method=" + any("post", "post", "POST", "post", "get", "put"),
-            "enctype="
-                + any(
-                    "multipart/form-data",
-                    "MULTIPART/form-data",
-                    "text/plain",
-                    "multipart/mixed",
-                    "application/x-www-form-urlencoded"))
-        .filter(each -> (random.nextInt(5) == 0) != isForm)
+            "action=\"" + action + "\"", "method='" + method + "'", "enctype='" + encoding + "'")
+        .filter(
+            each ->
+                (isForm && isPost && each.startsWith("method"))
+                    || (random.nextInt(5) == 0) != isForm)
         .map(each -> " " + prefix + each)
         .collect(Collectors.joining());
   }
@@ -161,7 +164,9 @@ final class GeneratedForm {
 
   private String control(String more) {
     String common = name() + more;
-    String direction = rarely(" dirname=d") + rarely(" dir=" + any("rtl", "auto", "ltr"));
+    String direction =
+        rarely(common.contains("_charset_") ? "" : " dirname=d")
+            + rarely(" dir=" + any("rtl", "auto", "ltr"));
     return switch (random.nextInt(10)) {
       case 0, 1 -> "<input%s %s>".formatted(common, INPUTS.get(random.nextInt(INPUTS.size())));
       case 2, 3 ->

@@ -185,6 +185,15 @@ class PageTest {
   }
 
   @Test
+  void replacesQueryOfActionEvenWithoutReferer() throws Exception {
+    String html = "<form rel=noreferrer action=/to?old><input name=a value=1>";
+    user.submit(FormTest.page(html.getBytes(UTF_8), target.url()).form("form"));
+
+    assertThat(target.last().path()).isEqualTo("/to?a=1");
+    assertThat(target.last().header("Referer")).isNull();
+  }
+
+  @Test
   void findsTextAndLinksBySelector() throws Exception {
     Page page = page();
     assertThat(page.text("h1")).isEqualTo("Welcome back");

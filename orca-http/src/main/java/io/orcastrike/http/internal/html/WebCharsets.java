@@ -57,9 +57,7 @@ public final class WebCharsets {
     return WEB_NAMES.getOrDefault(charset.name(), charset.name());
   }
 
-  /**
-   * Encodes text. A character that the charset lacks becomes a reference such as {@code &#9731;}.
-   */
+  /** Encodes text. A character that the charset lacks becomes a numeric character reference. */
   public static byte[] encode(String text, Charset charset) {
     return withReferences(text, charset, "&#", ";").getBytes(charset);
   }
