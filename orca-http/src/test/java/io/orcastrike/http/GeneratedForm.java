@@ -38,6 +38,9 @@ final class GeneratedForm {
   private final String otherOrigin;
   private final boolean isPost;
 
+  /** Chromium mixes up the encodings if a button changes the method of a text/plain form. */
+  private final boolean isAlwaysPost;
+
   final String type;
   final String policy;
   final String html;
@@ -48,6 +51,7 @@ final class GeneratedForm {
     this.folder = "/case/" + seed + "/";
     this.otherOrigin = otherOrigin;
     this.isPost = random.nextInt(4) > 0;
+    this.isAlwaysPost = isPost && seed % 2 == 0;
     String charset =
         any("utf-8", "utf-8", "iso-8859-1", "windows-1251", "shift_jis", "iso-8859-15");
     String meta =
@@ -119,9 +123,10 @@ final class GeneratedForm {
             otherOrigin + folder + "to");
     boolean isForm = prefix.isEmpty();
     String method =
-        isForm && isPost ? any("post", "POST") : any("get", "put", isForm ? "" : "post");
-    // Chromium sends a urlencoded body as text/plain if only the button says POST.
-    String plain = isPost ? "text/plain" : "";
+        isAlwaysPost || (isForm && isPost)
+            ? any("post", "POST")
+            : any("get", "put", isForm ? "" : "post");
+    String plain = isAlwaysPost ? "text/plain" : "";
     String encoding =
         any("multipart/form-data", "MULTIPART/form-data", plain, "multipart/mixed", "");
     return Stream.of(
