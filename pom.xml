@@ -90,6 +90,7 @@
     <!-- 130 MB, which only -Pmachine and -Plong need. -->
     <elasticsearch-server.skip>true</elasticsearch-server.skip>
     <brotli.version>0.1.2</brotli.version>
+    <crawler-commons.version>1.6</crawler-commons.version>
     <embedded-redis.version>1.4.4</embedded-redis.version>
     <errorprone.version>2.50.0</errorprone.version>
     <!-- Spotless 3.12.0 fails with 1.37.0. -->

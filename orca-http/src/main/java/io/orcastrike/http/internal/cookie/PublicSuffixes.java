@@ -2,29 +2,25 @@ package io.orcastrike.http.internal.cookie;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.orcastrike.http.internal.encoding.BoundedCache;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.IDN;
-import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 
 /**
- * The domains under which anybody can register a name, such as {@code co.uk}.
- *
- * <p>Reads the copy of publicsuffix.org's list that comes with the JDK and is updated with it: a
- * ZIP file with an entry for each top-level domain, and a type byte before each rule. The Java
- * libraries for this list are either unmaintained or bring large dependencies.
+ * The domains under which anybody can register a name, such as {@code co.uk}, according to the <a
+ * href="https://publicsuffix.org/list/">Public Suffix List</a>.
  *
  * <p>Safe for use by many threads.
  */
 final class PublicSuffixes {
-  private static final Path LIST =
-      Path.of(System.getProperty("java.home"), "lib", "security", "public_suffix_list.dat");
-  private static final BoundedCache<String, Set<String>> RULES =
-      new BoundedCache<>(PublicSuffixes::read);
+  /** The build copies it next to this class. */
+  private static final String LIST = "effective_tld_names.dat";
+
+  private static final Set<String> RULES = read();
 
   private PublicSuffixes() {}
 
@@ -33,21 +29,20 @@ final class PublicSuffixes {
     String plain = domain.endsWith(".") ? domain.substring(0, domain.length() - 1) : domain;
     String name = plain.contains("xn--") ? IDN.toUnicode(plain) : plain;
     int dot = name.indexOf('.');
-    if (dot < 0) {
-      return true;
-    }
-    Set<String> rules = RULES.of(name.substring(name.lastIndexOf('.') + 1));
-    return rules.contains(name)
-        || (rules.contains("*" + name.substring(dot)) && !rules.contains("!" + name));
+    return dot < 0
+        || RULES.contains(name)
+        || (RULES.contains("*" + name.substring(dot)) && !RULES.contains("!" + name));
   }
 
-  private static Set<String> read(String topLevel) {
-    try (ZipFile list = new ZipFile(LIST.toFile())) {
-      ZipEntry entry = list.getEntry(topLevel);
-      byte[] rules = entry == null ? new byte[0] : list.getInputStream(entry).readAllBytes();
-      return new String(rules, UTF_8).lines().map(String::trim).collect(Collectors.toSet());
+  private static Set<String> read() {
+    try (InputStream list =
+        Objects.requireNonNull(PublicSuffixes.class.getResourceAsStream(LIST), LIST)) {
+      return new String(list.readAllBytes(), UTF_8)
+          .lines()
+          .filter(line -> !line.isEmpty() && !line.startsWith("//"))
+          .collect(Collectors.toUnmodifiableSet());
     } catch (IOException e) {
-      return Set.of(); // a runtime without the list: only top-level domains are known
+      throw new UncheckedIOException("cannot read " + LIST, e);
     }
   }
 }
