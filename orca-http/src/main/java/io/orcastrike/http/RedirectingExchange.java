@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends a call's request, follows redirects and returns the final response.
  *
- * <p>Used by one thread, once.
+ * <p>Used by one thread, for one call. If it runs again, the call's timeout goes on.
  */
 final class RedirectingExchange {
   private final HttpCall call;
@@ -31,6 +31,7 @@ final class RedirectingExchange {
   private final HttpUser user;
   private final HttpSettings settings;
   private final StepTimings parts = new StepTimings();
+  private final long begin = System.nanoTime();
 
   /** The trace header to add; null if tracing is off or the test sets its own. */
   private @Nullable Traceparent trace;
@@ -49,7 +50,6 @@ final class RedirectingExchange {
   }
 
   Response run() throws IOException, InterruptedException {
-    long begin = System.nanoTime();
     beginTrace();
     RedirectStep hop = route.hop(target, call.body() != null);
     for (int followed = 0; ; followed++) {
