@@ -3,6 +3,9 @@
 module io.orcastrike.http {
   requires transitive io.orcastrike.api;
   requires com.fasterxml.jackson.core;
+  requires com.fasterxml.jackson.databind;
+  requires com.fasterxml.jackson.datatype.jdk8;
+  requires com.fasterxml.jackson.datatype.jsr310;
   requires org.jsoup;
   requires dec; // org.brotli:dec, named after its file
   requires static io.soabase.recordbuilder.core;

@@ -34,7 +34,19 @@ public final class Feeder<T> {
   public sealed interface Source<T> {
 
     /** A resource beside the test's classes, with a header line, read as UTF-8. */
-    record Csv(String resource) implements Source<Row> {}
+    record Csv(String resource, char separator) implements Source<Row> {
+      /** Rejects separators that have another meaning in CSV. */
+      public Csv {
+        if ("\"\r\n".indexOf(separator) >= 0 || Character.isSurrogate(separator)) {
+          throw new IllegalArgumentException(
+              "CSV separator must not be a quote, a line break or a surrogate (%s)"
+                  .formatted(resource));
+        }
+      }
+    }
+
+    /** A resource beside the test's classes, a JSON array of objects, read as UTF-8. */
+    record JsonArray(String resource) implements Source<Row> {}
 
     /** A resource beside the test's classes, one JSON object a line, read as UTF-8. */
     record JsonLines(String resource) implements Source<Row> {}
@@ -63,12 +75,35 @@ public final class Feeder<T> {
     this.perUser = perUser;
   }
 
-  /** Returns the rows of a CSV resource on the test's class path, such as {@code "users.csv"}. */
+  /**
+   * Returns the rows of a CSV resource on the test's class path, such as {@code "users.csv"}.
+   * Fields are separated by commas, unless the header has only semicolons, only tabs or only
+   * vertical bars.
+   */
   public static Feeder<Row> csv(String resource) {
-    return new Feeder<>(resource, new Source.Csv(resource), Order.CIRCULAR, false, false);
+    return csv(resource, ',');
   }
 
-  /** Returns the rows of a JSON-lines resource on the test's class path. */
+  /**
+   * Returns the rows of a CSV resource with another separator, such as {@code ';'} or {@code '\t'}.
+   * A first line such as {@code sep=;}, which Excel understands, takes precedence.
+   *
+   * @throws IllegalArgumentException if the separator is a quote or a line break
+   */
+  public static Feeder<Row> csv(String resource, char separator) {
+    return new Feeder<>(
+        resource, new Source.Csv(resource, separator), Order.CIRCULAR, false, false);
+  }
+
+  /**
+   * Returns the rows of a resource on the test's class path that holds a JSON array of objects.
+   * Strings become fields without their quotes, other values as they are written in the file.
+   */
+  public static Feeder<Row> json(String resource) {
+    return new Feeder<>(resource, new Source.JsonArray(resource), Order.CIRCULAR, false, false);
+  }
+
+  /** Like {@link #json}, for a resource with one JSON object per line. An array is read, too. */
   public static Feeder<Row> jsonLines(String resource) {
     return new Feeder<>(resource, new Source.JsonLines(resource), Order.CIRCULAR, false, false);
   }

@@ -12,7 +12,7 @@ class FeederTest {
 
   @Test
   void exposesRowSource() {
-    assertThat(Feeder.csv("users.csv").source()).isEqualTo(new Source.Csv("users.csv"));
+    assertThat(Feeder.csv("users.csv").source()).isEqualTo(new Source.Csv("users.csv", ','));
     assertThat(Feeder.jsonLines("users.jsonl").source())
         .isEqualTo(new Source.JsonLines("users.jsonl"));
     assertThat(Feeder.of("users", List.of(1, 2)).source())

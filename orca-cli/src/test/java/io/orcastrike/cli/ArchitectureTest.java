@@ -164,7 +164,7 @@ class ArchitectureTest {
         "api http",
         "javax.net.ssl",
         "org.brotli.dec",
-        "com.fasterxml.jackson.core",
+        "com.fasterxml.jackson",
         "org.jsoup");
     usesOnly(
         Module.IMPORT.classes(),
@@ -209,9 +209,12 @@ class ArchitectureTest {
 
   @Test
   void librariesAreUsedInFewClasses() {
-    onlyUserOf("com.fasterxml..", Module.CORE.classes(), "Codec|FeederFiles");
+    onlyUserOf("com.fasterxml..", Module.CORE.classes(), "Codec|JsonRows");
     onlyUserOf("org.HdrHistogram..", Module.CORE.classes(), "Distribution(Builder|Codec)?");
-    onlyUserOf("com.fasterxml..", Module.HTTP.classes(), "Json");
+    onlyUserOf(
+        "com.fasterxml..",
+        Module.HTTP.classes(),
+        "Json(Search|Exception)?|ObjectMapping|AnnotationTranslator|Test(Annotations|Jackson)");
     onlyUserOf("com.fasterxml..", in("report.html"), "PageData|LiveMessage");
   }
 
@@ -221,7 +224,7 @@ class ArchitectureTest {
       textBlock =
           """
           http | AccessToken BodyReader BodyWriter Form Http HttpBuilder HttpCall HttpCheck \
-          HttpStatusException HttpUser InvalidJsonException OAuth Page Part Response
+          HttpStatusException HttpUser InvalidJsonException JsonCodec OAuth Page Part Response
           importer | TestFromRecording
           elasticsearch | ElasticsearchSink Builder ElasticsearchSetup Result ElasticsearchAddress \
           TrustedCertificates

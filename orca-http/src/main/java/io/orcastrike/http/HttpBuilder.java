@@ -6,6 +6,7 @@ import io.orcastrike.http.HttpSettings.Owner;
 import io.orcastrike.http.HttpSettings.Tracing;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.json.ObjectMapping;
 import io.orcastrike.http.internal.socket.AddressSettings;
 import io.orcastrike.http.internal.socket.TlsSessions.Scope;
 import io.orcastrike.http.internal.socket.TlsSettings;
@@ -55,6 +56,7 @@ public final class HttpBuilder {
   private boolean sharesSessions;
   private int redirects = 5;
   private long maxBody = 10_000_000;
+  private @Nullable JsonCodec json;
   private boolean keepAlive = true;
   private boolean gzip = true;
   private boolean parts = true;
@@ -163,6 +165,12 @@ public final class HttpBuilder {
   /** Sets the maximum decoded size of a body kept in memory; 10 MB by default. */
   public HttpBuilder maxBody(long bytes) {
     maxBody = bytes;
+    return this;
+  }
+
+  /** Converts objects to JSON and back with your own mapper, such as Gson or your application's. */
+  public HttpBuilder jsonCodec(JsonCodec codec) {
+    json = codec;
     return this;
   }
 
@@ -339,6 +347,7 @@ public final class HttpBuilder {
                 MAX_HEAD_BYTES))
         .redirects(redirects)
         .maxBody(maxBody)
+        .json(json == null ? new BuiltInCodec() : json)
         .parts(parts)
         .tracing(tracing)
         .build();
@@ -395,6 +404,30 @@ public final class HttpBuilder {
     } catch (IllegalArgumentException e) {
       errors.add(String.valueOf(e.getMessage()));
       return null;
+    }
+  }
+
+  /** Loads the built-in mapper on first use, since many tests never need it. */
+  private static final class BuiltInCodec implements JsonCodec {
+    private volatile @Nullable ObjectMapping mapping;
+
+    @Override
+    public String write(Object value) {
+      return mapping().write(value);
+    }
+
+    @Override
+    public <T> @Nullable T read(String json, Class<T> type) {
+      return mapping().read(json, type);
+    }
+
+    private ObjectMapping mapping() {
+      ObjectMapping known = mapping;
+      if (known == null) {
+        known = new ObjectMapping(); // threads that race make one each, which does no harm
+        mapping = known;
+      }
+      return known;
     }
   }
 

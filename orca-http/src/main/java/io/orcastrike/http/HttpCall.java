@@ -7,6 +7,7 @@ import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.PercentEncoding;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.html.PageContext;
+import io.orcastrike.http.internal.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -140,18 +141,23 @@ public final class HttpCall {
    * @throws IllegalArgumentException if a value is missing, or cannot be written as JSON
    */
   public HttpCall json(String template, Object... values) {
-    Object[] written = Stream.of(values).map(each -> new String(Json.of(each), UTF_8)).toArray();
+    Object[] written = Stream.of(values).map(each -> new String(toJson(each), UTF_8)).toArray();
     return json(template.formatted(written));
   }
 
-  /** Sends a map of strings, numbers, booleans, lists and maps as JSON. */
-  public HttpCall json(Map<String, ?> object) {
-    return body(Json.of(object), JSON);
+  /**
+   * Sends an object as JSON: a record, a bean, a map, a collection or an array. Dates and times are
+   * written as ISO 8601 text, secrets as their values, and Jackson's annotations apply. Text is
+   * sent as it is, as by {@link #json(String)}.
+   *
+   * @throws IllegalArgumentException if a part of it cannot be written, naming its place
+   */
+  public HttpCall json(Object value) {
+    return value instanceof CharSequence text ? json(text.toString()) : body(toJson(value), JSON);
   }
 
-  /** Sends a list of strings, numbers, booleans, lists and maps as JSON. */
-  public HttpCall json(List<?> array) {
-    return body(Json.of(array), JSON);
+  private byte[] toJson(@Nullable Object value) {
+    return Json.of(value, user.http().settings().json()::write);
   }
 
   /** Sends fields and files as a multipart form. */

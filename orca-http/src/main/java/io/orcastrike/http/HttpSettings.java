@@ -13,6 +13,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param limit the maximum connections per origin, for the drone or for each user
  * @param redirects the maximum number to follow
  * @param maxBody the most bytes of a body that are kept
+ * @param json converts objects to JSON and back
  * @param parts whether the phases of steps are recorded
  * @param tracing whether calls send a trace header
  */
@@ -26,6 +27,7 @@ record HttpSettings(
     WireSettings wire,
     int redirects,
     long maxBody,
+    JsonCodec json,
     boolean parts,
     Tracing tracing) {
 

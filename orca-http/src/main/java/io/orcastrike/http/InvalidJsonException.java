@@ -1,10 +1,41 @@
 package io.orcastrike.http;
 
-/** Thrown when a body is read as JSON but is not valid JSON. */
-public final class InvalidJsonException extends RuntimeException {
-  private static final long serialVersionUID = 1;
+import io.orcastrike.api.ResponseDetails;
 
-  InvalidJsonException(String reason) {
-    super("invalid JSON body: " + reason);
+/**
+ * Thrown when a body is read as JSON but is not valid JSON, or lacks the value or the shape that
+ * was asked for. The message names the place and shows the start of the body.
+ */
+public final class InvalidJsonException extends RuntimeException implements ResponseDetails {
+  private static final long serialVersionUID = 1;
+  private static final int MAX_SHOWN = 300;
+
+  private final transient Response response;
+
+  InvalidJsonException(String reason, Response response) {
+    super("%s (%s); body: %s".formatted(reason, response, start(response.text())));
+    this.response = response;
+  }
+
+  /** Cuts between values or words, since a secret that is cut in half would not be masked. */
+  private static String start(String body) {
+    String shown = body;
+    if (body.length() > MAX_SHOWN) {
+      String cut = body.substring(0, MAX_SHOWN);
+      String whole = cut.replaceFirst("[^\"<>\n]*\\z", "");
+      shown = (whole.isEmpty() ? cut.replaceFirst("\\S*\\z", "") : whole) + "…";
+    }
+    return shown.isBlank() ? "(empty)" : shown.strip().replaceAll("\\R\\s*", " ");
+  }
+
+  /** Returns the status of the response. */
+  @Override
+  public int status() {
+    return response.status();
+  }
+
+  @Override
+  public String responseText() {
+    return response.responseText();
   }
 }

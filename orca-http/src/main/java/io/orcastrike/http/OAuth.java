@@ -7,6 +7,8 @@ import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.PageSummary;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.encoding.RequestHead;
+import io.orcastrike.http.internal.json.Json;
+import io.orcastrike.http.internal.json.JsonException;
 import io.orcastrike.http.internal.wire.PhaseTimings;
 import io.orcastrike.http.internal.wire.WireRequest;
 import io.orcastrike.http.internal.wire.WireResponse;
@@ -225,7 +227,7 @@ public final class OAuth {
   private static @Nullable String accessToken(byte[] json) {
     try {
       return Json.at(json, "/access_token");
-    } catch (InvalidJsonException e) {
+    } catch (JsonException e) {
       return null; // the caller shows the response
     }
   }

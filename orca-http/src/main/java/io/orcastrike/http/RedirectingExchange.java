@@ -63,7 +63,12 @@ final class RedirectingExchange {
         RedirectStep next = next(hop, reply);
         Response response =
             new Response(
-                route.call(), hop, reply.status(), reply.head(), next == null ? body(reply) : null);
+                route.call(),
+                hop,
+                reply.status(),
+                reply.head(),
+                next == null ? body(reply) : null,
+                settings.json());
         user.iteration().exchange(() -> Transcript.of(request) + response.transcript());
         if (next == null) {
           return response;

@@ -8,9 +8,12 @@ import io.orcastrike.http.internal.encoding.KeptBody;
 import io.orcastrike.http.internal.encoding.PageSummary;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.html.HtmlDocument;
+import io.orcastrike.http.internal.json.Json;
+import io.orcastrike.http.internal.json.JsonException;
 import io.orcastrike.http.internal.wire.ResponseHead;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Array;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.Charset;
@@ -22,6 +25,7 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +44,7 @@ public final class Response implements ResponseDetails {
   private final int status;
   private final ResponseHead head;
   private final @Nullable KeptBody body;
+  private final JsonCodec codec;
 
   /**
    * Creates a response.
@@ -47,12 +52,19 @@ public final class Response implements ResponseDetails {
    * @param call method and path as the author wrote them
    * @param body null: it was not kept
    */
-  Response(String call, RedirectStep hop, int status, ResponseHead head, @Nullable KeptBody body) {
+  Response(
+      String call,
+      RedirectStep hop,
+      int status,
+      ResponseHead head,
+      @Nullable KeptBody body,
+      JsonCodec codec) {
     this.call = call;
     this.hop = hop;
     this.status = status;
     this.head = head;
     this.body = body;
+    this.codec = codec;
   }
 
   /** Returns the status, such as 200. */
@@ -153,16 +165,91 @@ public final class Response implements ResponseDetails {
 
   /**
    * Returns the value at a JSON pointer such as {@code /items/0/price}, or empty if it is missing
-   * or null. Strings are returned unquoted, anything else as JSON.
+   * or null. Strings are returned unquoted, anything else as JSON. In place of an index, {@code *}
+   * stands for every element, and the values found are returned as one array.
    *
    * @throws InvalidJsonException if the body is not JSON
    */
   public Optional<String> json(String pointer) {
-    Charset charset = charset();
-    return Optional.ofNullable(
-        charset.equals(UTF_8)
-            ? Json.at(body(), pointer)
-            : Json.at(text().getBytes(UTF_8), pointer));
+    try {
+      return Optional.ofNullable(Json.at(utf8(), pointer));
+    } catch (JsonException e) {
+      throw new InvalidJsonException(JsonException.reason(e), this);
+    }
+  }
+
+  /**
+   * Returns the body as an object, such as a record. Properties that the type lacks are ignored,
+   * and Jackson's annotations apply.
+   *
+   * @throws InvalidJsonException if the body is not JSON, is null or does not fit the type
+   */
+  public <T> T json(Class<T> type) {
+    return json("", type);
+  }
+
+  /**
+   * Returns the value at a JSON pointer as an object, as in {@code json("/id", UUID.class)}.
+   *
+   * @throws InvalidJsonException if the body is not JSON, or the value is missing, is null or does
+   *     not fit the type
+   */
+  public <T> T json(String pointer, Class<T> type) {
+    String json = requiredJson(pointer);
+    T value;
+    try {
+      value = codec.read(json, type);
+    } catch (IOException | RuntimeException e) {
+      String place = pointer + JsonException.place(e);
+      throw new InvalidJsonException(
+          "cannot read JSON as %s%s: %s"
+              .formatted(
+                  type.getSimpleName(),
+                  place.isEmpty() ? "" : " at " + HeaderField.quoted(place),
+                  JsonException.reason(e)),
+          this);
+    }
+    if (value == null) {
+      throw noJsonAt(pointer);
+    }
+    return value;
+  }
+
+  /** Returns a body that is a JSON array as an unmodifiable list; see {@link #json(Class)}. */
+  public <T> List<T> jsonList(Class<T> elementType) {
+    return jsonList("", elementType);
+  }
+
+  /**
+   * Returns the array at a JSON pointer as an unmodifiable list; see {@link #json(String, Class)}.
+   * With {@code *} in place of an index, returns the value of each element that has one.
+   */
+  @SuppressWarnings("unchecked") // Class.cast rejects boxed values for int.class
+  public <T> List<T> jsonList(String pointer, Class<T> elementType) {
+    Object array = json(pointer, elementType.arrayType());
+    return IntStream.range(0, Array.getLength(array))
+        .mapToObj(i -> (T) Array.get(array, i))
+        .toList();
+  }
+
+  private String requiredJson(String pointer) {
+    try {
+      String json = Json.jsonAt(utf8(), pointer);
+      if (json == null) {
+        throw noJsonAt(pointer);
+      }
+      return json;
+    } catch (JsonException e) {
+      throw new InvalidJsonException(JsonException.reason(e), this);
+    }
+  }
+
+  private InvalidJsonException noJsonAt(String pointer) {
+    return new InvalidJsonException("no JSON value at " + HeaderField.quoted(pointer), this);
+  }
+
+  private byte[] utf8() {
+    return charset().equals(UTF_8) ? body() : text().getBytes(UTF_8);
   }
 
   /**

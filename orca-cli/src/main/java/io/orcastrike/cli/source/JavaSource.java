@@ -1,5 +1,8 @@
 package io.orcastrike.cli.source;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.ShellQuoting;
@@ -170,7 +173,8 @@ public final class JavaSource {
       throws CliException {
     DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
     String classPath =
-        Stream.concat(hostLibraries().stream(), libraries.stream())
+        Stream.of(hostLibraries(), libraries, jackson())
+            .flatMap(List::stream)
             .map(Path::toString)
             .collect(Collectors.joining(System.getProperty("path.separator")));
     List<String> options =
@@ -211,6 +215,13 @@ public final class JavaSource {
   /** What a test may use of the host: the API, HTTP and the logging facade. */
   private static List<Path> hostLibraries() {
     return Stream.of(LoadTest.class, Http.class, org.slf4j.Logger.class)
+        .map(ClassLocation::of)
+        .toList();
+  }
+
+  /** What a test gets a copy of, unless it brings its own. */
+  private static List<Path> jackson() {
+    return Stream.of(JsonProperty.class, JsonParser.class, JsonNode.class)
         .map(ClassLocation::of)
         .toList();
   }

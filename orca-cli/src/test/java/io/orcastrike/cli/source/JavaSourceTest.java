@@ -18,6 +18,7 @@ import io.orcastrike.testkit.StubServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -86,8 +87,7 @@ class JavaSourceTest {
             InlineBundleLoader.of(packed, LibraryResolver.NONE).find(packed.address().toString());
         LoadedBundle loaded = found.open()) {
       assertThat(loaded.classLoader().loadClass("io.orcastrike.http.Http")).isSameAs(Http.class);
-      assertThatThrownBy(
-              () -> loaded.classLoader().loadClass("com.fasterxml.jackson.core.JsonFactory"))
+      assertThatThrownBy(() -> loaded.classLoader().loadClass("org.jsoup.Jsoup"))
           .isInstanceOf(ClassNotFoundException.class);
     }
   }
@@ -107,6 +107,27 @@ class JavaSourceTest {
       assertThat(loaded.classLoader().getResourceAsStream("data/rows.csv"))
           .hasContent("name\nann\n");
       assertThat(loaded.classLoader().getResource("other.csv")).isNull();
+    }
+  }
+
+  @Test
+  void seesDataFilesNextToItAndFeederFilesThatItNames() throws Exception {
+    Files.createDirectories(folder.resolve("data"));
+    for (String name : List.of("data/rows.dat", "rows.json", "notes.txt")) {
+      Files.writeString(folder.resolve(name), "[]");
+    }
+    Files.writeString(folder.resolve("baseline.json"), "{}");
+    Path source =
+        Files.writeString(folder.resolve("Calls.java"), CALLS + "// Feeder.csv(\"data/rows.dat\")");
+
+    try (LoadedBundle loaded =
+        new JavaSource(source, MavenLoader.builder().build())
+            .loader(Optional.empty())
+            .load("Calls.java")) {
+      assertThat(loaded.classLoader().getResource("data/rows.dat")).isNotNull();
+      assertThat(loaded.classLoader().getResource("rows.json")).isNotNull();
+      assertThat(loaded.classLoader().getResource("notes.txt")).isNull();
+      assertThat(loaded.classLoader().getResource("baseline.json")).isNull();
     }
   }
 

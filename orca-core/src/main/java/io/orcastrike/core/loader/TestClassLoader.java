@@ -12,12 +12,17 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An isolating class loader that sees a test's files and the JDK, so that its libraries cannot
  * conflict with Orca's. Only shared types come from the host: Orca's API, the logging facade and,
  * if present, Orca's HTTP module. It opens only the given files, not those listed in manifests.
+ *
+ * <p>A test without a Jackson 2 of its own gets a private copy of the host's. It may have been
+ * compiled against that one, and the JVM silently drops annotations whose classes are missing, such
+ * as {@code @JsonIgnore}. Unlike shared classes, a copy keeps no caches that outlive the test.
  *
  * <p>Safe for use by many threads.
  */
@@ -30,6 +35,11 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
   /** The packages of slf4j-api; others, as those of bindings and bridges, are the test's own. */
   private static final Set<String> LOGGING =
       Set.of("org.slf4j", "org.slf4j.event", "org.slf4j.helpers", "org.slf4j.spi");
+
+  private static final String JACKSON_ANNOTATIONS = "com.fasterxml.jackson.annotation.";
+  private static final String JACKSON_MAPPER = "com/fasterxml/jackson/databind/ObjectMapper.class";
+  private static final Pattern JACKSON =
+      Pattern.compile("com\\.fasterxml\\.jackson\\.(core|databind|datatype\\.(jdk8|jsr310))\\..*");
 
   /** The difference between a class file's major version and its Java version. */
   private static final int VERSIONS_BEFORE_JAVA = 44;
@@ -88,15 +98,27 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
       return defineClass(name, bytes, 0, bytes.length, compiledFrom);
     }
     try {
-      ClassPathResource content = classPath.find(name.replace('.', '/') + ".class");
+      String file = name.replace('.', '/') + ".class";
+      ClassPathResource content = classPath.find(file);
       if (content != null) {
         return define(name, content);
+      }
+      try (InputStream ofHost = isCopied(name) ? host.getResourceAsStream(file) : null) {
+        if (ofHost != null) {
+          byte[] copy = ofHost.readAllBytes();
+          return defineClass(name, copy, 0, copy.length);
+        }
       }
     } catch (IOException | IllegalStateException e) { // closed meanwhile
       throw new ClassNotFoundException(
           "cannot read class %s: %s".formatted(name, e.getMessage()), e);
     }
     throw new ClassNotFoundException(name + " not found on the test class path");
+  }
+
+  private boolean isCopied(String name) throws IOException {
+    return name.startsWith(JACKSON_ANNOTATIONS)
+        || (JACKSON.matcher(name).matches() && classPath.find(JACKSON_MAPPER) == null);
   }
 
   private Class<?> define(String name, ClassPathResource content) throws IOException {

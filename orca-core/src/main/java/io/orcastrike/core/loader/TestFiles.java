@@ -9,6 +9,8 @@ import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,8 +35,16 @@ import java.util.stream.Stream;
  */
 public record TestFiles(
     Path main, List<Path> classPath, Map<String, byte[]> compiled, Optional<String> className) {
-  private static final String DATA = "\\.(?i:csv|jsonl)";
-  private static final Pattern NAMED = Pattern.compile("\"([^\"\\n]+" + DATA + ")\"");
+  private static final String DATA = "\\.(?i:csv|tsv|jsonl|ndjson)";
+  private static final Pattern ARRAY = Pattern.compile("\ufeff?\\s*\\[");
+  private static final int MAX_BYTES_BEFORE_ARRAY = 100;
+
+  /** A text in the code that names a data file, or a feeder's file with any extension. */
+  private static final Pattern NAMED =
+      Pattern.compile(
+          "\"((?<=(?:csv|json|jsonLines)\\(\")[^\"\\n]+|[^\"\\n]+(?:"
+              + DATA
+              + "|\\.json|\\.txt))\"");
 
   /** Copies the collections. */
   public TestFiles {
@@ -56,7 +66,7 @@ public record TestFiles(
    *
    * @param source what it was compiled from
    * @param classes by name
-   * @param classPath what it needs; of the source's own folder the .csv and .jsonl files are locked
+   * @param classPath what it needs; of the source's own folder the data files are locked
    */
   public static TestFiles compiled(
       Path source, Map<String, byte[]> classes, List<Path> classPath, Optional<String> className) {
@@ -169,14 +179,16 @@ public record TestFiles(
   }
 
   /**
-   * Returns the feeder files: those next to the source, and those it names in subfolders. Other
+   * Returns the feeder files: CSV and JSON files next to the source, and those that it names. Other
    * files may be large and unrelated to the test.
    */
   private List<Path> data(Path folder) throws IOException {
     Set<Path> data =
         new TreeSet<>(Comparator.comparing(file -> Platform.portable(file.toString())));
     try (Stream<Path> files = Files.list(folder)) {
-      files.filter(file -> file.toString().matches(".*" + DATA)).forEach(data::add);
+      files
+          .filter(file -> file.toString().matches(".*" + DATA) || isJsonArray(file))
+          .forEach(data::add);
     }
     NAMED
         .matcher(Files.readString(main))
@@ -185,6 +197,19 @@ public record TestFiles(
         .filter(file -> file.startsWith(folder))
         .forEach(data::add);
     return data.stream().filter(Files::isRegularFile).toList();
+  }
+
+  /** Tells data from other JSON files, such as settings and the results of earlier runs. */
+  private static boolean isJsonArray(Path file) {
+    if (!file.toString().matches("(?i).*\\.json") || !Files.isRegularFile(file)) {
+      return false;
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] start = in.readNBytes(MAX_BYTES_BEFORE_ARRAY);
+      return ARRAY.matcher(new String(start, StandardCharsets.UTF_8)).lookingAt();
+    } catch (IOException e) {
+      return false; // if the test needs it, its feeder reports it as missing
+    }
   }
 
   boolean isFolder() {

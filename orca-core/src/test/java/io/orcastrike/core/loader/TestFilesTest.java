@@ -53,14 +53,19 @@ class TestFilesTest {
       ClassLoader loader = loaded.classLoader();
       assertThat(loader.loadClass("io.orcastrike.api.Plan")).isSameAs(io.orcastrike.api.Plan.class);
       assertThat(loader.loadClass("org.slf4j.Logger")).isSameAs(org.slf4j.Logger.class);
-      for (String hidden :
-          List.of(
-              "io.orcastrike.spi.TestLoader",
-              "com.fasterxml.jackson.databind.ObjectMapper",
-              "org.HdrHistogram.Histogram")) {
+      for (String hidden : List.of("io.orcastrike.spi.TestLoader", "org.HdrHistogram.Histogram")) {
         assertThatThrownBy(() -> loader.loadClass(hidden))
             .isInstanceOf(ClassNotFoundException.class);
       }
+    }
+  }
+
+  @Test
+  void copiesJacksonInsteadOfSharingIt() throws Exception {
+    try (LoadedBundle loaded = open(Map.of("Shop.java", SHOP))) {
+      Class<?> mapper =
+          loaded.classLoader().loadClass("com.fasterxml.jackson.databind.ObjectMapper");
+      assertThat(mapper.getClassLoader()).isSameAs(loaded.classLoader());
     }
   }
 

@@ -1,10 +1,5 @@
 package io.orcastrike.core.internal.load;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Row;
 import java.io.IOException;
@@ -17,18 +12,13 @@ import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /** Reads the rows of feeders from the class path of their test. */
 public final class FeederFiles {
-  private static final ObjectMapper JSON =
-      JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
-
   private static final byte[] BYTE_ORDER_MARK = "\ufeff".getBytes(StandardCharsets.UTF_8);
 
   /** Matches what a class path name must not contain: a leading slash or a "./" segment. */
@@ -49,9 +39,16 @@ public final class FeederFiles {
   public static List<?> rows(Feeder<?> feeder, ClassLoader tests) {
     List<?> rows =
         switch (feeder.source()) {
-          case Feeder.Source.Csv csv -> read(csv, csv.resource(), tests, CsvReader::rows);
+          case Feeder.Source.Csv csv ->
+              read(
+                  csv,
+                  csv.resource(),
+                  tests,
+                  (text, name) -> CsvReader.rows(text, name, csv.separator()));
+          case Feeder.Source.JsonArray json ->
+              read(json, json.resource(), tests, JsonRows::ofArray);
           case Feeder.Source.JsonLines json ->
-              read(json, json.resource(), tests, FeederFiles::jsonLines);
+              read(json, json.resource(), tests, JsonRows::ofLines);
           case Feeder.Source.Rows<?> list -> list.rows();
         };
     if (rows.isEmpty()) {
@@ -108,61 +105,13 @@ public final class FeederFiles {
       result = decoder.decode(from, to.clear(), true);
     } while (result.isOverflow());
     if (result.isError()) {
-      long line = 1 + IntStream.range(0, from.position()).filter(i -> text[i] == '\n').count();
+      boolean isUtf16 = from.position() == 0 && (text[0] == (byte) 0xff || text[0] == (byte) 0xfe);
       throw new IllegalArgumentException(
-          ("%s, line %s: invalid UTF-8; convert the file, for example with \"iconv -f ISO-8859-1 -t"
-                  + " UTF-8\"")
-              .formatted(resource, line));
+          "%s, line %s: invalid UTF-8; convert the file, for example with \"iconv -f %s -t UTF-8\""
+              .formatted(
+                  resource,
+                  FileRows.lineAt(text, from.position()),
+                  isUtf16 ? "UTF-16" : "ISO-8859-1"));
     }
-  }
-
-  private static FileRows jsonLines(byte[] text, String resource) {
-    IntStream.Builder begins = IntStream.builder();
-    int line = 0;
-    for (int at = 0; at < text.length; at = endOfLine(text, at) + 1) {
-      line++;
-      String json = line(text, at);
-      if (!json.isBlank()) {
-        row(json, resource, line);
-        begins.add(at);
-      }
-    }
-    return new FileRows(
-        text, begins.build().toArray(), at -> row(line(text, at), resource, /* line= */ 0));
-  }
-
-  private static String line(byte[] text, int at) {
-    return new String(text, at, endOfLine(text, at) - at, StandardCharsets.UTF_8);
-  }
-
-  private static int endOfLine(byte[] text, int at) {
-    int end = at;
-    while (end < text.length && text[end] != '\n') {
-      end++;
-    }
-    return end;
-  }
-
-  private static Row row(String json, String resource, int line) {
-    try {
-      JsonNode node = JSON.readTree(json);
-      if (node.isObject()) {
-        Map<String, String> fields = new LinkedHashMap<>();
-        node.properties()
-            .forEach(
-                field ->
-                    fields.put(
-                        field.getKey(),
-                        field.getValue().isValueNode()
-                            ? field.getValue().asText()
-                            : field.getValue().toString()));
-        return new Row(fields);
-      }
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(
-          "%s, line %s: invalid JSON: %s".formatted(resource, line, e.getOriginalMessage()), e);
-    }
-    throw new IllegalArgumentException(
-        "%s, line %s: expected a JSON object, found %s".formatted(resource, line, json));
   }
 }

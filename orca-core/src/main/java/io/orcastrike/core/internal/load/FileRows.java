@@ -5,6 +5,7 @@ import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.RandomAccess;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /**
  * The rows of a file. It keeps the file's bytes and where each row begins, and reads a row when it
@@ -36,6 +37,11 @@ final class FileRows extends AbstractList<Row> implements RandomAccess {
   @Override
   public int size() {
     return begins.length;
+  }
+
+  /** Returns the number of the line that a byte is in, from 1. */
+  static long lineAt(byte[] text, int offset) {
+    return 1 + IntStream.range(0, offset).filter(i -> text[i] == '\n').count();
   }
 
   boolean isOf(byte[] content) {

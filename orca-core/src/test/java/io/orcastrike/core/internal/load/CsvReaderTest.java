@@ -25,6 +25,50 @@ class CsvReaderTest {
         .containsExactly(row("name", "ann", "age", "7"), row("name", "bob", "age", "8"));
   }
 
+  @ParameterizedTest
+  @ValueSource(chars = {';', '\t', '|', ' ', '§'})
+  void readsAnySeparator(char separator) {
+    String text = "a_b\r\n1,50¢_\"x_y\"\r\n".replace('_', separator);
+    Row expected = row("a", "1,50¢", "b", "x" + separator + "y");
+
+    assertThat(read(text, separator)).containsExactly(expected);
+    assertThat(read("sep=" + separator + "\r\n" + text)).containsExactly(expected);
+  }
+
+  @Test
+  void countsLineThatNamesSeparator() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> read("\"sep=;\"\na;b\n1\n"))
+        .withMessage("users.csv, line 3: expected 2 fields [a, b], found 1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a;b\n1;2,5", "\n\"a\";\"b\"\n1;2,5", "a\tb\n1\t2,5", "a|b\n1|2,5"})
+  void takesOnlySeparatorInHeaderInPlaceOfComma(String text) {
+    assertThat(read(text)).containsExactly(row("a", "1", "b", "2,5"));
+  }
+
+  @Test
+  void rejectsChosenSeparatorThatHeaderLacks() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> read("a\tb\n1\t2", ';'))
+        .withMessageStartingWith("users.csv: the separator seems to be '\\t'");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a;b|c;d\n1;2;3", "a;b, net;c\n1;2;3"})
+  void suggestsSeparatorThatHeaderHas(String text) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> read(text))
+        .withMessageContaining("the separator seems to be ';': use Feeder.csv(\"users.csv\", ';')");
+  }
+
+  @Test
+  void acceptsOtherSeparatorsInNames() {
+    assertThat(read("\"a;b\"\n1;2")).containsExactly(row("a;b", "1;2"));
+    assertThat(read("a|b|c,d\n1,2")).containsExactly(row("a|b|c", "1", "d", "2"));
+  }
+
   @Test
   void acceptsMissingFinalNewline() {
     assertThat(read("name\nann")).containsExactly(row("name", "ann"));
@@ -134,7 +178,11 @@ class CsvReaderTest {
   }
 
   private static List<Row> read(String text) {
-    return CsvReader.rows(text.getBytes(StandardCharsets.UTF_8), "users.csv");
+    return read(text, ',');
+  }
+
+  private static List<Row> read(String text, char separator) {
+    return CsvReader.rows(text.getBytes(StandardCharsets.UTF_8), "users.csv", separator);
   }
 
   private static Row row(String... namesAndValues) {

@@ -65,8 +65,31 @@ class FeederFilesTest {
     assertThat(FeederFiles.rows(Feeder.jsonLines("a.jsonl"), tests))
         .isEqualTo(
             List.of(
-                new Row(Map.of("s", "x", "n", "1.5", "b", "true")),
+                new Row(Map.of("s", "x", "n", "1.50", "b", "true")),
                 new Row(Map.of("o", "{\"k\":[1,2]}"))));
+  }
+
+  @Test
+  void readsJsonArray() {
+    String array =
+        "\ufeff [\n {\"s\": \"ü\", \"o\": {\"k\": [1.10]}},\n {\"n\": 12345678901234567.89}\n]\n";
+    Resources tests = new Resources().with("a.json", array);
+    List<Row> expected =
+        List.of(
+            new Row(Map.of("s", "ü", "o", "{\"k\": [1.10]}")),
+            new Row(Map.of("n", "12345678901234567.89")));
+
+    assertThat(FeederFiles.rows(Feeder.json("a.json"), tests)).isEqualTo(expected);
+    assertThat(FeederFiles.rows(Feeder.jsonLines("a.json"), tests)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"[{},\n7]", "[{},\n{\"a\":}]", "[{},\n{}", "[{}]\n[]", "\n{\"a\":1}"})
+  void reportsLineOfFaultInJsonArray(String text) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(
+            () -> FeederFiles.rows(Feeder.json("a.json"), new Resources().with("a.json", text)))
+        .withMessageStartingWith("a.json, line 2: ");
   }
 
   @ParameterizedTest

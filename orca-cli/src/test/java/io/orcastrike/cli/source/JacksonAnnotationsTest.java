@@ -1,0 +1,299 @@
+package io.orcastrike.cli.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.LoadTest;
+import io.orcastrike.core.loader.InlineBundle;
+import io.orcastrike.core.loader.InlineBundleLoader;
+import io.orcastrike.core.loader.LibraryResolver;
+import io.orcastrike.core.loader.TestFiles;
+import io.orcastrike.http.Http;
+import io.orcastrike.maven.MavenLoader;
+import io.orcastrike.spi.LoadedBundle;
+import io.orcastrike.spi.TestBundle;
+import io.orcastrike.testkit.FakeIteration;
+import java.io.File;
+import java.io.IOException;
+import java.lang.ref.WeakReference;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A test's annotations apply whichever Jackson it brings. The build copies the other Jacksons. */
+@Timeout(120)
+class JacksonAnnotationsTest {
+  private static final String SOURCE =
+      """
+      import com.fasterxml.jackson.annotation.*;
+      import com.fasterxml.jackson.core.*;
+      import com.fasterxml.jackson.databind.*;
+      import com.fasterxml.jackson.databind.annotation.*;
+      import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+      import io.orcastrike.api.*;
+      import io.orcastrike.http.*;
+      import java.lang.annotation.*;
+      import java.time.LocalDate;
+      import java.util.*;
+
+      public class Orders implements LoadTest, java.util.function.BiFunction<String, Iteration, String> {
+        @Retention(RetentionPolicy.RUNTIME) @JacksonAnnotationsInside @JsonIgnore @interface Hidden {}
+
+        enum State { @JsonProperty("open") OPEN }
+
+        @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
+        @JsonSubTypes(@JsonSubTypes.Type(value = Cash.class, name = "cash"))
+        interface Payment {}
+
+        record Cash(int cents) implements Payment {}
+
+        @JsonIgnoreProperties("salt")
+        static class Base { public String salt = "private"; }
+
+        static class Buyer extends Base {
+          private final String name;
+          @JsonCreator Buyer(@JsonProperty("name") String name) { this.name = name; }
+          public String getName() { return name; }
+          @Hidden public String getPin() { return "private"; }
+        }
+
+        static class Mask extends JsonSerializer<String> {
+          public void serialize(String s, JsonGenerator to, SerializerProvider p) throws java.io.IOException {
+            to.writeString("****");
+          }
+        }
+
+        record Card(@JsonSerialize(using = Mask.class) String number, @JsonIgnore String code) {}
+
+        @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+        @JsonPropertyOrder(alphabetic = true)
+        record Order(
+            Buyer buyer,
+            Card card,
+            @JsonFormat(pattern = "dd.MM.yyyy") LocalDate dueDay,
+            @JsonProperty("id") @JsonSerialize(using = ToStringSerializer.class) long number,
+            @JsonIgnore String password,
+            Payment payment,
+            State state,
+            JsonNode tree) {}
+
+        public Plan plan(Parameters p) { return null; }
+
+        public String apply(String url, Iteration it) {
+          try (Http http = Http.to(url).sharedConnections(1).open()) {
+            Order order = new Order(new Buyer("ann"), new Card("private", "private"), LocalDate.of(2026, 1, 2),
+                7, "private", new Cash(5), State.OPEN, new ObjectMapper().readTree("{\\"a\\":1}"));
+            Order read = http.user(it).request().json(List.of(order)).post("/").jsonList(Order.class).get(0);
+            return http.user(it).request().json(read).post("/").text();
+          } catch (Exception e) {
+            throw new IllegalStateException(e);
+          }
+        }
+      }
+      """;
+
+  /** Uses annotations that every version has, and one that Orca's Jackson lacks if told to. */
+  private static final String PLAIN =
+      """
+      import com.fasterxml.jackson.annotation.*;
+      import io.orcastrike.api.*;
+      import io.orcastrike.http.*;
+
+      public class Orders implements LoadTest, java.util.function.BiFunction<String, Iteration, String> {
+        record Login(@JsonProperty("user") String name, %s String password) {}
+
+        public Plan plan(Parameters p) { return null; }
+
+        public String apply(String url, Iteration it) {
+          try (Http http = Http.to(url).sharedConnections(1).open()) {
+            return http.user(it).request().json(new Login("ann", "private")).post("/").text();
+          } catch (java.io.IOException | InterruptedException e) {
+            throw new IllegalStateException(e);
+          }
+        }
+      }
+      """;
+
+  private static final String EXPECTED =
+      """
+      {"buyer":{"name":"ann"},"card":{"number":"****"},"due_day":"02.01.2026","id":"7",\
+      "payment":{"kind":"cash","cents":5},"state":"open","tree":{"a":1}}\
+      """;
+
+  private static final Path ANNOTATIONS_2 = Path.of("target/jackson2/jackson-annotations.jar");
+
+  @TempDir static Path folder;
+  private static HttpServer echo;
+  private static Path forJackson2;
+  private static Path forJackson3;
+
+  @BeforeAll
+  static void start() throws IOException {
+    echo = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    echo.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            byte[] body = exchange.getRequestBody().readAllBytes();
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+          }
+        });
+    echo.start();
+    forJackson2 = compile(SOURCE, jackson(2));
+    forJackson3 =
+        compile(
+            SOURCE
+                .replaceAll("com.fasterxml(?=.jackson.(core|databind))", "tools")
+                .replace("JsonSerializer<", "ValueSerializer<")
+                .replace(
+                    "SerializerProvider p) throws java.io.IOException", "SerializationContext p)"),
+            jackson(3));
+  }
+
+  @AfterAll
+  static void stop() {
+    echo.stop(0);
+  }
+
+  @Test
+  void applyInSingleFileSentToDroneAndLeaveNoClassLoaderBehind() throws Exception {
+    Path source = Files.writeString(folder.resolve("Orders.java"), SOURCE);
+    InlineBundle packed =
+        new JavaSource(source, MavenLoader.builder().build()).pack(Optional.empty());
+
+    WeakReference<ClassLoader> loader = runAsDrone(packed);
+
+    for (int i = 0; i < 100 && !loader.refersTo(null); i++) {
+      System.gc();
+    }
+    assertThat(loader.get()).isNull();
+  }
+
+  private static WeakReference<ClassLoader> runAsDrone(InlineBundle packed) throws Exception {
+    try (TestBundle found =
+            InlineBundleLoader.of(packed, LibraryResolver.NONE).find(packed.address().toString());
+        LoadedBundle loaded = found.open()) {
+      assertThat(sent(loaded.test())).isEqualTo(EXPECTED);
+      return new WeakReference<>(loaded.classLoader());
+    }
+  }
+
+  @Test
+  void applyWithOlderJackson2() throws Exception {
+    assertThat(sent(forJackson2, jackson(2))).isEqualTo(EXPECTED);
+  }
+
+  @Test
+  void applyWithJackson3() throws Exception {
+    assertThat(sent(forJackson3, jackson(3))).isEqualTo(EXPECTED);
+  }
+
+  @Test
+  void applyWithAnnotationsOnlyOrNoJackson() throws Exception {
+    Path classes = compile(PLAIN.formatted("@JsonIgnore"), List.of(ANNOTATIONS_2));
+
+    assertThat(sent(classes, List.of(ANNOTATIONS_2))).isEqualTo("{\"user\":\"ann\"}");
+    assertThat(sent(classes, List.of())).isEqualTo("{\"user\":\"ann\"}");
+  }
+
+  @Test
+  void applyOnFlatClassPathWithBothJacksons() throws Exception {
+    List<URL> urls = new ArrayList<>(List.of(forJackson3.toUri().toURL()));
+    for (Path jar : jackson(3)) {
+      urls.add(jar.toUri().toURL());
+    }
+    try (URLClassLoader flat =
+        new URLClassLoader(urls.toArray(URL[]::new), getClass().getClassLoader())) {
+      assertThat(sent(flat.loadClass("Orders").getConstructor().newInstance())).isEqualTo(EXPECTED);
+    }
+  }
+
+  @Test
+  void rejectsAnnotationOfNewerJackson() throws Exception {
+    Path newer =
+        compile(
+            "package com.fasterxml.jackson.annotation; import java.lang.annotation.*;"
+                + " @Retention(RetentionPolicy.RUNTIME) public @interface JsonRedact {}",
+            "JsonRedact",
+            List.of());
+    List<Path> libraries = List.of(newer, ANNOTATIONS_2);
+    Path classes = compile(PLAIN.formatted("@JsonRedact"), libraries);
+
+    assertThatThrownBy(() -> sent(classes, libraries))
+        .hasMessageContaining("cannot apply @com.fasterxml.jackson.annotation.JsonRedact")
+        .hasMessageContaining("jsonCodec");
+  }
+
+  @Test
+  void rejectsAnnotationsOfMissingJackson3() throws Exception {
+    Path classes =
+        compile(PLAIN.formatted("@tools.jackson.databind.annotation.JsonSerialize"), jackson(3));
+
+    assertThatThrownBy(() -> sent(classes, List.of()))
+        .hasMessageContaining("Orders$Login has annotations of Jackson 3");
+  }
+
+  private static String sent(Path classes, List<Path> libraries) throws Exception {
+    List<Path> classPath = Stream.concat(Stream.of(classes), libraries.stream()).toList();
+    try (TestBundle found = TestFiles.of(classPath, Optional.empty()).find("orders");
+        LoadedBundle loaded = found.open()) {
+      return sent(loaded.test());
+    }
+  }
+
+  /** Runs the test's code on a thread that ends, as a drone does. */
+  @SuppressWarnings("unchecked")
+  private static String sent(Object test) throws Exception {
+    String url = "http://127.0.0.1:" + echo.getAddress().getPort();
+    try (FakeIteration it = new FakeIteration()) {
+      FutureTask<String> call =
+          new FutureTask<>(() -> ((BiFunction<String, Iteration, String>) test).apply(url, it));
+      Thread.ofVirtual().start(call).join();
+      return call.get();
+    }
+  }
+
+  private static List<Path> jackson(int version) throws IOException {
+    try (Stream<Path> jars = Files.list(Path.of("target/jackson" + version))) {
+      return jars.toList();
+    }
+  }
+
+  private static Path compile(String source, List<Path> libraries) throws IOException {
+    return compile(source, "Orders", libraries);
+  }
+
+  private static Path compile(String source, String name, List<Path> libraries) throws IOException {
+    Path classes = Files.createTempDirectory(folder, "classes");
+    Path file = Files.writeString(folder.resolve(name + ".java"), source);
+    String classPath =
+        Stream.concat(
+                Stream.of(LoadTest.class, Http.class).map(ClassLocation::of), libraries.stream())
+            .map(Path::toString)
+            .collect(Collectors.joining(File.pathSeparator));
+    String[] arguments = {
+      "-proc:none", "-d", classes.toString(), "-cp", classPath, file.toString()
+    };
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
+    return classes;
+  }
+}

@@ -1,0 +1,23 @@
+package io.orcastrike.http;
+
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts objects to JSON and back, in place of the built-in mapper: see {@link
+ * HttpBuilder#jsonCodec}. The client itself writes strings, numbers, booleans, secrets, and the
+ * JDK's collections and maps with string keys; the codec gets every other object in them.
+ *
+ * <p>Must be safe for use by many threads.
+ */
+public interface JsonCodec {
+  /** Returns an object as JSON text. */
+  String write(Object value) throws IOException;
+
+  /**
+   * Returns the object that a JSON text describes, or null for JSON's {@code null}.
+   *
+   * @param type an array type if the caller asked for a list
+   */
+  <T> @Nullable T read(String json, Class<T> type) throws IOException;
+}

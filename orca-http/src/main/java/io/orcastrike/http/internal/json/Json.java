@@ -1,0 +1,156 @@
+package io.orcastrike.http.internal.json;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.orcastrike.api.Secret;
+import io.orcastrike.http.internal.encoding.HeaderField;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.Collection;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and writes JSON as a token stream, without building a tree or loading a mapper. */
+public final class Json {
+  static final JsonFactory FACTORY = new JsonFactory();
+
+  private Json() {}
+
+  /** Writes what is not a map, a collection, a string, a number or a boolean. */
+  @FunctionalInterface
+  public interface Mapper {
+    /** Returns an object as JSON. */
+    String write(Object value) throws IOException;
+  }
+
+  /**
+   * Returns the value at a pointer (RFC 6901), or null if it is missing or null. Strings are
+   * returned unquoted, anything else as JSON. In an array, {@code *} stands for every element.
+   *
+   * @throws IllegalArgumentException if the pointer is invalid
+   * @throws JsonException if the body is malformed before or within the value
+   */
+  public static @Nullable String at(byte[] body, String pointer) {
+    return find(body, pointer, /* unquotes= */ true);
+  }
+
+  /** Like {@link #at}, but returns strings as JSON, too. */
+  public static @Nullable String jsonAt(byte[] body, String pointer) {
+    return find(body, pointer, /* unquotes= */ false);
+  }
+
+  private static @Nullable String find(byte[] body, String pointer, boolean unquotes) {
+    JsonPointer place = pointer(pointer);
+    try (JsonParser in = FACTORY.createParser(body)) {
+      if (in.nextToken() == null) {
+        throw new JsonException("", "invalid JSON body: it is empty");
+      }
+      return new JsonSearch(in, unquotes).find(place);
+    } catch (JsonProcessingException e) {
+      throw JsonException.malformed(e);
+    } catch (IOException e) { // bytes that are in no Unicode encoding
+      throw new JsonException("", "invalid JSON body: " + e.getMessage());
+    }
+  }
+
+  private static JsonPointer pointer(String text) {
+    if (!text.isEmpty() && !text.startsWith("/")) {
+      throw new IllegalArgumentException(
+          "JSON pointer must be empty or start with /, was "
+              + HeaderField.quoted(text)
+              + (text.startsWith("$")
+                  ? "; JSONPath is not supported: write $.items[*].id as /items/*/id"
+                  : ""));
+    }
+    return JsonPointer.compile(text);
+  }
+
+  /**
+   * Returns a value as JSON in UTF-8.
+   *
+   * @throws IllegalArgumentException if a part of it cannot be written, naming its place
+   */
+  public static byte[] of(@Nullable Object value, Mapper mapper) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
+    try (JsonGenerator to = FACTORY.createGenerator(bytes)) {
+      write(to, value, "", mapper);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write JSON", e);
+    }
+    return bytes.toByteArray();
+  }
+
+  private static void write(JsonGenerator to, @Nullable Object value, String place, Mapper mapper)
+      throws IOException {
+    switch (value) {
+      case null -> to.writeNull();
+      case CharSequence text when isOfJdk(text) -> to.writeString(text.toString());
+      case Secret secret -> to.writeString(secret.reveal());
+      case Boolean truth -> to.writeBoolean(truth);
+      case Number number when isOfJdk(number) -> writeNumber(to, number, place);
+      case Map<?, ?> map when isOfJdk(map) && hasStringKeys(map) -> {
+        to.writeStartObject();
+        for (Map.Entry<?, ?> entry : map.entrySet()) {
+          to.writeFieldName((String) entry.getKey());
+          write(to, entry.getValue(), place + "/" + entry.getKey(), mapper);
+        }
+        to.writeEndObject();
+      }
+      case Collection<?> list when isOfJdk(list) -> {
+        to.writeStartArray();
+        int index = 0;
+        for (Object each : list) {
+          write(to, each, place + "/" + index++, mapper);
+        }
+        to.writeEndArray();
+      }
+      default -> to.writeRawValue(mapped(value, place, mapper));
+    }
+  }
+
+  /** Any other class may have annotations, which only a mapper reads. */
+  private static boolean isOfJdk(Object value) {
+    return value.getClass().getClassLoader() == null;
+  }
+
+  private static boolean hasStringKeys(Map<?, ?> map) {
+    for (Object key : map.keySet()) {
+      if (!(key instanceof String)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static void writeNumber(JsonGenerator to, Number number, String place)
+      throws IOException {
+    if (!(number instanceof BigDecimal || number instanceof BigInteger)
+        && !Double.isFinite(number.doubleValue())) {
+      throw new IllegalArgumentException(
+          "JSON numbers must be finite, found %s (at %s)"
+              .formatted(number, HeaderField.quoted(place)));
+    }
+    to.writeNumber(number.toString());
+  }
+
+  private static String mapped(Object value, String place, Mapper mapper) {
+    try {
+      return mapper.write(value);
+    } catch (IOException | RuntimeException e) {
+      String at = place + JsonException.place(e);
+      throw new IllegalArgumentException(
+          "cannot write %s as JSON%s: %s"
+              .formatted(
+                  value.getClass().getName(),
+                  at.isEmpty() ? "" : " (at %s)".formatted(HeaderField.quoted(at)),
+                  JsonException.reason(e)),
+          e instanceof JsonException ? null : e);
+    }
+  }
+}

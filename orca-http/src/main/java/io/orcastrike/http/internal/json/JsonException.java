@@ -1,0 +1,35 @@
+package io.orcastrike.http.internal.json;
+
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonProcessingException;
+
+/** A text is not JSON, or a value cannot be converted. */
+public final class JsonException extends RuntimeException {
+  private static final long serialVersionUID = 1;
+
+  private final String place;
+
+  JsonException(String place, String reason) {
+    super(reason);
+    this.place = place;
+  }
+
+  static JsonException malformed(JsonProcessingException e) {
+    JsonLocation at = e.getLocation();
+    String where =
+        at == null ? "" : " at line %s, column %s".formatted(at.getLineNr(), at.getColumnNr());
+    return new JsonException("", "invalid JSON body: " + e.getOriginalMessage() + where);
+  }
+
+  /** Returns the JSON pointer of the fault, within the value that was being converted. */
+  public static String place(Exception thrown) {
+    return thrown instanceof JsonException known ? known.place : "";
+  }
+
+  /** Returns what went wrong, also for the exceptions of an author's codec. */
+  public static String reason(Exception thrown) {
+    return thrown instanceof JsonException
+        ? String.valueOf(thrown.getMessage())
+        : thrown.toString();
+  }
+}

@@ -1,0 +1,189 @@
+package io.orcastrike.http.internal.json;
+
+import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
+import com.fasterxml.jackson.databind.cfg.MapperConfig;
+import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
+import com.fasterxml.jackson.databind.introspect.AnnotatedField;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import com.fasterxml.jackson.databind.introspect.AnnotatedWithParams;
+import com.fasterxml.jackson.databind.introspect.AnnotationMap;
+import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import com.fasterxml.jackson.databind.util.ClassUtil;
+import io.orcastrike.http.internal.json.AnnotationTranslator.UntranslatableException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.lang.annotation.Annotation;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets Orca's Jackson see a test's annotations, which are other classes if the test has its own
+ * class loader or uses Jackson 3. A class that needs code written for the test's Jackson, such as a
+ * custom serializer, is left to that Jackson. No annotation is ignored: it applies, or mapping
+ * fails.
+ *
+ * <p>Safe for use by many threads.
+ */
+final class TestAnnotations extends JacksonAnnotationIntrospector {
+  private static final long serialVersionUID = 1;
+
+  @Override
+  protected <A extends Annotation> @Nullable A _findAnnotation(Annotated on, Class<A> type) {
+    A ours = on.getAnnotation(type);
+    if (ours != null) {
+      return ours;
+    }
+    return annotations(on)
+        .filter(each -> is(each, type))
+        .findFirst()
+        .map(each -> type.cast(AnnotationTranslator.translate(each)))
+        .orElse(null);
+  }
+
+  @Override
+  protected boolean _hasAnnotation(Annotated on, Class<? extends Annotation> type) {
+    return _findAnnotation(on, type) != null;
+  }
+
+  @Override
+  protected boolean _hasOneOf(Annotated on, Class<? extends Annotation>[] types) {
+    return Stream.of(types).anyMatch(type -> _hasAnnotation(on, type));
+  }
+
+  @Override
+  public boolean isAnnotationBundle(Annotation annotation) {
+    return Stream.of(annotation.annotationType().getAnnotations())
+        .anyMatch(each -> is(each, JacksonAnnotationsInside.class));
+  }
+
+  @Override
+  public String[] findEnumValues(
+      MapperConfig<?> config, AnnotatedClass type, Enum<?>[] values, String[] names) {
+    return super.findEnumValues(config, withTranslatedConstants(type), values, names);
+  }
+
+  @Override
+  public void findEnumAliases(
+      MapperConfig<?> config, AnnotatedClass type, Enum<?>[] values, String[][] aliases) {
+    super.findEnumAliases(config, withTranslatedConstants(type), values, aliases);
+  }
+
+  /** Jackson reads the annotations of enum constants without {@link #_findAnnotation}. */
+  private AnnotatedClass withTranslatedConstants(AnnotatedClass type) {
+    for (AnnotatedField constant : type.fields()) {
+      for (Annotation each :
+          annotations(constant).filter(AnnotationTranslator::isForeign).toList()) {
+        constant.getAllAnnotations().addIfNotPresent(AnnotationTranslator.translate(each));
+      }
+    }
+    return type;
+  }
+
+  @Override
+  public @Nullable Object findSerializer(Annotated on) {
+    TestJackson other = on instanceof AnnotatedClass type ? otherJackson(type) : null;
+    return other == null ? super.findSerializer(on) : other.serializer();
+  }
+
+  @Override
+  public @Nullable Object findDeserializer(Annotated on) {
+    TestJackson other = on instanceof AnnotatedClass type ? otherJackson(type) : null;
+    return other == null ? super.findDeserializer(on) : other.deserializer(on.getRawType());
+  }
+
+  /** Returns the Jackson that a class needs, or null if Orca's will do. */
+  private @Nullable TestJackson otherJackson(AnnotatedClass type) {
+    Optional<Class<?>> base = AnnotationTranslator.foreignBase(type.getRawType());
+    if (base.isPresent()) { // such as a JsonNode
+      return new TestJackson(base.get());
+    }
+    hierarchy(type).forEach(TestAnnotations::requireJackson3IfUsed);
+    try {
+      parts(type)
+          .flatMap(this::annotations)
+          .filter(AnnotationTranslator::isForeign)
+          .forEach(AnnotationTranslator::translate);
+      return null;
+    } catch (UntranslatableException e) {
+      if (AnnotationTranslator.foreignBase(e.obstacle).isEmpty()) {
+        throw e;
+      }
+      return new TestJackson(e.obstacle);
+    }
+  }
+
+  /** The JVM silently drops annotations whose classes are missing. Orca supplies only Jackson 2. */
+  private static void requireJackson3IfUsed(Class<?> type) {
+    ClassLoader loader = type.getClassLoader();
+    String annotations = "tools/jackson/databind/annotation/";
+    if (loader == null || loader.getResource(annotations + "JsonNaming.class") != null) {
+      return;
+    }
+    try (InputStream in = loader.getResourceAsStream(type.getName().replace('.', '/') + ".class")) {
+      if (in != null
+          && new String(in.readAllBytes(), StandardCharsets.ISO_8859_1)
+              .contains("L" + annotations)) {
+        throw new IllegalArgumentException(
+            "%s has annotations of Jackson 3; add tools.jackson.core:jackson-databind to the test's libraries"
+                .formatted(type.getName()));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read class " + type.getName(), e);
+    }
+  }
+
+  /** Returns a class and everything in it that can be annotated. */
+  private static Stream<Annotated> parts(AnnotatedClass type) {
+    List<Annotated> parts = new ArrayList<>(List.of(type));
+    type.fields().forEach(parts::add);
+    List<AnnotatedWithParams> callables = new ArrayList<>(type.getConstructors());
+    callables.addAll(type.getFactoryMethods());
+    type.memberMethods().forEach(callables::add);
+    for (AnnotatedWithParams callable : callables) {
+      parts.add(callable);
+      IntStream.range(0, callable.getParameterCount())
+          .mapToObj(callable::getParameter)
+          .forEach(parts::add);
+    }
+    return parts.stream();
+  }
+
+  /** Returns the annotations, inherited and bundled ones included, the most specific first. */
+  private Stream<Annotation> annotations(Annotated on) {
+    if (on instanceof AnnotatedMember member) {
+      AnnotationMap all = member.getAllAnnotations();
+      return all == null
+          ? Stream.empty()
+          : StreamSupport.stream(all.annotations().spliterator(), false);
+    }
+    Set<Annotation> all = new LinkedHashSet<>();
+    hierarchy(on).forEach(type -> collect(type, all));
+    return all.stream();
+  }
+
+  private void collect(Class<?> type, Set<Annotation> all) {
+    List<Annotation> added = Stream.of(type.getDeclaredAnnotations()).filter(all::add).toList();
+    added.stream()
+        .filter(this::isAnnotationBundle)
+        .forEach(each -> collect(each.annotationType(), all));
+  }
+
+  private static Stream<Class<?>> hierarchy(Annotated type) {
+    Class<?> raw = type.getRawType();
+    return Stream.concat(Stream.of(raw), ClassUtil.findRawSuperTypes(raw, null, false).stream());
+  }
+
+  private static boolean is(Annotation annotation, Class<?> ours) {
+    return AnnotationTranslator.ourName(annotation.annotationType()).equals(ours.getName());
+  }
+}

@@ -1,0 +1,138 @@
+package io.orcastrike.http.internal.json;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.jsontype.TypeDeserializer;
+import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.util.List;
+
+/**
+ * A mapper of the test's own Jackson 2 or 3, called by reflection and set up like {@link
+ * ObjectMapping}.
+ *
+ * <p>Safe for use by many threads.
+ */
+final class TestJackson {
+  private final ClassLoader loader;
+
+  /** Such as {@code "tools.jackson."}. */
+  private final String root;
+
+  private final Object mapper;
+  private final Method write;
+  private final Method read;
+
+  /** Creates a mapper of the Jackson that a class of databind belongs to. */
+  TestJackson(Class<?> ofDatabind) {
+    loader = ofDatabind.getClassLoader();
+    root = ofDatabind.getName().substring(0, ofDatabind.getName().lastIndexOf("databind."));
+    try {
+      mapper = root.endsWith("tools.jackson.") ? version3() : version2();
+      write = mapper.getClass().getMethod("writeValueAsString", Object.class);
+      read = mapper.getClass().getMethod("readValue", String.class, Class.class);
+    } catch (ReflectiveOperationException | LinkageError e) {
+      throw new IllegalArgumentException(
+          "cannot use the test's Jackson (%s); check that its jars have matching versions, or set a mapper with HttpBuilder.jsonCodec(...)"
+              .formatted(e.getCause() == null ? e : e.getCause()),
+          e);
+    }
+  }
+
+  private Object version2() throws ReflectiveOperationException {
+    Object made = type("databind.ObjectMapper").getConstructor().newInstance();
+    for (String name : List.of("datatype.jsr310.JavaTimeModule", "datatype.jdk8.Jdk8Module")) {
+      try {
+        Object module = type(name).getConstructor().newInstance();
+        made.getClass().getMethod("registerModule", type("databind.Module")).invoke(made, module);
+      } catch (ClassNotFoundException e) {
+        // Jackson names the missing module if a value needs it.
+      }
+    }
+    set(made, "SerializationFeature", "WRITE_DATES_AS_TIMESTAMPS", false);
+    set(made, "SerializationFeature", "WRITE_DURATIONS_AS_TIMESTAMPS", false);
+    set(made, "DeserializationFeature", "ADJUST_DATES_TO_CONTEXT_TIME_ZONE", false);
+    setReading(made);
+    return made;
+  }
+
+  private Object version3() throws ReflectiveOperationException {
+    Object builder = type("databind.json.JsonMapper").getMethod("builder").invoke(null);
+    set(builder, "cfg.DateTimeFeature", "ADJUST_DATES_TO_CONTEXT_TIME_ZONE", false);
+    set(builder, "DeserializationFeature", "FAIL_ON_NULL_FOR_PRIMITIVES", false);
+    set(builder, "SerializationFeature", "FAIL_ON_EMPTY_BEANS", true);
+    setReading(builder);
+    return builder.getClass().getMethod("build").invoke(builder);
+  }
+
+  private void setReading(Object target) throws ReflectiveOperationException {
+    set(target, "DeserializationFeature", "FAIL_ON_UNKNOWN_PROPERTIES", false);
+    set(target, "DeserializationFeature", "ACCEPT_FLOAT_AS_INT", false);
+    set(target, "DeserializationFeature", "USE_BIG_DECIMAL_FOR_FLOATS", true);
+  }
+
+  private void set(Object target, String kind, String name, boolean on)
+      throws ReflectiveOperationException {
+    Class<?> features = type("databind." + kind);
+    Class<?> parameter = kind.startsWith("cfg.") ? type("databind.cfg.DatatypeFeature") : features;
+    Method configure = target.getClass().getMethod("configure", parameter, boolean.class);
+    configure.invoke(target, features.getField(name).get(null), on);
+  }
+
+  private Class<?> type(String name) throws ClassNotFoundException {
+    return Class.forName(root + name, true, loader);
+  }
+
+  JsonSerializer<Object> serializer() {
+    return new JsonSerializer<>() {
+      @Override
+      public void serialize(Object value, JsonGenerator to, SerializerProvider provider)
+          throws IOException {
+        to.writeRawValue((String) call(write, value));
+      }
+
+      @Override
+      public void serializeWithType(
+          Object value, JsonGenerator to, SerializerProvider provider, TypeSerializer types)
+          throws IOException {
+        serialize(value, to, provider); // the other mapper writes the type id
+      }
+    };
+  }
+
+  JsonDeserializer<Object> deserializer(Class<?> type) {
+    return new JsonDeserializer<>() {
+      @Override
+      public Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
+        return call(read, JsonSearch.copy(in), type);
+      }
+
+      @Override
+      public Object deserializeWithType(
+          JsonParser in, DeserializationContext context, TypeDeserializer types)
+          throws IOException {
+        return deserialize(in, context);
+      }
+
+      @Override
+      public boolean isCachable() {
+        return true;
+      }
+    };
+  }
+
+  private Object call(Method method, Object... arguments) throws JsonMappingException {
+    try {
+      return method.invoke(mapper, arguments);
+    } catch (ReflectiveOperationException e) {
+      Throwable cause = e.getCause() == null ? e : e.getCause();
+      throw new JsonMappingException(null, String.valueOf(cause.getMessage()), cause);
+    }
+  }
+}

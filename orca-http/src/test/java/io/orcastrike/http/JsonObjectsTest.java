@@ -1,0 +1,182 @@
+package io.orcastrike.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.orcastrike.testkit.FakeIteration;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(30)
+class JsonObjectsTest {
+  private static final String ITEMS =
+      "{\"items\": [{\"id\": 7, \"new\": 1}, {\"id\": 8}], \"none\": [], \"price\": 0.10}";
+
+  private final Target target = new Target();
+  private final Http http = Http.to(target.url()).sharedConnections(1).open();
+  private final FakeIteration it = new FakeIteration();
+
+  enum State {
+    @JsonProperty("open")
+    OPEN
+  }
+
+  record Item(int id) {}
+
+  record Login(String name, @JsonIgnore String password) {}
+
+  record Order(
+      UUID id,
+      State state,
+      BigDecimal total,
+      List<Item> items,
+      Optional<String> note,
+      LocalDate day,
+      Instant at,
+      OffsetDateTime local,
+      Duration within) {}
+
+  static final class Bean {
+    public int count = 2;
+    private String hidden = "x";
+
+    String hidden() {
+      return hidden;
+    }
+  }
+
+  JsonObjectsTest() throws IOException {
+    target.on("/echo", exchange -> Target.answer(exchange, 200, target.last().content()));
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    http.close();
+    it.close();
+    target.close();
+  }
+
+  @Test
+  void writesAndReadsRecordWithoutLoss() throws Exception {
+    Order order =
+        new Order(
+            new UUID(1, 2),
+            State.OPEN,
+            new BigDecimal("12345678901234567.80"),
+            List.of(new Item(7)),
+            Optional.empty(),
+            LocalDate.of(2026, 1, 2),
+            Instant.EPOCH,
+            OffsetDateTime.parse("2026-01-02T03:04:05+02:00"),
+            Duration.ofSeconds(90));
+
+    Response response = echo(order);
+
+    assertThat(response.text())
+        .isEqualTo(
+            """
+            {"id":"00000000-0000-0001-0000-000000000002","state":"open",\
+            "total":12345678901234567.80,"items":[{"id":7}],"note":null,"day":"2026-01-02",\
+            "at":"1970-01-01T00:00:00Z","local":"2026-01-02T03:04:05+02:00","within":"PT1M30S"}\
+            """);
+    assertThat(response.json(Order.class)).isEqualTo(order);
+    assertThat(response.json("/id", UUID.class)).isEqualTo(order.id());
+    assertThat(response.json("/total", Object.class)).isEqualTo(order.total());
+  }
+
+  @Test
+  void writesObjectsInCollectionsAndTemplates() throws Exception {
+    JsonNode tree = echo("{\"a\":1.10}").json(JsonNode.class);
+    List<Object> values =
+        List.of(new Login("ann", "x"), new Bean(), Map.of(State.OPEN, new int[] {1}), tree);
+
+    assertThat(echo(values).text())
+        .isEqualTo("[{\"name\":\"ann\"},{\"count\":2},{\"open\":[1]},{\"a\":1.10}]");
+    assertThat(http.user(it).request().json("[%s]", new Item(7)).post("/echo").text())
+        .isEqualTo("[{\"id\":7}]");
+  }
+
+  @Test
+  void namesPlaceOfValueThatCannotBeWritten() {
+    assertThatThrownBy(() -> echo(Map.of("a", Optional.of(List.of(new Object())))))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageStartingWith("cannot write java.util.Optional as JSON (at \"/a/0\"): ");
+  }
+
+  @Test
+  void readsListsAndIgnoresUnknownProperties() throws Exception {
+    Response response = echo(ITEMS);
+
+    assertThat(response.jsonList("/items", Item.class)).containsExactly(new Item(7), new Item(8));
+    assertThat(response.jsonList("/items/*/id", long.class)).containsExactly(7L, 8L);
+    assertThat(response.jsonList("/none/*/id", String.class)).isEmpty();
+    assertThat(echo("[\"a\", null]").jsonList(String.class)).containsExactly("a", null);
+  }
+
+  @Test
+  void showsPathAndBodyInErrors() throws Exception {
+    Response response = echo(ITEMS);
+
+    assertThatThrownBy(() -> response.json("/items/2/id", int.class))
+        .isInstanceOf(InvalidJsonException.class)
+        .hasMessage("no JSON value at \"/items/2/id\" (http 200 from POST /echo); body: " + ITEMS);
+    assertThatThrownBy(() -> response.jsonList("/items/*/name", String.class))
+        .hasMessageStartingWith("no JSON value at \"/items/*/name\"");
+    assertThatThrownBy(() -> response.json("/price", int.class))
+        .hasMessageStartingWith("cannot read JSON as int at \"/price\": ");
+    assertThatThrownBy(() -> echo("{\"a\": [{\"id\": \"x\"}]}").jsonList("/a", Item.class))
+        .hasMessageStartingWith("cannot read JSON as Item[] at \"/a/0/id\": ");
+    assertThatThrownBy(() -> echo("<html>\n  Log in").json(Item.class))
+        .hasMessageStartingWith("invalid JSON body: ")
+        .hasMessageEndingWith("body: <html> Log in");
+  }
+
+  @Test
+  void doesNotShowPartOfValue() {
+    assertThatThrownBy(() -> echo(Map.of("key", "a secret ".repeat(50))).json("/id", int.class))
+        .hasMessageEndingWith("body: {\"key\":\"…");
+  }
+
+  @Test
+  void usesAuthorsCodec() throws Exception {
+    JsonCodec codec =
+        new JsonCodec() {
+          @Override
+          public String write(Object value) {
+            return String.valueOf(((Item) value).id());
+          }
+
+          @Override
+          public <T> T read(String json, Class<T> type) {
+            return type.cast(new Item(Integer.parseInt(json)));
+          }
+        };
+    try (Http own = Http.to(target.url()).sharedConnections(1).jsonCodec(codec).open()) {
+      Response response = own.user(it).request().json(Map.of("a", new Item(7))).post("/echo");
+
+      assertThat(response.text()).isEqualTo("{\"a\":7}");
+      assertThat(response.json("/a", Item.class)).isEqualTo(new Item(7));
+      assertThatThrownBy(() -> response.json(Item.class))
+          .isInstanceOf(InvalidJsonException.class)
+          .hasMessageContaining("NumberFormatException");
+    }
+  }
+
+  private Response echo(Object value) throws Exception {
+    return http.user(it).request().json(value).post("/echo");
+  }
+}
