@@ -16,6 +16,7 @@
   <modules>
     <module>boot-3</module>
     <module>boot-4</module>
+    <module>recording</module>
   </modules>
 
   <properties>

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,7 @@ public final class HttpBuilder {
 
   private final List<String> errors = new ArrayList<>();
   private final List<HeaderField> headers = new ArrayList<>();
+  private final List<Origin> allowed = new ArrayList<>();
   private final String url;
   private @Nullable Owner owner;
   private int limit;
@@ -159,6 +161,20 @@ public final class HttpBuilder {
   /** Sets the maximum number of redirects per call; 5 by default. With 0, none is followed. */
   public HttpBuilder redirects(int max) {
     tried(() -> redirects = HttpSettings.redirects(max));
+    return this;
+  }
+
+  /**
+   * Sends nothing to any server but the target and these, so that no third party gets load. A call,
+   * form or redirect that leads elsewhere fails its step. A call that expects such a redirect
+   * accepts it with {@link HttpCall#status}, and gets it as the response.
+   *
+   * @param url such as {@code https://login.example}; only scheme, host and port count, and {@code
+   *     http} on the default port includes {@code https}
+   */
+  public HttpBuilder restrictTo(String url, String... more) {
+    Stream.concat(Stream.of(url), Stream.of(more))
+        .forEach(each -> tried(() -> allowed.add(RequestAddress.of(each).origin())));
     return this;
   }
 
@@ -346,6 +362,7 @@ public final class HttpBuilder {
                 proxy,
                 MAX_HEAD_BYTES))
         .redirects(redirects)
+        .allowed(List.copyOf(allowed))
         .maxBody(maxBody)
         .json(json == null ? new BuiltInCodec() : json)
         .parts(parts)

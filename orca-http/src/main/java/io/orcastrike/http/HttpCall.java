@@ -194,7 +194,10 @@ public final class HttpCall {
     return this;
   }
 
-  /** Accepts these statuses of 400 or above, which would otherwise fail the step. */
+  /**
+   * Accepts these statuses, which would otherwise fail the step: of 400 or above, or of a redirect
+   * that {@link HttpBuilder#restrictTo} forbids to follow.
+   */
   public HttpCall status(int... alsoAccepted) {
     accepted = alsoAccepted.clone();
     return this;
@@ -376,7 +379,11 @@ public final class HttpCall {
   }
 
   boolean accepts(int status) {
-    return status < 400 || Arrays.stream(accepted).anyMatch(also -> also == status);
+    return status < 400 || expects(status);
+  }
+
+  boolean expects(int status) {
+    return Arrays.stream(accepted).anyMatch(also -> also == status);
   }
 
   List<HttpCheck> checks() {

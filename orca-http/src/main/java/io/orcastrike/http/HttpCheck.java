@@ -1,5 +1,6 @@
 package io.orcastrike.http;
 
+import io.orcastrike.http.internal.encoding.AddressPattern;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -30,6 +31,36 @@ public interface HttpCheck {
         "status " + name,
         response -> Arrays.stream(expected).anyMatch(status -> status == response.status()),
         response -> "was " + response.status());
+  }
+
+  /**
+   * Checks that the call's redirects ended at this path, as those of an accepted form do. If a
+   * redirect was not followed, its {@code Location} counts.
+   *
+   * @param path the whole path, in which each {@code {placeholder}} stands for any one segment,
+   *     such as {@code /orders/{id}}; {@code ;jsessionid=…} is ignored. It may end in the names of
+   *     query parameters that must be present: {@code /login?logout}
+   */
+  static HttpCheck redirectedTo(String path) {
+    AddressPattern pattern = new AddressPattern(path);
+    return new NamedCheck(
+        "redirected to " + path,
+        response -> response.redirect().filter(to -> pattern.matches(to.target())).isPresent(),
+        NamedCheck::redirect);
+  }
+
+  /** Checks that the call was not redirected, for example to a login page. */
+  static HttpCheck notRedirected() {
+    return new NamedCheck(
+        "not redirected", response -> response.redirect().isEmpty(), NamedCheck::redirect);
+  }
+
+  /** Checks that no element of the page matches a CSS selector, such as {@code .error}. */
+  static HttpCheck pageLacks(String selector) {
+    return new NamedCheck(
+        "page lacks " + selector,
+        response -> response.page().find(selector).isEmpty(),
+        response -> "found: " + NamedCheck.shortened(response.page().find(selector).orElse("")));
   }
 
   /** Checks that the first header with this name has the expected value. */

@@ -3,6 +3,7 @@ package io.orcastrike.http;
 import io.orcastrike.http.internal.wire.Origin;
 import io.orcastrike.http.internal.wire.WireSettings;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
 
 /**
  * The settings of an HTTP client.
@@ -12,6 +13,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param basePath the prefix of each path; empty, or {@code /...} without a trailing slash
  * @param limit the maximum connections per origin, for the drone or for each user
  * @param redirects the maximum number to follow
+ * @param allowed the only origins that may be called; empty: any
  * @param maxBody the most bytes of a body that are kept
  * @param json converts objects to JSON and back
  * @param parts whether the phases of steps are recorded
@@ -26,6 +28,7 @@ record HttpSettings(
     DefaultHeaders headers,
     WireSettings wire,
     int redirects,
+    List<Origin> allowed,
     long maxBody,
     JsonCodec json,
     boolean parts,
@@ -46,6 +49,13 @@ record HttpSettings(
       throw new IllegalArgumentException("redirects must be 0 to 100, was " + max);
     }
     return max;
+  }
+
+  /** Tells whether the client may call an origin. */
+  boolean allows(Origin other) {
+    return allowed.isEmpty()
+        || other.equals(origin)
+        || allowed.stream().anyMatch(each -> other.equals(each) || other.isUpgradeOf(each));
   }
 
   /** Returns these settings adapted to the warm-up server. */

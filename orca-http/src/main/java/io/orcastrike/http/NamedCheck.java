@@ -27,12 +27,20 @@ record NamedCheck(String name, Predicate<Response> check, Function<Response, Str
     }
   }
 
+  /** Describes a redirect, without the parts that may hold a session. */
+  static String redirect(Response response) {
+    return was(
+        response
+            .redirect()
+            .map(to -> "redirected to " + to.target().replaceAll("\\?.*|;[^/?]*", ""))
+            .or(() -> Optional.of("status " + response.status())));
+  }
+
   static String was(Optional<String> value) {
-    return value
-        .map(
-            text ->
-                text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS) + "…")
-        .map(text -> "was " + text)
-        .orElse("was missing");
+    return value.map(text -> "was " + shortened(text)).orElse("was missing");
+  }
+
+  static String shortened(String text) {
+    return text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS) + "…";
   }
 }

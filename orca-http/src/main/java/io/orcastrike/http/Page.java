@@ -5,6 +5,7 @@ import io.orcastrike.http.internal.html.HtmlDocument;
 import io.orcastrike.http.internal.html.HtmlForm;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.FormElement;
@@ -75,6 +76,11 @@ public final class Page {
         .filter(each -> each.hasAttr(name))
         .map(each -> value(each, name))
         .toList();
+  }
+
+  /** Returns the text of the first matching element; empty if there is none. */
+  Optional<String> find(String selector) {
+    return Optional.ofNullable(document.selectFirst(selector)).map(Element::text);
   }
 
   HtmlDocument html() {

@@ -73,12 +73,12 @@ final class PageResources {
   /** Follows redirects here, because each response on the way has its own lifetime. */
   private boolean load(RequestAddress address) throws InterruptedException {
     int limit = user.http().settings().redirects();
-    RedirectStep hop = new RedirectStep("GET", address, false, false, "");
+    RedirectStep hop = new RedirectStep("GET", address, false, false, "", false);
     try {
       for (int followed = 0; followed <= limit; followed++) {
         StoredResponse response = fetch(hop.address());
         RedirectStep next = limit == 0 ? null : hop.next(response.status(), response.location());
-        if (next == null) {
+        if (next == null || !user.http().settings().allows(next.origin())) {
           return response.status() < 400;
         }
         hop = next;

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isCrossOrigin whether a redirect has led away from the first origin, even if another led
  *     back
+ * @param isRedirected whether a redirect has led here
  * @param fragment the URL's fragment with its {@code #}, or empty; never sent
  */
 record RedirectStep(
@@ -19,7 +20,8 @@ record RedirectStep(
     RequestAddress address,
     boolean isCrossOrigin,
     boolean hasBody,
-    String fragment) {
+    String fragment,
+    boolean isRedirected) {
 
   /**
    * Returns the next request, or null if the response is not a redirect. As in browsers, 301 and
@@ -43,7 +45,8 @@ record RedirectStep(
         next,
         isCrossOrigin || !(next.origin().equals(origin()) || next.origin().isUpgradeOf(origin())),
         hasBody && !becomesGet,
-        location.contains("#") ? location.substring(location.indexOf('#')) : fragment);
+        location.contains("#") ? location.substring(location.indexOf('#')) : fragment,
+        true);
   }
 
   private static boolean isRedirect(int status) {

@@ -53,6 +53,7 @@ final class RedirectingExchange {
     beginTrace();
     RedirectStep hop = route.hop(target, call.body() != null);
     for (int followed = 0; ; followed++) {
+      requireAllowed(hop);
       WireRequest request = request(hop, followed == 0);
       PhaseTimings timings = new PhaseTimings(begin);
       try (WireResponse reply = user.connections().exchange(hop.origin(), request, timings)) {
@@ -85,6 +86,18 @@ final class RedirectingExchange {
     }
   }
 
+  private void requireAllowed(RedirectStep hop) throws IOException {
+    if (!settings.allows(hop.origin())) {
+      throw new IOException(
+          "%s to %s://%s refused: add it to restrictTo(...) if it may get load (%s)"
+              .formatted(
+                  hop.isRedirected() ? "redirect" : "call",
+                  hop.origin().scheme(),
+                  hop.origin().authority(),
+                  route.call()));
+    }
+  }
+
   private void beginTrace() {
     if (settings.tracing() == Tracing.NONE) {
       return;
@@ -108,6 +121,9 @@ final class RedirectingExchange {
   private @Nullable RedirectStep next(RedirectStep hop, WireResponse reply) throws IOException {
     RedirectStep next =
         call.redirects() == 0 ? null : hop.next(reply.status(), reply.head().first("Location"));
+    if (next != null && !settings.allows(next.origin()) && call.expects(reply.status())) {
+      return null;
+    }
     if (next == null || !next.hasBody() || !next.isCrossOrigin()) {
       return next;
     }

@@ -88,6 +88,18 @@ public final class Response implements ResponseDetails {
     return hop.address().uri();
   }
 
+  /** Returns where the call was redirected to, or would be next; empty if it was not redirected. */
+  Optional<RequestAddress> redirect() {
+    try {
+      RedirectStep next = hop.next(status, head.first("Location"));
+      return Optional.of(next == null ? hop : next)
+          .filter(RedirectStep::isRedirected)
+          .map(RedirectStep::address);
+    } catch (IOException e) {
+      return Optional.empty(); // an invalid Location leads nowhere
+    }
+  }
+
   /**
    * Returns the body, decoded; not copied.
    *

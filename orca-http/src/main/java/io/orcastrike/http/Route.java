@@ -97,6 +97,6 @@ final class Route {
 
   /** Returns the first request of a call. */
   RedirectStep hop(String target, boolean hasBody) {
-    return new RedirectStep(method, new RequestAddress(origin, target), false, hasBody, "");
+    return new RedirectStep(method, new RequestAddress(origin, target), false, hasBody, "", false);
   }
 }

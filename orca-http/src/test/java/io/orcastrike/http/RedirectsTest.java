@@ -7,6 +7,7 @@ import io.orcastrike.result.IterationEvent;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -50,6 +51,54 @@ class RedirectsTest {
         .extracting(Target.Asked::path)
         .containsExactly("/a", "/b/c", "/end?x=1");
     assertThat(target.asked()).extracting(Target.Asked::from).containsOnly(target.last().from());
+  }
+
+  @Test
+  void checksWhereRedirectsEnded() throws Exception {
+    redirect("/save", 302, "/lists/7;jsessionid=AB?saved=1");
+    Response followed = user.post("/save");
+    Response stopped = user.request().redirects(0).post("/save");
+    Response direct = user.post("/lists/7?saved=1");
+
+    HttpCheck saved = HttpCheck.redirectedTo("/lists/{id}?saved");
+    assertThat(List.of(followed, stopped, direct))
+        .map(saved::passes)
+        .containsExactly(true, true, false);
+    assertThat(List.of(followed, direct))
+        .map(HttpCheck.notRedirected()::passes)
+        .containsExactly(false, true);
+    assertThat(List.of("/lists", "/lists/8", "/lists/{id}/add", "/lists/{id}?error"))
+        .noneMatch(path -> HttpCheck.redirectedTo(path).passes(followed));
+    assertThat(saved.found(direct)).isEqualTo("was status 200");
+  }
+
+  @Test
+  void failsFormThatComesBackWithAnError() {
+    target.on("/save", exchange -> Target.answer(exchange, 200, "<p class=error>already in use"));
+
+    assertThatThrownBy(() -> user.request().require(HttpCheck.pageLacks(".error")).post("/save"))
+        .hasMessageContaining("page lacks .error, found: already in use");
+  }
+
+  @Test
+  void restrictedClientSendsNothingToOtherServers() throws Exception {
+    try (Target other = new Target();
+        Target login = new Target();
+        Http restricted =
+            Http.to(target.url()).restrictTo(login.url()).sharedConnections(1).open()) {
+      redirect("/away", 302, other.url() + "/");
+      redirect("/in", 302, login.url() + "/");
+      target.on("/page", exchange -> Target.answer(exchange, 200, "<img src=/away>"));
+      HttpUser visitor = restricted.user(it);
+
+      assertThat(visitor.get("/in").status()).isEqualTo(200);
+      assertThat(visitor.request().status(302).get("/away").status()).isEqualTo(302);
+      visitor.request().withResources().get("/page");
+      assertThatThrownBy(() -> visitor.get("/away"))
+          .hasMessageStartingWith("redirect to %s refused", other.url());
+      assertThatThrownBy(() -> visitor.get(other.url() + "/")).hasMessageContaining("restrictTo");
+      assertThat(other.asked()).isEmpty();
+    }
   }
 
   @Test

@@ -4,6 +4,7 @@ import static io.orcastrike.importer.JavaText.quoted;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
@@ -29,6 +30,7 @@ final class CallWriter {
   private static final int MAX_CALL_LENGTH = 70;
   private static final int MAX_PIECE_LENGTH = 92;
   private static final int MIN_ID_LENGTH = 12;
+  private static final String PATH_DELIMITERS = "/|;\\w+=|(?<=/\\d{1,18})\\.[a-z]{2,5}$";
   private static final Set<String> VERBS = Set.of("GET", "POST", "PUT", "PATCH", "DELETE", "HEAD");
 
   /** Headers that a browser, a tracer or our own client sets by itself. */
@@ -49,6 +51,7 @@ final class CallWriter {
   private final Variables variables;
   private final List<String> pieces = new ArrayList<>();
   private final Set<String> constants = new LinkedHashSet<>();
+  private final Set<String> ambiguous = new LinkedHashSet<>();
 
   CallWriter(Visit visit, int index, Variables variables) {
     this.visit = visit;
@@ -61,42 +64,91 @@ final class CallWriter {
    * A call.
    *
    * @param code the Java expression
-   * @param constants what it sends as recorded although it looks generated
+   * @param comments the lines that mark what it sends as recorded, although that may be wrong
    */
-  record Call(String code, List<String> constants) {}
+  record Call(String code, String comments) {}
 
   Call write(boolean withResources) {
     ownHeaders(exchange).forEach((name, value) -> pieces.add(header(name, value)));
     if (exchange.status() >= 400) {
       pieces.add(".status(%s /* failed in the recording, too */)".formatted(exchange.status()));
     }
+    exchange.location().ifPresent(this::stopAtRedirect);
     if (withResources && exchange.isPage()) {
       pieces.add(".withResources()");
     }
-    RecordedForm.find(visit.exchanges().subList(0, index), exchange)
-        .ifPresentOrElse(this::submit, this::send);
+    Optional<RecordedForm> form = RecordedForm.find(visit.exchanges().subList(0, index), exchange);
+    require(form);
+    form.ifPresentOrElse(this::submit, this::send);
+    return new Call(
+        chain(),
+        comments(RecordedValues.NOT_FOUND, constants)
+            + comments(RecordedValues.AMBIGUOUS, ambiguous));
+  }
+
+  private String comments(RecordedValues reason, Set<String> values) {
     String where = " %s %s".formatted(exchange.method(), exchange.uri().getRawPath());
-    return new Call(chain(), constants.stream().map(what -> what + where).toList());
+    return values.stream().map(what -> reason.comment(what + where)).collect(joining());
+  }
+
+  /** Ends the call where the recorded one ended, or where it left the application. */
+  private void stopAtRedirect(URI location) {
+    if (!visit.includes(location)) {
+      pieces.add(
+          ".status(%s /* redirects to a host that is left out */)".formatted(exchange.status()));
+    } else if (exchange.answered().equals(exchange.uri())) {
+      pieces.add(".redirects(0)");
+    }
+  }
+
+  private void require(Optional<RecordedForm> form) {
+    List<String> checks = new ArrayList<>(Outcome.checks(visit, exchange, form));
+    boolean isLogin = form.filter(each -> hasPassword(each.filled())).isPresent();
+    if (isLogin && exchange.isPage() && exchange.passwordInputs().isEmpty()) {
+      checks.addFirst("LOGGED_IN");
+    }
+    if (!checks.isEmpty()) {
+      pieces.add(".require(%s)".formatted(String.join(", " + BREAK, checks)));
+    }
+  }
+
+  /** Returns what a write does, such as "create task", unless another route does the same. */
+  private Optional<String> action() {
+    Optional<String> action =
+        exchange.isWrite() && exchange.hasResponse() ? Names.action(exchange) : Optional.empty();
+    boolean isUnique =
+        visit.exchanges().stream()
+                .filter(each -> each.isWrite() && Names.action(each).equals(action))
+                .map(each -> each.method() + each.uri().getPath().replaceAll("[^/]*\\d[^/]*", ""))
+                .distinct()
+                .count()
+            == 1;
+    return action.filter(name -> isUnique);
   }
 
   private void submit(RecordedForm form) {
     boolean isLogin = hasPassword(form.filled());
-    if (isLogin && exchange.isPage() && exchange.passwordInputs().isEmpty()) {
-      pieces.add(".require(LOGGED_IN)");
-    }
     // The URL comes from the page, and its id may change each time.
-    String name = isLogin ? "log in" : exchange.method() + " " + path(new ArrayList<>());
+    String origin = exchange.origin().equals(visit.target()) ? "" : exchange.origin();
+    String route = exchange.method() + " " + origin + path(new ArrayList<>());
+    boolean isNewPassword =
+        isLogin && route.matches("(?i).*(regist|sign.?up|join|passw|new|add).*");
+    String name = isLogin && !isNewPassword ? "log in" : action().orElse(route);
     pieces.addFirst("user.step(%s)".formatted(quoted(name)));
     StringBuilder code =
         new StringBuilder(
             ".submit(%s.page().form(%s)"
-                .formatted(variables.response(form.page()), quoted(form.selector())));
+                .formatted(
+                    variables.response(form.page()), form.selector(id -> variables.id(index, id))));
+    if (!form.button().isEmpty()) {
+      code.append(BREAK + ".press(%s)".formatted(quoted(form.button())));
+    }
     form.cleared().forEach(each -> code.append(BREAK + ".without(%s)".formatted(quoted(each))));
     Set<String> unfilled = new HashSet<>(form.fields());
     for (Field field : form.filled()) {
       code.append(BREAK)
           .append(unfilled.remove(field.name()) ? ".with(" : ".add(")
-          .append("%s, %s)".formatted(quoted(field.name()), variables.code(index, field, isLogin)));
+          .append("%s, %s)".formatted(quoted(field.name()), code(field, isLogin)));
     }
     pieces.add(code + ")");
   }
@@ -107,12 +159,18 @@ final class CallWriter {
     String method = exchange.method();
     pieces.addFirst(pieces.isEmpty() && VERBS.contains(method) ? "user" : "user.request()");
     shareHeaders();
+    if (pieces.getFirst().equals("user.request()")) {
+      action().ifPresent(name -> pieces.set(0, "user.step(%s)".formatted(quoted(name))));
+    }
     List<Field> ids = new ArrayList<>();
     StringBuilder arguments = new StringBuilder(quoted(path(ids)));
+    if (!exchange.origin().equals(visit.target())) {
+      arguments.insert(0, variables.host(exchange.origin()) + " + ");
+    }
     for (Field id : ids) {
       Optional<String> code = variables.correlate(index, id);
       if (code.isEmpty()) {
-        constants.add(id.value() + " in");
+        mark(id, id.value() + " in");
       }
       arguments.append(", ").append(code.orElse(quoted(id.value())));
     }
@@ -126,24 +184,37 @@ final class CallWriter {
    * Returns the path with a placeholder per id, and collects the ids: 7 in /orders/7 is an orderId.
    */
   private String path(List<Field> ids) {
-    String origin = exchange.origin().equals(visit.target()) ? "" : exchange.origin();
     StringBuilder path = new StringBuilder();
-    String kind = "";
-    for (String piece : exchange.uri().getRawPath().splitWithDelimiters("/|;\\w+=", -1)) {
-      String value = Field.decode(piece.replace("+", "%2B"));
-      boolean isId =
-          value.length() >= MIN_ID_LENGTH
-              && ValueFinder.isGenerated(value)
-              && !value.matches(".*\\.[a-z]{2,5}");
-      if (isId || value.matches("\\d+")) {
-        ids.add(new Field(kind.replaceFirst("(ie)?s$|id=$", "") + "Id", value));
+    for (String piece : exchange.uri().getRawPath().splitWithDelimiters(PATH_DELIMITERS, -1)) {
+      Field field = Ids.segment(path.toString(), piece);
+      if (isId(field) || path.toString().endsWith(";jsessionid=")) {
+        ids.add(field);
         path.append("{id}");
       } else {
-        kind = piece.equals("/") ? kind : piece;
         path.append(piece);
       }
     }
-    return origin + (path.isEmpty() ? "/" : path);
+    return path.isEmpty() ? "/" : path.toString();
+  }
+
+  private boolean isId(Field segment) {
+    String value = segment.value();
+    return value.matches("\\d+")
+        || (value.length() >= MIN_ID_LENGTH
+            && ValueFinder.isGenerated(value)
+            && !value.matches(".*\\.[a-z]{2,5}"))
+        || !(variables.trace(index, segment) instanceof Ids.Fixed fixed
+            && fixed != Ids.Fixed.AMBIGUOUS);
+  }
+
+  /** Marks an id that is sent as recorded, unless it was there before the visit. */
+  private void mark(Field id, String what) {
+    Ids.Origin origin = variables.trace(index, id);
+    if (origin == Ids.Fixed.AMBIGUOUS) {
+      ambiguous.add(what);
+    } else if (origin == Ids.Fixed.UNKNOWN && Names.isId(id.name())) {
+      constants.add(what);
+    }
   }
 
   /** Returns the headers that the application has set. */
@@ -260,6 +331,10 @@ final class CallWriter {
     String code = variables.code(index, field, isLogin);
     if (index > 0 && ValueFinder.isGenerated(field.value()) && code.equals(quoted(field.value()))) {
       constants.add(field.name() + " of");
+    } else if (index > 0
+        && field.value().matches(".*\\d.*")
+        && code.equals(quoted(field.value()))) {
+      mark(field, field.name() + " of");
     }
     return code;
   }

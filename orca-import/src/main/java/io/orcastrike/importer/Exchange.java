@@ -8,6 +8,7 @@ import java.net.URLEncoder;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jsoup.Jsoup;
@@ -19,6 +20,7 @@ import org.jsoup.nodes.Document;
  * @param headers the request headers, case-insensitive
  * @param body of the request; empty: it had none
  * @param answered where the response came from, after redirects
+ * @param isRedirected whether a redirect has turned it into a GET
  * @param responseHeaders also case-insensitive
  * @param responseBody as text; empty: there was none, or the recording left it out
  * @param startedAt when it was sent, in milliseconds of the epoch
@@ -32,6 +34,7 @@ record Exchange(
     String body,
     int status,
     URI answered,
+    boolean isRedirected,
     Map<String, String> responseHeaders,
     String responseBody,
     long startedAt,
@@ -57,6 +60,10 @@ record Exchange(
 
   /** Returns scheme, host and port. */
   String origin() {
+    return origin(uri);
+  }
+
+  static String origin(URI uri) {
     return uri.getScheme() + "://" + String.valueOf(uri.getRawAuthority()).replaceFirst(".*@", "");
   }
 
@@ -77,6 +84,26 @@ record Exchange(
     return Field.parse(uri.getRawQuery()).stream()
         .filter(field -> !(field.name() + field.value()).matches("_?\\d{13}"))
         .toList();
+  }
+
+  /** Tells whether the request may change something. */
+  boolean isWrite() {
+    return !method.matches("GET|HEAD|OPTIONS");
+  }
+
+  /** Tells whether a response was recorded; a curl command has none. */
+  boolean hasResponse() {
+    return !responseHeaders.isEmpty();
+  }
+
+  /** Returns where the response redirects to; empty if it does not, or not to a web address. */
+  Optional<URI> location() {
+    String location = responseHeaders.get("Location");
+    if (status / 100 != 3 || location == null) {
+      return Optional.empty();
+    }
+    String path = location.startsWith("?") ? answered.getRawPath() : "";
+    return Optional.of(answered.resolve(parseUri(path + location))).filter(to -> !to.isOpaque());
   }
 
   /** Returns the response as HTML. */

@@ -1,27 +1,38 @@
 package io.orcastrike.importer;
 
+import static io.orcastrike.importer.JavaText.quoted;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jsoup.nodes.Element;
 import org.jsoup.nodes.FormElement;
-import org.jsoup.select.Elements;
 
 /**
  * A form of an earlier page that a request has submitted.
  *
  * @param page the page's index among the exchanges
- * @param selector finds the form there
+ * @param element the form there
  * @param fields the names of all its fields
- * @param cleared names of checkboxes and lists where the user deselected something
+ * @param button the label of the pressed button; empty: the first, or one among the filled fields
+ * @param cleared names of fields that were not sent, or where the user deselected something
  * @param filled what the user, or a script, has changed
  */
 record RecordedForm(
-    int page, String selector, Set<String> fields, List<String> cleared, List<Field> filled) {
+    int page,
+    FormElement element,
+    Set<String> fields,
+    String button,
+    List<String> cleared,
+    List<Field> filled) {
   private static final String BUTTONS =
       "input[type=submit], input[type=image], button:not([type=button], [type=reset])";
+  private static final Pattern IN_ACTION = Pattern.compile("(?:(\\w+)=)?([\\w~-]+)");
 
   /** Returns the form whose action is the request's URL; the best match if several. */
   static Optional<RecordedForm> find(List<Exchange> before, Exchange request) {
@@ -34,19 +45,87 @@ record RecordedForm(
     for (int i = before.size() - 1; i >= 0 && found.isEmpty(); i--) {
       List<FormElement> forms = before.get(i).isPage() ? before.get(i).page().forms() : List.of();
       for (FormElement form : forms) {
-        if (leadsTo(form, request, sent)) {
-          String selector = forms.size() == 1 && form.id().isEmpty() ? "form" : selector(form);
-          Set<String> names = Set.copyOf(form.elements().eachAttr("name"));
-          List<String> cleared = cleared(form, sent);
-          found.add(new RecordedForm(i, selector, names, cleared, changed(form, sent, cleared)));
+        List<Element> submitters = submitters(form, request);
+        Set<String> names = Set.copyOf(form.elements().eachAttr("name"));
+        if (!submitters.isEmpty() && sent.stream().map(Field::name).anyMatch(names::contains)) {
+          String button = unnamedButton(form, submitters, sent);
+          List<Field> given = defaults(form, button.isEmpty());
+          List<String> cleared = cleared(form, given, sent);
+          found.add(
+              new RecordedForm(i, form, names, button, cleared, changed(given, sent, cleared)));
         }
       }
     }
     return found.stream().min(Comparator.comparingInt(form -> form.filled().size()));
   }
 
-  /** Returns the shortest unique suffix of the form's CSS path. */
-  private static String selector(FormElement form) {
+  /**
+   * Returns the code for a selector. A form about something that the visit created is found by that
+   * id, since its place on the page depends on what other visits have created.
+   *
+   * @param variables returns the variable for an id, if it has one
+   */
+  String selector(Function<Field, Optional<String>> variables) {
+    return byAction(variables)
+        .or(() -> byHiddenId(variables))
+        .orElseGet(() -> quoted(byPlace(element)));
+  }
+
+  private Optional<String> byAction(Function<Field, Optional<String>> variables) {
+    String action = element.attr("action").replaceFirst("^\\w+://[^/]*", "");
+    if (!action.matches("[\\w./~?&=-]+") || !isFirst("form[action$='%s']".formatted(action))) {
+      return Optional.empty();
+    }
+    String code =
+        IN_ACTION
+            .matcher(action)
+            .replaceAll(
+                part -> {
+                  Field field =
+                      part.group(1) == null
+                          ? Ids.segment(action.substring(0, part.start()), part.group(2))
+                          : new Field(part.group(1), part.group(2));
+                  String name = part.group(1) == null ? "" : part.group(1) + "=";
+                  return variables
+                      .apply(field)
+                      .map(id -> name + "\" + " + id + " + \"")
+                      .orElse("$0");
+                });
+    return Optional.of("\"form[action$='%s']\"".formatted(code))
+        .filter(any -> !code.equals(action));
+  }
+
+  private Optional<String> byHiddenId(Function<Field, Optional<String>> variables) {
+    String action = element.attr("action");
+    String form = action.matches("[A-Za-z_./-]+") ? "form[action='%s']".formatted(action) : "form";
+    for (Element input : element.select("input[type=hidden][name~=^[\\w.-]+$][value~=^[\\w-]+$]")) {
+      String start = "%s:has([name='%s'][value='".formatted(form, input.attr("name"));
+      Optional<String> id =
+          isFirst(start + input.val() + "'])")
+              ? variables.apply(new Field(input.attr("name"), input.val()))
+              : Optional.empty();
+      if (id.isPresent()) {
+        return Optional.of("%s + %s + \"'])\"".formatted(quoted(start), id.get()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean isFirst(String selector) {
+    return element.equals(element.root().selectFirst(selector));
+  }
+
+  /** Returns the form's id or action if that tells it apart, else a suffix of its CSS path. */
+  private static String byPlace(FormElement form) {
+    if (form.id().isEmpty() && form.root().select("form").size() == 1) {
+      return "form";
+    }
+    String byAction = "form[action^='%s']".formatted(form.attr("action"));
+    if (form.id().isEmpty()
+        && form.attr("action").matches("[A-Za-z_./-]+")
+        && form.root().select(byAction).size() == 1) {
+      return byAction;
+    }
     // jsoup writes child indexes in the locale's digits, but cannot parse them.
     String path =
         Pattern.compile("\\p{Nd}")
@@ -61,39 +140,88 @@ record RecordedForm(
     return path;
   }
 
-  private static boolean leadsTo(FormElement form, Exchange request, List<Field> sent) {
-    String action = form.hasAttr("action") ? form.absUrl("action") : form.baseUri();
-    String address = request.uri().toString();
-    List<String> names = form.elements().eachAttr("name");
-    return request.method().equals(form.attr("method").equalsIgnoreCase("post") ? "POST" : "GET")
-        && action.replaceFirst("[?#].*", "").equals(address.replaceFirst("[?#].*", ""))
-        && sent.stream().map(Field::name).anyMatch(names::contains);
+  /** Returns the buttons that send the form to the request's URL, or else the form if it does. */
+  private static List<Element> submitters(FormElement form, Exchange request) {
+    List<Element> buttons = buttons(form);
+    return (buttons.isEmpty() ? List.<Element>of(form) : buttons)
+        .stream().filter(each -> leadsTo(form, each, request)).toList();
   }
 
-  private static List<Field> defaults(FormElement form) {
-    return form.formData().stream().map(field -> new Field(field.key(), field.value())).toList();
+  private static List<Element> buttons(FormElement form) {
+    return form.root().select(BUTTONS).stream()
+        .filter(
+            each ->
+                each.hasAttr("form")
+                    ? each.attr("form").equals(form.id())
+                    : form.elements().contains(each))
+        .toList();
   }
 
-  private static List<String> cleared(FormElement form, List<Field> sent) {
+  private static boolean leadsTo(FormElement form, Element button, Exchange request) {
+    String own = form.hasAttr("action") ? form.absUrl("action") : form.baseUri();
+    String action = button.hasAttr("formaction") ? button.absUrl("formaction") : own;
+    String method = button.hasAttr("formmethod") ? button.attr("formmethod") : form.attr("method");
+    boolean isPost = method.equalsIgnoreCase("post");
+    String ignored = isPost ? "#.*" : "[?#].*";
+    return request.method().equals(isPost ? "POST" : "GET")
+        && Field.decode(action.replaceFirst(ignored, ""))
+            .equals(Field.decode(request.uri().toString().replaceFirst(ignored, "")));
+  }
+
+  /** Returns the label of the pressed button if it sends no field and is not the first. */
+  private static String unnamedButton(
+      FormElement form, List<Element> submitters, List<Field> sent) {
+    if (submitters.stream().anyMatch(each -> sent.contains(field(each)))) {
+      return "";
+    }
+    return submitters.stream()
+        .filter(each -> each.attr("name").isEmpty())
+        .findFirst()
+        .filter(each -> buttons(form).indexOf(each) > 0)
+        .flatMap(
+            each ->
+                Stream.of(each.text(), each.val(), each.id())
+                    .filter(label -> !label.isEmpty())
+                    .findFirst())
+        .orElse("");
+  }
+
+  private static Field field(Element button) {
+    return new Field(button.attr("name"), button.attr("value"));
+  }
+
+  /** Returns what the form sends as the page has it. */
+  private static List<Field> defaults(FormElement form, boolean withFirstButton) {
+    List<Field> buttons = buttons(form).stream().map(RecordedForm::field).toList();
+    return Stream.concat(
+            form.formData().stream()
+                .map(field -> new Field(field.key(), field.value()))
+                .filter(field -> !buttons.contains(field)),
+            buttons.stream().limit(withFirstButton ? 1 : 0).filter(each -> !each.name().isEmpty()))
+        .toList();
+  }
+
+  private static List<String> cleared(FormElement form, List<Field> given, List<Field> sent) {
     List<String> choices = form.select("input[type=checkbox], select[multiple]").eachAttr("name");
-    return defaults(form).stream()
-        .filter(field -> choices.contains(field.name()) && !sent.contains(field))
+    List<Field> buttons = buttons(form).stream().map(RecordedForm::field).toList();
+    boolean isPressed = sent.stream().anyMatch(buttons::contains); // which releases the first
+    return given.stream()
+        .filter(field -> !sent.contains(field) && !(isPressed && buttons.contains(field)))
         .map(Field::name)
+        .filter(
+            name ->
+                choices.contains(name) || sent.stream().noneMatch(each -> each.name().equals(name)))
         .distinct()
         .toList();
   }
 
-  /** Returns what differs from the form as the page has it, with its first button pressed. */
-  private static List<Field> changed(FormElement form, List<Field> sent, List<String> cleared) {
-    Elements buttons = form.select(BUTTONS);
-    List<Field> given = new ArrayList<>(defaults(form));
-    given.removeIf(field -> buttons.eachAttr("name").contains(field.name()));
-    given.removeIf(field -> cleared.contains(field.name()));
-    buttons.stream()
-        .limit(1)
-        .forEach(button -> given.add(new Field(button.attr("name"), button.attr("value"))));
+  /** Returns all values of each field that differs from the page's. */
+  private static List<Field> changed(List<Field> given, List<Field> sent, List<String> cleared) {
     List<String> changed =
-        sent.stream().filter(field -> !given.contains(field)).map(Field::name).toList();
+        sent.stream()
+            .filter(field -> !given.contains(field) || cleared.contains(field.name()))
+            .map(Field::name)
+            .toList();
     return sent.stream().filter(field -> changed.contains(field.name())).toList();
   }
 }

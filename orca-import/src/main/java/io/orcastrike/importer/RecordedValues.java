@@ -4,28 +4,53 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Recorded values that a test sends unchanged although they look session-specific. Comments in the
- * test's source mark them for anyone who reads or runs it.
+ * The reasons why a test may send a wrong value. Comments in the test's source mark such values for
+ * anyone who reads or runs it.
  */
-final class RecordedValues {
-  /** How such a comment begins. */
-  static final String COMMENT = "// recorded value, not found in any response: ";
+enum RecordedValues {
+  NOT_FOUND(
+      "recorded value, not found in any response", "hard-coded values (not found in any response)"),
+  AMBIGUOUS(
+      "recorded value, perhaps created by the visit",
+      "hard-coded ids (perhaps created by the visit)"),
+  GUESSED(
+      "newest of a list, perhaps of another visit",
+      "ids taken from a list (concurrent visits may pick the same one)");
 
-  private RecordedValues() {}
+  private final String comment;
+  private final String heading;
 
-  /** Lists these values under a heading; empty if there are none. */
+  RecordedValues(String comment, String heading) {
+    this.comment = "// " + comment + ": ";
+    this.heading = heading;
+  }
+
+  /** Returns the line that marks a value. */
+  String comment(String what) {
+    return comment + JavaText.escaped(what) + "\n";
+  }
+
+  /** Lists the marked values under headings; empty if there are none. */
   static List<String> describe(String file, String source) {
+    List<String> lines = new ArrayList<>();
+    for (RecordedValues reason : values()) {
+      lines.addAll(reason.find(file, source));
+    }
+    return lines;
+  }
+
+  private List<String> find(String file, String source) {
     List<String> lines = new ArrayList<>();
     int number = 0;
     for (String line : source.lines().toList()) {
       number++;
-      int at = line.indexOf(COMMENT);
+      int at = line.indexOf(comment);
       if (at >= 0) {
-        lines.add("  %s:%s  %s".formatted(file, number, line.substring(at + COMMENT.length())));
+        lines.add("  %s:%s  %s".formatted(file, number, line.substring(at + comment.length())));
       }
     }
     if (!lines.isEmpty()) {
-      lines.addFirst("hard-coded values (not found in any response)");
+      lines.addFirst(heading);
     }
     return lines;
   }

@@ -12,6 +12,7 @@ import java.util.Map;
  * @param source of the class
  * @param users test data beside it, in CSV; empty: none
  * @param secrets that the test asks for
+ * @param hosts the origins that it calls besides the target, by the names of their parameters
  * @param calls the number of calls
  * @param leftOut the number of omitted calls, by kind
  * @param isSanitized whether the recording has no cookies and tokens, perhaps since they were left
@@ -21,6 +22,7 @@ public record TestFromRecording(
     String source,
     String users,
     List<String> secrets,
+    Map<String, String> hosts,
     int calls,
     Map<String, Integer> leftOut,
     boolean isSanitized) {
@@ -28,7 +30,7 @@ public record TestFromRecording(
   /**
    * Generates a test from a HAR.
    *
-   * @param hosts whose calls are wanted although they served no page
+   * @param hosts whose calls are wanted although they look like third parties
    * @param withResources whether pages load their pictures, scripts and styles
    * @throws IOException if the file is not a HAR, or has no usable call
    */
@@ -67,6 +69,7 @@ public record TestFromRecording(
         writer.source(),
         writer.users(),
         writer.secrets(),
+        writer.hosts(),
         visit.exchanges().size(),
         visit.leftOut(),
         visit.isSanitized());

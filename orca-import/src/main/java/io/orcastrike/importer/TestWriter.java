@@ -5,8 +5,10 @@ import static java.util.stream.Collectors.joining;
 import io.orcastrike.importer.CallWriter.Call;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +18,8 @@ import java.util.stream.Stream;
  */
 final class TestWriter {
   private static final long MIN_PAUSE_MILLIS = 500;
+  private static final long MIN_SECONDS = 30;
+  private static final long SHORT_VISIT_SECONDS = 5;
 
   private final Visit visit;
   private final String type;
@@ -26,6 +30,7 @@ final class TestWriter {
     this.visit = visit;
     this.type = type;
     this.variables = new Variables(visit.exchanges());
+    hosts(); // reserves their names
     for (int i = 0; i < visit.exchanges().size(); i++) {
       calls.add(new CallWriter(visit, i, variables).write(withResources));
     }
@@ -34,6 +39,13 @@ final class TestWriter {
   /** Returns the names of the secrets that the test asks for. */
   List<String> secrets() {
     return List.copyOf(variables.secrets());
+  }
+
+  /** Returns the origins besides the target, by the names of their parameters. */
+  Map<String, String> hosts() {
+    Map<String, String> hosts = new LinkedHashMap<>();
+    visit.origins().stream().skip(1).forEach(origin -> hosts.put(variables.host(origin), origin));
+    return hosts;
   }
 
   /** Returns the file of the users, in CSV; empty: the test needs none. */
@@ -50,12 +62,26 @@ final class TestWriter {
 
   String source() {
     String body = body();
+    String methods = methods(body);
+    String code = fields(body) + body + methods;
     return TEMPLATE
+        .replace("$CHECKS", checkImports(code))
         .replace("$STATIC", imports(body, "static java.nio.charset.StandardCharsets.UTF_8"))
         .replace(
             "$IMPORTS",
             imports(
-                body, "java.net.URLDecoder", "java.nio.file.Path", "java.util.function.Supplier"))
+                code,
+                "java.net.URLDecoder",
+                "java.nio.file.Path",
+                "java.util.Comparator",
+                "java.util.NoSuchElementException",
+                "java.util.function.Supplier",
+                "java.util.regex.Pattern"))
+        .replace("$SECONDS", String.valueOf(Math.max(MIN_SECONDS, twoVisits())))
+        .replace("$GRACE", grace())
+        .replace("$HOSTS", forHosts("\n    %1$s = drone.parameters().text(\"%1$s\", %2$s);"))
+        .replace("$ALLOWED", forHosts(", %s"))
+        .replace("$METHODS", methods)
         .replace("$TYPE", type)
         .replace("$PLAN", JavaText.quoted(type.replaceFirst("(?<=.)Test$", "")))
         .replace("$TARGET", visit.target())
@@ -66,6 +92,18 @@ final class TestWriter {
         .replace("$BODY", body.indent(4));
   }
 
+  /** Returns twice the visit's length in seconds, rounded up to tens. */
+  private long twoVisits() {
+    return Math.ceilDiv(2 * visit.seconds(), 10) * 10;
+  }
+
+  /** Lets the last visits finish, even if load slows them down; the default suits short ones. */
+  private String grace() {
+    return visit.seconds() < SHORT_VISIT_SECONDS
+        ? ""
+        : "\n            .grace(ofSeconds(%s))".formatted(twoVisits() + 2 * MIN_SECONDS);
+  }
+
   private String body() {
     StringBuilder body = new StringBuilder();
     long ended = visit.exchanges().getFirst().startedAt();
@@ -73,34 +111,56 @@ final class TestWriter {
       body.append(variables.declarations(i - 1));
       Exchange exchange = visit.exchanges().get(i);
       long pause = exchange.startedAt() - ended;
-      ended = exchange.endedAt();
+      ended = Math.max(ended, exchange.endedAt());
       if (pause >= MIN_PAUSE_MILLIS) {
         body.append("it.pause(ofSeconds(%s));\n".formatted(Math.round(pause / 1e3)));
       }
-      for (String constant : calls.get(i).constants()) {
-        body.append(RecordedValues.COMMENT).append(JavaText.escaped(constant)).append('\n');
-      }
+      body.append(calls.get(i).comments());
       if (variables.isUsed(i)) {
         body.append("Response %s = ".formatted(variables.response(i)));
       }
       body.append(calls.get(i).code()).append(";\n");
     }
-    return body.toString();
+    return variables.named(body.toString());
   }
 
   /** Imports those of the names that the body uses. */
   private static String imports(String body, String... names) {
     return Stream.of(names)
-        .filter(name -> body.matches("(?s).*\\b" + name.replaceFirst(".*\\.", "") + "[.)<].*"))
+        .filter(name -> body.matches("(?s).*\\b" + name.replaceFirst(".*\\.", "") + "[.()<].*"))
         .map("import %s;\n"::formatted)
+        .collect(joining());
+  }
+
+  private static String checkImports(String code) {
+    return Stream.of("json", "notRedirected", "pageLacks", "redirectedTo", "status")
+        .filter(name -> Pattern.compile("[( ]" + name + "\\(").matcher(code).find())
+        .map("import static io.orcastrike.http.HttpCheck.%s;\n"::formatted)
+        .collect(joining());
+  }
+
+  /** Returns those of the methods for finding an id that the body uses. */
+  private static String methods(String body) {
+    return ID_METHODS.stream()
+        .filter(method -> body.contains(" " + method.getFirst() + "Id("))
+        .map(method -> ID_METHOD.formatted(method.toArray()))
         .collect(joining());
   }
 
   private String fields(String body) {
     String users = "  private final Feeder<Row> users = Feeder.csv(\"%s.csv\");\n".formatted(type);
-    return (body.contains("(LOGGED_IN)") ? CHECK : "")
+    return (body.contains("(LOGGED_IN") ? CHECK : "")
+        + (body.contains("NO_FORM_ERRORS") ? FORM_CHECK.formatted(Outcome.ERRORS) : "")
+        + (body.contains("NO_JSON_ERRORS") ? JSON_CHECK : "")
         + (users().isEmpty() ? "" : users)
-        + forSecrets("  private Secret %s;\n");
+        + forSecrets("  private Secret %s;\n")
+        + forHosts("  private String %s;\n");
+  }
+
+  private String forHosts(String format) {
+    return hosts().entrySet().stream()
+        .map(host -> format.formatted(host.getKey(), JavaText.quoted(host.getValue())))
+        .collect(joining());
   }
 
   private String forSecrets(String format) {
@@ -117,11 +177,43 @@ final class TestWriter {
 
       """;
 
+  private static final String FORM_CHECK =
+      """
+        /** A rejected form often returns status 200 and shows what is wrong. */
+        private static final HttpCheck NO_FORM_ERRORS =
+            pageLacks("%s");
+
+      """;
+
+  private static final String JSON_CHECK =
+      """
+        private static final HttpCheck NO_JSON_ERRORS =
+            HttpCheck.that("no errors", response -> response.json("/errors").isEmpty());
+
+      """;
+
+  private static final List<List<String>> ID_METHODS =
+      List.of(
+          List.of("first", "findFirst()"),
+          List.of("last", "reduce((earlier, later) -> later)"),
+          List.of("highest", "max(Comparator.comparingLong(Long::parseLong))"));
+
+  private static final String ID_METHOD =
+      """
+
+        private static String %sId(String text, String expression) {
+          return Pattern.compile(expression).matcher(text).results()
+              .map(match -> match.group(1))
+              .%s
+              .orElseThrow(() -> new NoSuchElementException("no id matches " + expression));
+        }
+      """;
+
   private static final String TEMPLATE =
       """
       import static io.orcastrike.api.LoadProfile.arrivalRate;
       import static io.orcastrike.api.Rate.perSecond;
-      $STATICimport static java.time.Duration.ofSeconds;
+      $CHECKS$STATICimport static java.time.Duration.ofSeconds;
 
       import io.orcastrike.api.*;
       import io.orcastrike.http.*;
@@ -134,15 +226,16 @@ final class TestWriter {
         public Plan plan(Parameters parameters) {
           double rate = parameters.number("rate", 1);
           return Plan.named($PLAN)
-              .load("visitors", arrivalRate(perSecond(rate)).hold(parameters.duration("duration", ofSeconds(30))))
+              .load("visitors", arrivalRate(perSecond(rate))
+                  .hold(parameters.duration("duration", ofSeconds($SECONDS)))$GRACE)
               .scenario("visit", this::visit)$FEED
               .build();
         }
 
         @Override
         public void prepare(DroneContext drone) {
-          String target = drone.parameters().text("target", "$TARGET");
-          http = Http.to(target)$ORIGIN.connectionsPerUser(6).open(drone);$SECRETS
+          String target = drone.parameters().text("target", "$TARGET");$HOSTS
+          http = Http.to(target).restrictTo(target$ALLOWED)$ORIGIN.connectionsPerUser(6).open(drone);$SECRETS
         }
 
         void visit(Iteration it) throws Exception {
@@ -153,6 +246,6 @@ final class TestWriter {
         public void cleanup() {
           http.close();
         }
-      }
+      $METHODS}
       """;
 }

@@ -8,9 +8,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -57,14 +55,11 @@ final class ValueFinder {
         && (isMixed || value.chars().anyMatch(Character::isDigit));
   }
 
-  /** Finds a value that a later request sends under this name. */
-  static Optional<Extractor> find(Exchange response, String name, String value) {
-    if (!isGenerated(value)) {
-      return createdId(response, name, value);
-    }
+  /** Finds a generated value that a later request sends. */
+  static Optional<Extractor> find(Exchange response, String value) {
     return inParameters(response, value)
         .or(() -> inHeaders(response, value))
-        .or(() -> inJson(response, value, pointer -> true))
+        .or(() -> inJson(response, value))
         .or(() -> inPath(response, value))
         .or(() -> inAttributes(response, value))
         .or(() -> inText(response.responseBody(), value));
@@ -83,25 +78,6 @@ final class ValueFinder {
       }
     }
     return Optional.empty();
-  }
-
-  /**
-   * Finds a newly created id. Short numbers match by chance, so {@code orderId} is sought only in
-   * the response to a POST that mentions an order.
-   */
-  private static Optional<Extractor> createdId(Exchange response, String name, String value) {
-    if (!response.method().equals("POST") || !isId(name) || !value.matches("\\d+")) {
-      return Optional.empty();
-    }
-    String kind = name.replaceFirst("(?i)[_-]?id$", "").toLowerCase(Locale.ROOT);
-    Predicate<String> isOfKind = place -> place.toLowerCase(Locale.ROOT).contains(kind);
-    String path = response.uri().getPath();
-    return inJson(response, value, pointer -> isId(pointer) && isOfKind.test(path + pointer))
-        .or(() -> inPath(response, value).filter(found -> isOfKind.test(path)));
-  }
-
-  private static boolean isId(String name) {
-    return name.matches("(.*[/_-])?id|.*I[dD]");
   }
 
   private static Optional<Extractor> inParameters(Exchange response, String value) {
@@ -132,18 +108,15 @@ final class ValueFinder {
         : Optional.of(Extractor.of("", "%s.split(\"/\")[%s]".formatted(code, at)));
   }
 
-  private static Optional<Extractor> inJson(
-      Exchange response, String value, Predicate<String> isWanted) {
+  private static Optional<Extractor> inJson(Exchange response, String value) {
     try (JsonParser parser = JSON.createParser(response.responseBody())) {
       while (response.isJson() && parser.nextToken() != null) {
         if (parser.currentToken().isScalarValue() && parser.getText().equals(value)) {
           String pointer = parser.getParsingContext().pathAsPointer().toString();
           String key = parser.currentName();
-          if (isWanted.test(pointer)) {
-            String name = key == null || key.equals("id") ? "" : key;
-            return Optional.of(
-                Extractor.of(name, "json(%s).orElseThrow()".formatted(quoted(pointer))));
-          }
+          String name = key == null || key.equals("id") ? "" : key;
+          return Optional.of(
+              Extractor.of(name, "json(%s).orElseThrow()".formatted(quoted(pointer))));
         }
       }
     } catch (IOException e) {
@@ -215,7 +188,8 @@ final class ValueFinder {
     return Optional.empty();
   }
 
-  private static String escape(String text) {
+  /** Escapes a text for a regular expression. */
+  static String escape(String text) {
     return text.replaceAll("[\\\\\\[\\](){}.*+?^$|]", "\\\\$0");
   }
 }

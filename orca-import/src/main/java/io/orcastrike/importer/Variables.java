@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Decides how a test supplies each recorded value: as a secret, a test data column, a variable from
@@ -41,12 +42,30 @@ final class Variables {
                   + "|(?=[\\w-]*\\d)[\\w-]{16,}")
               .formatted(PASSWORD_WORDS, KEY_WORDS));
 
+  /** Within a text: a number in a path, after a name, or in a list of numbers. */
+  private static final Pattern EMBEDDED_ID =
+      Pattern.compile(
+          "(?:(?<path>(?:/[A-Za-z_-]+){1,4}/)|\\b(?<name>\\w{1,40})[\"']? ?[:=>] ?[\"']?)"
+              + "(?<id>\\d{1,18})\\b");
+
+  private static final List<String> ORDINALS =
+      List.of("", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth");
+  private static final Pattern STAND_IN = Pattern.compile("\1(\\w+) \\d+\1");
+  private static final int MAX_CODE_LENGTH = 72;
+
+  private record Declaration(String type, String name, String code) {}
+
   private final List<Exchange> exchanges;
+  private final Ids ids;
+  private final Map<String, String> namesByStandIn = new HashMap<>();
+  private int standIns;
+  private final Map<String, String> hostsByOrigin = new LinkedHashMap<>();
   private final Set<String> passwordInputs = new HashSet<>();
   private final Set<String> names =
       new HashSet<>(Set.of("it", "user", "http", "users", "drone", "target"));
   private final Map<Integer, String> responses = new HashMap<>();
-  private final Map<Integer, String> declarations = new HashMap<>();
+  private final Map<Integer, List<Declaration>> declarations = new HashMap<>();
+  private final Set<String> guesses = new HashSet<>();
   private final Map<String, String> localsByCode = new HashMap<>();
   private final Map<String, String> localsByValue = new HashMap<>();
   private final Map<String, String> secretsByValue = new LinkedHashMap<>();
@@ -55,6 +74,7 @@ final class Variables {
   Variables(List<Exchange> exchanges) {
     this.exchanges = exchanges;
     exchanges.forEach(each -> passwordInputs.addAll(each.passwordInputs()));
+    this.ids = new Ids(exchanges, exchanges.stream().filter(this::isLogin).toList());
   }
 
   /** Returns the names of the secrets that the test asks for. */
@@ -69,6 +89,21 @@ final class Variables {
 
   boolean isPassword(String name) {
     return passwordInputs.contains(name) || PASSWORD.matcher(name).matches();
+  }
+
+  private boolean isLogin(Exchange exchange) {
+    return JsonTemplate.parse(exchange.body())
+        .map(JsonTemplate::fields)
+        .orElseGet(() -> Field.parse(exchange.sends("urlencoded") ? exchange.body() : ""))
+        .stream()
+        .anyMatch(field -> isPassword(field.name()));
+  }
+
+  /** Returns the name of the parameter, and of its field, for an origin other than the target. */
+  String host(String origin) {
+    String label = origin.replaceFirst("^\\w+://(www\\.)?", "").replaceFirst("[.:].*", "");
+    return hostsByOrigin.computeIfAbsent(
+        origin, unknown -> unique((label.matches("[A-Za-z].*") ? label : "other") + " host"));
   }
 
   /**
@@ -119,14 +154,34 @@ final class Variables {
               ? correlate(call, new Field("id", value))
               : Optional.of(asString(code(call, new Field(found.group("name"), value), false)));
       if (code.isPresent()) {
-        pieces.add(quoted(text.substring(from, found.start(group))));
+        pieces.addAll(withIds(call, text.substring(from, found.start(group))));
         pieces.add(code.get());
         from = found.end(group);
       }
     }
-    pieces.add(quoted(text.substring(from)));
+    pieces.addAll(withIds(call, text.substring(from)));
     pieces.removeIf(quoted("")::equals);
     return String.join(" + ", pieces);
+  }
+
+  /** Returns the code for the pieces of a text, with variables for the ids within it. */
+  private List<String> withIds(int call, String text) {
+    List<String> pieces = new ArrayList<>();
+    int from = 0;
+    for (Matcher found = EMBEDDED_ID.matcher(text); found.find(); ) {
+      Field field =
+          found.group("path") == null
+              ? new Field(found.group("name"), found.group("id"))
+              : Ids.segment(found.group("path"), found.group("id"));
+      Optional<String> code = Names.isId(field.name()) ? id(call, field) : Optional.empty();
+      if (code.isPresent()) {
+        pieces.add(quoted(text.substring(from, found.start("id"))));
+        pieces.add(code.get());
+        from = found.end();
+      }
+    }
+    pieces.add(quoted(text.substring(from)));
+    return pieces;
   }
 
   private String secret(String name, String value) {
@@ -139,33 +194,58 @@ final class Variables {
     if (localsByValue.containsKey(value)) {
       return Optional.of(localsByValue.get(value));
     }
-    boolean isGenerated = ValueFinder.isGenerated(value);
+    if (Names.isId(field.name()) && value.matches("\\d+(,\\d+){1,99}")) {
+      return idList(call, field);
+    }
+    Optional<String> id = id(call, field);
+    if (id.isPresent() || !ValueFinder.isGenerated(value)) {
+      return id;
+    }
     for (int i = call - 1; i >= 0; i--) {
-      Optional<Extractor> found = ValueFinder.find(exchanges.get(i), field.name(), value);
+      Optional<Extractor> found = ValueFinder.find(exchanges.get(i), value);
       if (found.isPresent()) {
         String name = found.get().name().isEmpty() ? field.name() : found.get().name();
         String local = declare(i, "String", name, found.get().code().apply(response(i)));
-        if (isGenerated) {
-          localsByValue.put(value, local);
-        }
+        localsByValue.put(value, local);
         return Optional.of(local);
       }
     }
-    return isGenerated && call > 0
-        ? ValueFinder.inCookies(exchanges.get(call), value)
-        : Optional.empty();
+    return call > 0 ? ValueFinder.inCookies(exchanges.get(call), value) : Optional.empty();
+  }
+
+  /** Returns the variable for an id that an earlier response introduced. */
+  Optional<String> id(int call, Field field) {
+    if (!(trace(call, field) instanceof Ids.Found found)) {
+      return Optional.empty();
+    }
+    String code = found.code().apply(response(found.call()));
+    boolean isNamed = Names.isId(field.name()) && !Names.kind(field.name()).isEmpty();
+    String name = isNamed ? field.name().replaceFirst("s\\W*$", "") : found.kind() + " id";
+    String local = declare(found.call(), "String", name, code);
+    if (found.isGuess()) {
+      guesses.add(local);
+    }
+    return Optional.of(local);
+  }
+
+  private Optional<String> idList(int call, Field field) {
+    List<String> codes =
+        Stream.of(field.value().split(",", -1))
+            .map(each -> id(call, new Field(field.name(), each)).orElse(quoted(each)))
+            .toList();
+    return Optional.of("String.join(\",\", %s)".formatted(String.join(", ", codes)))
+        .filter(code -> !codes.stream().allMatch(each -> each.startsWith("\"")));
+  }
+
+  /** Finds out where a call got an id from, without declaring a variable. */
+  Ids.Origin trace(int call, Field field) {
+    return ids.trace(call, field);
   }
 
   /** Returns the variable for a call's response, creating it if needed. */
   String response(int call) {
-    Exchange exchange = exchanges.get(call);
-    String name = "home";
-    for (String segment : exchange.answered().getPath().split("/", -1)) {
-      String word = segment.replaceFirst("[.;].*", "");
-      name = word.matches("[A-Za-z][A-Za-z_-]*") && !ValueFinder.isGenerated(word) ? word : name;
-    }
-    String wanted = name + (exchange.isPage() ? " page" : " response");
-    return responses.computeIfAbsent(call, unknown -> unique(wanted));
+    return responses.computeIfAbsent(
+        call, unknown -> variable(Names.response(exchanges.get(call))));
   }
 
   /** Tells whether a later call needs the response of this one. */
@@ -181,16 +261,54 @@ final class Variables {
   private String declare(int after, String type, String wanted, String code) {
     String name = localsByCode.get(code);
     if (name == null) {
-      name = unique(wanted);
+      name = variable(wanted);
       localsByCode.put(code, name);
-      declarations.merge(after, "%s %s = %s;\n".formatted(type, name, code), String::concat);
+      declarations
+          .computeIfAbsent(after, unknown -> new ArrayList<>())
+          .add(new Declaration(type, name, code));
     }
     return name;
   }
 
   /** Returns the lines that declare variables after a call; -1: before the first. */
   String declarations(int after) {
-    return declarations.getOrDefault(after, "");
+    StringBuilder lines = new StringBuilder();
+    for (Declaration each : declarations.getOrDefault(after, List.of())) {
+      if (guesses.contains(each.name())) {
+        lines.append(RecordedValues.GUESSED.comment("%s").formatted(each.name()));
+      }
+      String gap =
+          each.code().length() > MAX_CODE_LENGTH && !each.code().contains("\n") ? "\n    " : " ";
+      lines.append("%s %s =%s%s;\n".formatted(each.type(), each.name(), gap, each.code()));
+    }
+    return lines.toString();
+  }
+
+  /** Returns a stand-in for a variable, which {@link #named} replaces. */
+  private String variable(String wanted) {
+    return "\1%s %s\1".formatted(JavaText.name(wanted.replaceFirst("^[Xx]-", "")), standIns++);
+  }
+
+  /** Names the variables in the order of the source: {@code taskId}, then {@code secondTaskId}. */
+  String named(String code) {
+    return STAND_IN
+        .matcher(code)
+        .replaceAll(
+            found ->
+                namesByStandIn.computeIfAbsent(found.group(), unknown -> next(found.group(1))));
+  }
+
+  private String next(String name) {
+    return ORDINALS.stream()
+        .map(
+            ordinal ->
+                ordinal.isEmpty()
+                    ? name
+                    : ordinal + Character.toUpperCase(name.charAt(0)) + name.substring(1))
+        .filter(free -> !names.contains(free))
+        .findFirst()
+        .map(this::unique)
+        .orElseGet(() -> unique(name));
   }
 
   private String unique(String text) {

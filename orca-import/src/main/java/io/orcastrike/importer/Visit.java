@@ -3,8 +3,10 @@ package io.orcastrike.importer;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,10 +15,15 @@ import java.util.regex.Pattern;
  * The part of a recording that a test must replay.
  *
  * @param exchanges without redirects, which a test follows by itself
+ * @param origins that the test may call, the target first
  * @param leftOut the number of omitted exchanges, by kind
  * @param isSanitized whether it lacks cookies and tokens, which Chrome omits by default
  */
-record Visit(List<Exchange> exchanges, Map<String, Integer> leftOut, boolean isSanitized) {
+record Visit(
+    List<Exchange> exchanges,
+    List<String> origins,
+    Map<String, Integer> leftOut,
+    boolean isSanitized) {
   private static final Pattern TOKEN =
       Pattern.compile("\"(?:access_?)?token\"\\s*:\\s*\"([^\"]{16,})\"", Pattern.CASE_INSENSITIVE);
 
@@ -24,36 +31,68 @@ record Visit(List<Exchange> exchanges, Map<String, Integer> leftOut, boolean isS
   private static final Map<String, String> CSRF_COOKIES =
       Map.of("X-XSRF-TOKEN", "XSRF-TOKEN", "X-CSRFToken", "csrftoken", "X-XSRFToken", "_xsrf");
 
+  /** Creates a visit that may call the origins of all its exchanges. */
+  Visit(List<Exchange> exchanges, Map<String, Integer> leftOut, boolean isSanitized) {
+    this(
+        exchanges,
+        exchanges.stream().map(Exchange::origin).distinct().toList(),
+        leftOut,
+        isSanitized);
+  }
+
   /**
-   * Extracts a visit from a recording. Drops images, scripts, and hosts that served no page (a
-   * login page counts).
+   * Extracts a visit from a recording. Drops images, scripts and third parties.
    *
    * @param hosts further hosts to keep
    */
   static Visit of(List<Exchange> recorded, Collection<String> hosts) {
     Map<String, Integer> leftOut = new TreeMap<>();
-    List<String> pages = recorded.stream().filter(Exchange::isPage).map(Exchange::origin).toList();
+    List<List<Exchange>> chains = chains(recorded);
+    List<String> own = Origins.own(chains, hosts);
+    Set<String> called = new LinkedHashSet<>(own.stream().limit(1).toList());
     List<Exchange> kept = new ArrayList<>();
-    for (Exchange each : recorded) {
-      int redirected = kept.size() - 1; // other calls may have begun meanwhile
-      while (redirected >= 0 && !isRedirectOf(kept.get(redirected), each)) {
-        redirected--;
-      }
-      boolean isWanted = pages.contains(each.origin()) || hosts.contains(each.uri().getHost());
-      if (redirected >= 0) {
-        kept.set(redirected, followed(kept.get(redirected), each));
-      } else if (each.isStream()) {
+    for (List<Exchange> chain : chains) {
+      Exchange first = chain.getFirst();
+      if (first.isStream()) {
         leftOut.merge("WebSockets and event streams", 1, Integer::sum);
-      } else if (each.isStatic()) {
+      } else if (first.isStatic()) {
         leftOut.merge("images, scripts and styles", 1, Integer::sum);
-      } else if (!isWanted && !pages.isEmpty()) {
-        leftOut.merge("calls to " + each.uri().getHost(), 1, Integer::sum);
-      } else if (!each.method().equals("OPTIONS")) { // browsers send these on their own
-        kept.add(each);
+      } else if (!first.method().equals("OPTIONS")) { // browsers send these on their own
+        chain.stream()
+            .filter(each -> !own.contains(each.origin()))
+            .forEach(each -> leftOut.merge("calls to " + host(each, own), 1, Integer::sum));
+        List<Exchange> hops =
+            chain.stream()
+                .dropWhile(each -> !own.contains(each.origin()))
+                .takeWhile(each -> own.contains(each.origin()))
+                .toList();
+        hops.forEach(each -> called.add(each.origin()));
+        hops.stream().reduce(Visit::followed).ifPresent(kept::add);
       }
     }
     boolean isSanitized = recorded.stream().noneMatch(Exchange::hasCredentials);
-    return new Visit(isSanitized ? withTokens(kept) : kept, leftOut, isSanitized);
+    return new Visit(
+        isSanitized ? withTokens(kept) : kept, List.copyOf(called), leftOut, isSanitized);
+  }
+
+  /** Returns the host, with the port if only that tells it from the application. */
+  private static String host(Exchange other, List<String> own) {
+    String host = String.valueOf(other.uri().getHost());
+    boolean isShared = own.stream().anyMatch(origin -> host.equals(URI.create(origin).getHost()));
+    return isShared ? other.origin() : host;
+  }
+
+  /** Groups each request with those that its redirects caused. */
+  private static List<List<Exchange>> chains(List<Exchange> recorded) {
+    List<List<Exchange>> chains = new ArrayList<>();
+    for (Exchange each : recorded) {
+      chains.reversed().stream() // other calls may have begun meanwhile
+          .filter(chain -> isRedirectOf(chain.getLast(), each))
+          .findFirst()
+          .ifPresentOrElse(
+              chain -> chain.add(each), () -> chains.add(new ArrayList<>(List.of(each))));
+    }
+    return chains;
   }
 
   /**
@@ -81,30 +120,36 @@ record Visit(List<Exchange> exchanges, Map<String, Integer> leftOut, boolean isS
   }
 
   private static boolean isRedirectOf(Exchange last, Exchange next) {
-    return last.status() / 100 == 3
-        && last.responseHeaders().containsKey("Location")
-        && location(last).toString().replaceFirst("#.*", "").equals(next.uri().toString());
-  }
-
-  private static URI location(Exchange redirect) {
-    String location = redirect.responseHeaders().getOrDefault("Location", "");
-    String path = location.startsWith("?") ? redirect.answered().getRawPath() : "";
-    return redirect.answered().resolve(Exchange.parseUri(path + location));
+    return last.location()
+        .filter(to -> to.toString().replaceFirst("#.*", "").equals(next.uri().toString()))
+        .isPresent();
   }
 
   private static Exchange followed(Exchange first, Exchange last) {
     return ExchangeBuilder.builder(first)
         .status(last.status())
-        .answered(location(first))
+        .answered(first.location().orElseThrow())
+        .isRedirected(!first.method().equals(last.method()))
         .responseHeaders(last.responseHeaders())
         .responseBody(last.responseBody())
         .endedAt(last.endedAt())
         .build();
   }
 
-  /** Returns the origin of the first call. */
+  /** Returns the origin of the application. */
   String target() {
-    return exchanges.getFirst().origin();
+    return origins.getFirst();
+  }
+
+  /** Tells whether the test may call this address. */
+  boolean includes(URI address) {
+    return origins.contains(Exchange.origin(address));
+  }
+
+  /** Returns how long the visit took, in whole seconds. */
+  long seconds() {
+    long end = exchanges.stream().mapToLong(Exchange::endedAt).max().orElseThrow();
+    return (end - exchanges.getFirst().startedAt()) / 1000;
   }
 
   /** Tells whether calls name the target as their origin, which some servers insist on. */

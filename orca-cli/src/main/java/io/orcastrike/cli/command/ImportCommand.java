@@ -62,8 +62,8 @@ public final class ImportCommand implements Callable<Integer> {
       names = "--host",
       paramLabel = "HOST",
       description =
-          "Also include calls to this host; may be repeated. Other hosts are skipped unless they"
-              + " served a page.")
+          "Also include calls to this host; may be repeated. Other hosts are skipped unless the"
+              + " user logged in there, or they are subdomains that served a page.")
   private List<String> hosts = new ArrayList<>();
 
   @Option(names = "--resources", description = "Load pages with their images, scripts and styles.")
@@ -143,6 +143,10 @@ public final class ImportCommand implements Callable<Integer> {
         new StringBuilder("created\n  %s.java, %s calls\n".formatted(type, test.calls()));
     if (!test.users().isEmpty()) {
       text.append("  %s.csv, one user (add more as needed)\n".formatted(type));
+    }
+    if (!test.hosts().isEmpty()) {
+      text.append("\nother hosts that get load\n");
+      test.hosts().forEach((name, url) -> text.append("  --param %s=%s\n".formatted(name, url)));
     }
     if (!test.leftOut().isEmpty()) {
       text.append("\nskipped\n");

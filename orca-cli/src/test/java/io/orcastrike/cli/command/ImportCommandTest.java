@@ -169,7 +169,7 @@ class ImportCommandTest {
                 Response loginPage = user.get("/login");
                 it.pause(ofSeconds(3));
                 Response homePage = user.step("log in")
-                    .require(LOGGED_IN)
+                    .require(LOGGED_IN, redirectedTo("/home"))
                     .submit(loginPage.page().form("#login")
                         .with("user", it.row(users).text("user"))
                         .with("password", password));
@@ -184,7 +184,7 @@ class ImportCommandTest {
         .as(check.out() + check.err())
         .isZero();
     assertThat(check.out())
-        .contains("step log in", "step POST /orders/{id}", "  1234 in POST /orders/1234\n");
+        .contains("step log in", "step update order", "  1234 in POST /orders/1234\n");
   }
 
   /** Chrome leaves cookies and tokens out unless it is asked for them. */

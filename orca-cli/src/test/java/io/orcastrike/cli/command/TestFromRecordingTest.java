@@ -143,6 +143,147 @@ class TestFromRecordingTest {
   }
 
   @Test
+  void followsCreatedIdsWhereverTheyAppear() throws Exception {
+    String source =
+        replay(
+            """
+            POST /lists/new | $FORM | name=home
+            302 | Location: /lists/$N;jsessionid=AB12
+            GET /lists/$N;jsessionid=AB12
+            200 | $HTML | list
+            POST /lists/$N/items | $FORM | name=milk
+            200 | $HTML | <a href='items/2/edit'></a><a href='items/1$N/edit'></a>
+            GET /lists/$N/items/1$N/edit
+            200 | $HTML | item
+            POST /tickets | $FORM | title=help
+            200 | $JSON | {"redirect":"\\/tickets\\/2$N#comment-3$N"}
+            PUT /comments/3$N.json | $JSON | {"ticket":2$N,"list":"/lists/$N","count":2}
+            204
+            POST /notes | Content-Type: text/xml | <note><ticketId>2$N</ticketId></note>
+            204
+            GET /notes?itemIds=2%2C1$N
+            200 | $JSON | [{"id":4$N},{"id":3}]
+            DELETE /notes/4$N
+            204
+            POST /tags | $FORM | name=red
+            200 | $HTML | <form method=post action='/tags/drop?id=3'><input name=why></form>\
+            <form method=post action='/tags/drop?id=5$N'><input name=why></form>
+            POST /tags/drop?id=5$N | $FORM | why=old
+            201 | Location: /reports/R-$N
+            GET /reports/R-$N
+            200
+            """);
+
+    assertThat(source)
+        .contains("String listId = firstId(createdList.uri()", "user.step(\"delete note\")")
+        .contains("id=\" + tagId + \"']", "// newest of a list, perhaps of another visit: noteId")
+        .doesNotContain("recorded value");
+  }
+
+  @Test
+  void tellsShortIdsApartByWhatTheyIdentify() throws Exception {
+    record(
+        """
+        GET /
+        200 | $HTML | <a href=/users/1></a><a href=/users/2></a>
+        POST /orders
+        201 | $JSON | {"id": 1}
+        POST /orders
+        201 | $JSON | {"id": 2}
+        GET /orders/2
+        200
+        GET /users/2/orders/1
+        200
+        GET /bills/1
+        200
+        GET /shops/9
+        200
+        """,
+        "http://a");
+
+    assertThat(source(false))
+        .containsSubsequence(
+            "String orderId = createdOrder.json(\"/id\")",
+            "String secondOrderId = secondCreatedOrder.json(\"/id\")",
+            "\"/orders/{id}\", secondOrderId);\n"
+                + "    user.get(\"/users/{id}/orders/{id}\", \"2\", orderId)",
+            "// recorded value, perhaps created by the visit: 1 in GET /bills/1",
+            "// recorded value, not found in any response: 9 in GET /shops/9");
+  }
+
+  @Test
+  void requiresRecordedOutcomeOfEachWrite() throws Exception {
+    record(
+        """
+        GET /
+        200 | $HTML | <form method=post action=/a><input name=n></form>\
+        <form method=post action=/b><input name=n><button name=x></button><button>Go</button></form>
+        POST /a | $FORM | n=1
+        303 | Location: /done/7?saved=1
+        GET /done/7?saved=1
+        200 | $HTML | done
+        POST /b | $FORM | n=2
+        200 | $HTML | thanks
+        POST /c
+        200 | $JSON | {"ok": true, "data": {}}
+        DELETE /d
+        409
+        """,
+        "http://a");
+
+    assertThat(source(false))
+        .containsSubsequence(
+            ".require(redirectedTo(\"/done/{id}?saved\"))",
+            ".require(status(200), notRedirected(), pageLacks(\"[name='n']\"))",
+            ".press(\"Go\")",
+            ".require(status(200), notRedirected(), json(\"/ok\", \"true\"), NO_JSON_ERRORS)",
+            ".require(status(409))");
+  }
+
+  @Test
+  void leavesOutThirdPartiesAndNamesOtherHosts() throws Exception {
+    record(
+        """
+        GET http://shop.test/
+        200 | $HTML
+        GET http://ads.test/frame
+        200 | $HTML
+        GET http://login.test/in
+        200 | $HTML | <input type=password name=pw>
+        POST http://login.test/in | $FORM | pw=$P
+        204
+        POST http://shop.test/pay
+        302 | Location: http://bank.test/pay
+        GET http://bank.test/pay
+        200 | $HTML
+        GET http://api.test/stock
+        200 | $JSON | {}
+        """,
+        "");
+
+    TestFromRecording test =
+        TestFromRecording.ofHar(folder.resolve("visit.har"), "ATest", List.of("api.test"), false);
+
+    assertThat(test.leftOut()).containsOnlyKeys("calls to ads.test", "calls to bank.test");
+    assertThat(test.hosts())
+        .isEqualTo(Map.of("loginHost", "http://login.test", "apiHost", "http://api.test"));
+    assertThat(test.source())
+        .contains(
+            ".restrictTo(target, loginHost, apiHost)", "(apiHost + \"/stock\")", ".status(302 ")
+        .doesNotContain("ads.test", "bank.test");
+  }
+
+  @Test
+  void givesLongVisitsTimeToFinish() throws Exception {
+    record("GET /a\n200\nGET /b\n200", "http://a");
+    Path har = folder.resolve("visit.har");
+    Files.writeString(har, Files.readString(har).replaceFirst("10:00:00", "09:58:48"));
+
+    assertThat(source(false))
+        .contains("pause(ofSeconds(72))", "\"duration\", ofSeconds(150)", "grace(ofSeconds(210))");
+  }
+
+  @Test
   void readsCsrfCookieStrippedByChrome() throws Exception {
     record("GET /\n200 | $HTML\nPOST /a | X-XSRF-TOKEN: abcd1234\n200", "http://a");
 

@@ -1,0 +1,253 @@
+package io.orcastrike.importer;
+
+import static io.orcastrike.importer.JavaText.quoted;
+import static java.util.stream.Collectors.joining;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jsoup.nodes.Attribute;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
+import org.jsoup.select.Elements;
+
+/** The places in one recorded response that hold something like an id. */
+final class Mentions {
+  /** Up to 18 digits fit into a {@code long}. */
+  static final String NUMBER = "\\d{1,18}";
+
+  private static final JsonFactory JSON = new JsonFactory();
+  private static final Pattern IN_ADDRESS = Pattern.compile("(?<=[/=])[\\w~-]+(?=$|[/;?#&.'\"])");
+  private static final Pattern FRAGMENT_NUMBER = Pattern.compile("#[A-Za-z_-]+(\\d+)$");
+  private static final Pattern IN_TEXT =
+      Pattern.compile("\\b(\\w{1,40})([\"']? ?[:=>] ?[\"']?)(" + NUMBER + ")\\b");
+  private static final String ID_KEYS = "iid|number|key|slug";
+  private static final String WRAPPERS = "|data|d|results?|items?|content|records?|rows?|value";
+  private static final String NOTICES = "(?i)[a-z_-]*(success|flash|notice|toast)[a-z_-]*";
+
+  /**
+   * A text within a response.
+   *
+   * @param code makes the Java expression for it from the name of the response's variable
+   * @param isList whether it may also hold the ids of other visits
+   */
+  record Source(String text, UnaryOperator<String> code, boolean isList) {}
+
+  /**
+   * An id in a response.
+   *
+   * @param kind what it identifies, such as "order"; empty: whatever the call is about
+   * @param expression finds it in the source; empty: the source is the id
+   */
+  record Mention(String value, String kind, Source source, String expression) {}
+
+  private final Exchange exchange;
+  private final List<Mention> all = new ArrayList<>();
+  private final Source body;
+
+  private Mentions(Exchange exchange) {
+    this.exchange = exchange;
+    this.body = new Source(exchange.responseBody(), response -> response + ".text()", true);
+  }
+
+  /** Returns the mentions, those that are easiest to find again first. */
+  static List<Mention> of(Exchange exchange) {
+    Mentions mentions = new Mentions(exchange);
+    mentions.addHeaders();
+    if (exchange.responseBody().strip().matches("[\\w-]*\\d[\\w-]*")) {
+      mentions.addValue("id", single(exchange.responseBody().strip(), "text().strip()"));
+    } else if (exchange.isJson()) {
+      mentions.addJson();
+    } else {
+      if (exchange.isPage()) {
+        mentions.addAttributes(exchange.page());
+      }
+      mentions.addText();
+    }
+    return mentions.all;
+  }
+
+  private static Source single(String text, String call) {
+    return new Source(text, response -> response + "." + call, false);
+  }
+
+  private void addHeaders() {
+    if (!exchange.answered().equals(exchange.uri())) {
+      String sent = exchange.answered().toString().replaceFirst("#.*", "");
+      addAddress(sent, single(sent, "uri().toString()"));
+    }
+    exchange
+        .responseHeaders()
+        .forEach(
+            (name, value) -> {
+              Source source = single(value, "header(%s).orElseThrow()".formatted(quoted(name)));
+              if (name.matches("(?i).*(location|redirect|-url)")) {
+                addAddress(value, source);
+              } else if (Names.isId(name)) {
+                addValue(name, source);
+              }
+            });
+  }
+
+  private void addValue(String name, Source source) {
+    all.add(new Mention(source.text(), Names.kind(name), source, ""));
+  }
+
+  private void addJson() {
+    boolean isOneThing = false;
+    try (JsonParser parser = JSON.createParser(exchange.responseBody())) {
+      while (parser.nextToken() != null) {
+        if (parser.currentToken().isScalarValue()) {
+          String pointer = parser.getParsingContext().pathAsPointer().toString();
+          isOneThing |= pointer.matches("(/data)?/id") && exchange.isWrite();
+          addScalar(pointer, parser.getText(), !isOneThing && pointer.matches(".*/\\d+(/.*)?"));
+        }
+      }
+    } catch (IOException e) {
+      addText(); // not JSON after all
+    }
+  }
+
+  private void addScalar(String pointer, String value, boolean isInList) {
+    String[] keys = ("/" + pointer.replaceAll("/\\d+(?=/|$)", "")).split("/", -1);
+    String key = keys[keys.length - 1];
+    String parent = keys[keys.length - 2];
+    Source source =
+        isInList ? body : single(value, "json(%s).orElseThrow()".formatted(quoted(pointer)));
+    if (value.matches("(https?:/)?/\\S*")) {
+      addAddress(value, source);
+    } else if (Names.isId(key) || key.matches(ID_KEYS)) {
+      String kind = key.matches(ID_KEYS) ? "" : Names.kind(key);
+      String expression = "\"%s\":\\s*\"?%s".formatted(ValueFinder.escape(key), group(value));
+      all.add(
+          new Mention(
+              value,
+              kind.isEmpty() && !parent.matches(WRAPPERS) ? Names.kind(parent) : kind,
+              source,
+              isInList ? expression : ""));
+    }
+  }
+
+  private void addAttributes(Document page) {
+    Map<String, Source> sources = new HashMap<>();
+    for (Element element : page.getAllElements()) {
+      for (Attribute attribute : element.attributes()) {
+        String key = attribute.getKey();
+        String name =
+            (element.nameIs("option") ? element.parents() : new Elements(element)).attr("name");
+        boolean isAddress =
+            key.matches("href|(form)?action|hx-[a-z]+|onclick")
+                || (key.startsWith("data-") && attribute.getValue().contains("/"));
+        boolean isField = key.equals("value") && name.matches("[\\w.:$\\[\\]-]+");
+        if (!isAddress && !isField && !key.matches("data-([\\w-]+-)?id")) {
+          continue;
+        }
+        String notice = notice(element);
+        String selector = notice + (isField ? field(element, name) : element.normalName());
+        Source source =
+            sources.computeIfAbsent(
+                selector + key, unknown -> attributes(page, selector, key, notice.isEmpty()));
+        String value = value(element, key);
+        if (isAddress) {
+          addAddress(value, source);
+        } else if (value.matches(NUMBER)
+            || (Names.isId(isField ? name : key) && !value.isEmpty())) {
+          String kind = Names.kind(isField ? name : key.substring("data-".length()));
+          all.add(new Mention(value, kind, source, group(value)));
+        }
+      }
+    }
+  }
+
+  private static String field(Element element, String name) {
+    return "[name='%s']%s".formatted(name, element.nameIs("option") ? " option" : "");
+  }
+
+  /** Returns a selector for the confirmation around an element, which only this user sees. */
+  private static String notice(Element element) {
+    return element.parents().stream()
+        .limit(3)
+        .flatMap(parent -> parent.classNames().stream())
+        .filter(name -> name.matches(NOTICES))
+        .findFirst()
+        .map(name -> "." + name + " ")
+        .orElse("");
+  }
+
+  private static Source attributes(Document page, String selector, String key, boolean isList) {
+    String call = "page().attributes(%s, %s)".formatted(quoted(selector), quoted(key));
+    return new Source(
+        page.select(selector).stream().map(each -> value(each, key)).collect(joining(" ")),
+        response -> "String.join(\" \", %s.%s)".formatted(response, call),
+        isList);
+  }
+
+  /** Resolves relative links, as {@code Page} does. */
+  private static String value(Element element, String key) {
+    return key.matches("href|action") ? element.absUrl(key) : element.attr(key);
+  }
+
+  /** Finds ids in scripts and XML. */
+  private void addText() {
+    for (Matcher found = IN_TEXT.matcher(body.text()); found.find(); ) {
+      if (Names.isId(found.group(1))) {
+        String expression = "\\b" + found.group(1) + found.group(2) + group(found.group(3));
+        all.add(new Mention(found.group(3), Names.kind(found.group(1)), body, expression));
+      }
+    }
+  }
+
+  private void addAddress(String address, Source source) {
+    String local = address.replaceFirst("^\\w+://[^/]*", "").replaceAll(";[^/?#]*", "");
+    for (Matcher found = IN_ADDRESS.matcher(local); found.find(); ) {
+      addPart(local.substring(0, found.start()), found.group(), source);
+    }
+    Matcher fragment = FRAGMENT_NUMBER.matcher(local);
+    if (fragment.find()) {
+      addPart(local.substring(0, fragment.start(1)), fragment.group(1), source);
+    }
+  }
+
+  private void addPart(String before, String value, Source source) {
+    if (value.matches("v\\d+") || !(value.matches(".*\\d.*") || isSlug(value, source))) {
+      return;
+    }
+    String context = before.replaceFirst("^.*(?=[/?&#][A-Za-z_][A-Za-z_.-]*([/=]|$))", "");
+    String named = before.endsWith("/") ? "" : Names.kind(context.replaceFirst("[=_-]$", ""));
+    String kind =
+        named.isEmpty() ? Names.kind(Names.noun(before.replaceFirst("\\?.*", ""))) : named;
+    String expression =
+        ValueFinder.escape(context)
+            .replaceFirst("^(\\\\\\?|&)", "[?&;]")
+            .replaceAll("(?<=/)[^/]*\\d[^/]*(?=/)", "[^/]+")
+            .replaceFirst("^/$", "(?<![:/])/(?!/)");
+    all.add(new Mention(value, kind, source, expression + group(value)));
+  }
+
+  /** Tells whether the server has named something new, perhaps after a text that it was sent. */
+  private boolean isSlug(String value, Source source) {
+    if (source.isList() || !exchange.isWrite() || !source.text().matches(".*/" + value + "/?")) {
+      return false;
+    }
+    String words = String.join("\\W+", value.split("[_~-]", -1));
+    Pattern sent = Pattern.compile("(?i)[=\"]%s(&|\"|$)".formatted(words));
+    return exchange.status() == 201
+        || ValueFinder.isGenerated(value)
+        || sent.matcher(Field.decode(exchange.body())).find();
+  }
+
+  /** Returns an expression for values of this shape, which links like /notes/new do not have. */
+  private static String group(String value) {
+    if (value.matches(NUMBER)) {
+      return "(\\d+)";
+    }
+    return ValueFinder.isGenerated(value) && value.length() > 15 ? "([\\w~-]{16,})" : "([\\w~-]+)";
+  }
+}

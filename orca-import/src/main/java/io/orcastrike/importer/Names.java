@@ -1,0 +1,100 @@
+package io.orcastrike.importer;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Derives names from paths: {@code /tasks/7/delete} deletes a task, and 7 is a {@code taskId}. */
+final class Names {
+  private static final String ID_SUFFIX = "(?:(?:^|[_.\\[-])(?i:id|pk|uuid)|I[dD])s?]?(?:\\[])?$";
+  private static final String VERBS =
+      "new|add|create|edit|change|update|save|delete|remove|destroy|close|reopen|cancel|show|view";
+  private static final String NOT_PLURAL = "(?i).*(ss|us|is|news|settings|preferences|details)";
+  private static final Map<String, String> SYNONYMS =
+      Map.of("new", "create", "edit", "update", "change", "update", "destroy", "delete");
+
+  private Names() {}
+
+  /** Tells whether a field is named like an id: {@code id}, {@code order_id}, {@code tagIds}. */
+  static boolean isId(String name) {
+    return name.matches(".*" + ID_SUFFIX);
+  }
+
+  /** Returns what a field refers to, such as "order" for {@code orderId}; empty for {@code id}. */
+  static String kind(String name) {
+    String letters = name.replaceFirst(ID_SUFFIX, "").replaceAll("[^A-Za-z]", "");
+    return singular(letters).toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns the last noun of a path, in the singular; empty if it has none. */
+  static String noun(String path) {
+    return words(path).stream()
+        .filter(word -> !word.matches(VERBS))
+        .reduce((first, last) -> last)
+        .map(Names::singular)
+        .orElse("");
+  }
+
+  /** Describes a write, such as "create task"; empty if its path does not tell what it does. */
+  static Optional<String> action(Exchange write) {
+    String path = write.uri().getPath();
+    if (last(path).matches("(?i)(log|sign)[_-]?(out|off)")) {
+      return Optional.of("log out");
+    }
+    String noun = noun(path).replaceAll("[_-]", " ");
+    return verb(write).filter(verb -> !noun.isEmpty()).map(verb -> verb + " " + noun);
+  }
+
+  private static Optional<String> verb(Exchange write) {
+    String path = write.uri().getPath();
+    String last = last(path);
+    if (write.method().equals("DELETE")) {
+      return Optional.of("delete");
+    }
+    if (last.matches(VERBS)) {
+      return Optional.of(SYNONYMS.getOrDefault(last, last));
+    }
+    if (write.method().matches("PUT|PATCH") || endsInId(path)) {
+      return Optional.of("update");
+    }
+    return singular(last).equals(last) ? Optional.empty() : Optional.of("create");
+  }
+
+  /** Describes a response, such as "new task page" or "created task". */
+  static String response(Exchange exchange) {
+    Optional<String> action = exchange.isWrite() ? action(exchange) : Optional.empty();
+    if (action.isPresent() && !action.get().equals("log out")) {
+      return action.get().replaceFirst("e? ", "ed ");
+    }
+    String path = exchange.answered().getPath();
+    String last = last(path);
+    String subject = last.matches(VERBS) ? last + " " + noun(path) : last;
+    return (subject.isEmpty() ? "home" : endsInId(path) ? singular(subject) : subject)
+        + (exchange.isPage() ? " page" : " response");
+  }
+
+  private static boolean endsInId(String path) {
+    return path.replaceAll(";[^/]*", "").matches(".*/(?!v\\d+/?$)[^/]*\\d[^/]*/?");
+  }
+
+  private static String last(String path) {
+    List<String> words = words(path);
+    return words.isEmpty() ? "" : words.getLast();
+  }
+
+  private static List<String> words(String path) {
+    return Stream.of(path.split("/", -1))
+        .map(segment -> segment.replaceFirst("[.;].*", ""))
+        .filter(word -> word.matches("[A-Za-z][A-Za-z_-]*") && !ValueFinder.isGenerated(word))
+        .toList();
+  }
+
+  private static String singular(String word) {
+    return word.matches(NOT_PLURAL)
+        ? word
+        : word.replaceFirst("(?<!mov|cook)ies$", "y")
+            .replaceFirst("(?<=ss|x|ch|sh|tatus)es$|(?<=..)s$", "");
+  }
+}
