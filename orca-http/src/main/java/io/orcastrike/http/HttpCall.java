@@ -78,6 +78,16 @@ public final class HttpCall {
     return this;
   }
 
+  /**
+   * Adds to the query a text that is already encoded, such as {@code wsdl} or {@code a=K%F6ln&b=|}.
+   * Only spaces, {@code #}, control and non-ASCII characters are percent-encoded, as UTF-8.
+   */
+  public HttpCall rawQuery(String encoded) {
+    query = query == null || query.isEmpty() ? new StringBuilder() : query.append('&');
+    PercentEncoding.appendRaw(query, encoded);
+    return this;
+  }
+
   /** Sends a form: names, each followed by its value. */
   public HttpCall form(Object... namesAndValues) {
     return body(FormEncoding.of(namesAndValues), FormEncoding.TYPE);
@@ -168,7 +178,7 @@ public final class HttpCall {
         "multipart/form-data; boundary=" + boundary);
   }
 
-  /** Sends bytes, which must not change meanwhile. */
+  /** Sends bytes, which must not change meanwhile. An empty type sends no {@code Content-Type}. */
   public HttpCall body(byte[] content, String type) {
     return body(new CallBody.Bytes(content), type);
   }
@@ -188,7 +198,7 @@ public final class HttpCall {
       throw new IllegalStateException("request body is already set");
     }
     body = content;
-    if (!DefaultHeaders.isAmong(headers, "Content-Type")) {
+    if (!type.isEmpty() && !DefaultHeaders.isAmong(headers, "Content-Type")) {
       headers = plus(headers, new HeaderField("Content-Type", type));
     }
     return this;

@@ -36,7 +36,8 @@ public final class Part {
     this.charset = charset;
     this.name = name;
     this.fileName = fileName;
-    this.type = type == null ? null : new HeaderField("Content-Type", type).value();
+    this.type =
+        type == null || type.isEmpty() ? null : new HeaderField("Content-Type", type).value();
     this.content = content;
   }
 
@@ -52,6 +53,11 @@ public final class Part {
   /** Returns what browsers send for a file field in which nothing is chosen. */
   static Part noFile(String name) {
     return file(name, "", new byte[0], BINARY);
+  }
+
+  /** Returns a field with a content type, such as JSON beside a file. An empty type sends none. */
+  public static Part field(String name, byte[] content, String type) {
+    return new Part(name, null, type, new CallBody.Bytes(content.clone()));
   }
 
   /** Returns a file part with the file's own name. The file is read when it is sent. */

@@ -52,6 +52,17 @@ public final class PercentEncoding {
     return encoded.toString();
   }
 
+  /** Appends a query, encoding only what a request line cannot hold. */
+  public static void appendRaw(StringBuilder to, String query) {
+    for (byte b : query.getBytes(UTF_8)) {
+      if (b > ' ' && b != 0x7f && b != '#') {
+        to.append((char) b);
+      } else {
+        appendByte(to, b);
+      }
+    }
+  }
+
   private static void appendByte(StringBuilder to, byte b) {
     to.append('%').append(HEX[(b >> 4) & 0xf]).append(HEX[b & 0xf]);
   }

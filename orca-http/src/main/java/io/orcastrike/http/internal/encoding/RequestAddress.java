@@ -99,11 +99,12 @@ public record RequestAddress(Origin origin, String target) {
   /** Converts to a {@link URI}, percent-encoding characters that it would reject. */
   public URI uri() {
     String path = withoutQuery(target);
+    String query = PercentEncoding.encodeIllegal(target.substring(path.length()), UTF_8);
     return URI.create(
         origin.scheme()
             + "://"
             + origin.authority()
-            + (path.replace("[", "%5B").replace("]", "%5D") + target.substring(path.length()))
+            + (path.replace("[", "%5B").replace("]", "%5D") + query)
                 .replaceAll("%(?![0-9a-fA-F]{2})", "%25"));
   }
 
