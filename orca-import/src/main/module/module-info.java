@@ -3,6 +3,7 @@
     "requires-automatic") // the annotations for builders have no module name of their own
 module io.orcastrike.importer {
   requires com.fasterxml.jackson.databind;
+  requires info.picocli;
   requires java.compiler;
   requires org.jsoup;
   requires static io.soabase.recordbuilder.core;

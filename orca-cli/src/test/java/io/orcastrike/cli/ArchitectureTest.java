@@ -170,6 +170,7 @@ class ArchitectureTest {
         Module.IMPORT.classes(),
         "importer",
         "javax.lang.model",
+        "picocli",
         "com.fasterxml.jackson",
         "org.jsoup");
     usesOnly(

@@ -88,6 +88,16 @@ class HttpCallTest {
   }
 
   @Test
+  void appendsRawQueryWithoutAllowingInjection() throws Exception {
+    user.request().rawQuery("wsdl&city=K%F6ln").query("n", 7).get("/");
+    user.request().rawQuery("a b\r\n#ö").get("/");
+
+    assertThat(target.asked())
+        .extracting(Target.Asked::path)
+        .containsExactly("/?wsdl&city=K%F6ln&n=7", "/?a%20b%0D%0A%23%C3%B6");
+  }
+
+  @Test
   void sendsBodiesWithTypeAndLength() throws Exception {
     Path file = Files.writeString(folder.resolve("f.txt"), "from a file");
     user.request().form("user", "a b", "n", 1).post("/");

@@ -1,22 +1,18 @@
 package io.orcastrike.importer;
 
 import static io.orcastrike.importer.JavaText.quoted;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import java.net.URI;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.BiPredicate;
 
 /**
  * Writes one recorded request as a call of {@code orca-http}.
@@ -25,7 +21,7 @@ import java.util.regex.Pattern;
  */
 final class CallWriter {
   /** Where a piece of a call is broken if it does not fit into a line. */
-  private static final String BREAK = "\f";
+  static final String BREAK = "\f";
 
   private static final int MAX_CALL_LENGTH = 70;
   private static final int MAX_PIECE_LENGTH = 92;
@@ -33,22 +29,12 @@ final class CallWriter {
   private static final String PATH_DELIMITERS = "/|;\\w+=|(?<=/\\d{1,18})\\.[a-z]{2,5}$";
   private static final Set<String> VERBS = Set.of("GET", "POST", "PUT", "PATCH", "DELETE", "HEAD");
 
-  /** Headers that a browser, a tracer or our own client sets by itself. */
-  private static final Pattern AUTOMATIC =
-      Pattern.compile(
-          "(?i)(:|sec-|accept-|proxy-|upgrade).*|host|connection|content-(length|type)|transfer-encoding|te"
-              + "|user-agent|origin|referer|cache-control|pragma|priority|purpose|dnt|if-none-match"
-              + "|if-modified-since|x-client-data|traceparent|tracestate|baggage|sentry-trace");
-
-  private static final Pattern PART =
-      Pattern.compile(
-          "(?is)content-disposition: form-data; name=\"(.*?)\"(?:; filename=\"(.*?)\")?"
-              + ".*?\r\n\r\n(.*?)(?:\r\n)?\\z");
-
   private final Visit visit;
   private final int index;
   private final Exchange exchange;
   private final Variables variables;
+  private final RequestHeaders headers;
+  private final RequestWriter request;
   private final List<String> pieces = new ArrayList<>();
   private final Set<String> constants = new LinkedHashSet<>();
   private final Set<String> ambiguous = new LinkedHashSet<>();
@@ -58,6 +44,8 @@ final class CallWriter {
     this.index = index;
     this.exchange = visit.exchanges().get(index);
     this.variables = variables;
+    this.headers = new RequestHeaders(visit);
+    this.request = new RequestWriter(exchange, index, variables, this::code);
   }
 
   /**
@@ -69,7 +57,8 @@ final class CallWriter {
   record Call(String code, String comments) {}
 
   Call write(boolean withResources) {
-    ownHeaders(exchange).forEach((name, value) -> pieces.add(header(name, value)));
+    headers.of(exchange).forEach((name, value) -> pieces.add(request.header(name, value)));
+    pieces.addAll(exchange.curl() == null ? List.of() : exchange.curl().call());
     if (exchange.status() >= 400) {
       pieces.add(".status(%s /* failed in the recording, too */)".formatted(exchange.status()));
     }
@@ -87,7 +76,8 @@ final class CallWriter {
   }
 
   private String comments(RecordedValues reason, Set<String> values) {
-    String where = " %s %s".formatted(exchange.method(), exchange.uri().getRawPath());
+    String where =
+        " %s %s".formatted(exchange.method(), Secrets.masked(exchange.uri().getRawPath()));
     return values.stream().map(what -> reason.comment(what + where)).collect(joining());
   }
 
@@ -130,7 +120,7 @@ final class CallWriter {
     boolean isLogin = hasPassword(form.filled());
     // The URL comes from the page, and its id may change each time.
     String origin = exchange.origin().equals(visit.target()) ? "" : exchange.origin();
-    String route = exchange.method() + " " + origin + path(new ArrayList<>());
+    String route = exchange.method() + " " + origin + path((id, piece) -> true);
     boolean isNewPassword =
         isLogin && route.matches("(?i).*(regist|sign.?up|join|passw|new|add).*");
     String name = isLogin && !isNewPassword ? "log in" : action().orElse(route);
@@ -154,8 +144,8 @@ final class CallWriter {
   }
 
   private void send() {
-    arguments(exchange.query()).forEach(field -> pieces.add(".query(%s)".formatted(field)));
-    addBody();
+    pieces.addAll(request.query());
+    pieces.addAll(request.body());
     String method = exchange.method();
     pieces.addFirst(pieces.isEmpty() && VERBS.contains(method) ? "user" : "user.request()");
     shareHeaders();
@@ -163,12 +153,13 @@ final class CallWriter {
       action().ifPresent(name -> pieces.set(0, "user.step(%s)".formatted(quoted(name))));
     }
     List<Field> ids = new ArrayList<>();
-    StringBuilder arguments = new StringBuilder(quoted(path(ids)));
+    String path = path((id, piece) -> isReplaceable(id, piece) && ids.add(id));
+    StringBuilder arguments = new StringBuilder(quoted(path));
     if (!exchange.origin().equals(visit.target())) {
       arguments.insert(0, variables.host(exchange.origin()) + " + ");
     }
     for (Field id : ids) {
-      Optional<String> code = variables.correlate(index, id);
+      Optional<String> code = variables.correlate(index, id).or(() -> variables.knownKey(id));
       if (code.isEmpty()) {
         mark(id, id.value() + " in");
       }
@@ -180,15 +171,22 @@ final class CallWriter {
             : ".send(%s, %s)".formatted(quoted(method), arguments));
   }
 
+  /** A placeholder encodes its value anew, which must not change one that is sent as recorded. */
+  private boolean isReplaceable(Field id, String piece) {
+    return RequestWriter.percentEncoded(id.value()).equals(piece)
+        || variables.correlate(index, id).isPresent();
+  }
+
   /**
-   * Returns the path with a placeholder per id, and collects the ids: 7 in /orders/7 is an orderId.
+   * Returns the path with a placeholder per id: 7 in /orders/7 is an orderId.
+   *
+   * @param accept is offered each id and its recorded text, which stays if it returns false
    */
-  private String path(List<Field> ids) {
+  private String path(BiPredicate<Field, String> accept) {
     StringBuilder path = new StringBuilder();
     for (String piece : exchange.uri().getRawPath().splitWithDelimiters(PATH_DELIMITERS, -1)) {
       Field field = Ids.segment(path.toString(), piece);
-      if (isId(field) || path.toString().endsWith(";jsessionid=")) {
-        ids.add(field);
+      if ((isId(field) || path.toString().endsWith(";jsessionid=")) && accept.test(field, piece)) {
         path.append("{id}");
       } else {
         path.append(piece);
@@ -217,114 +215,20 @@ final class CallWriter {
     }
   }
 
-  /** Returns the headers that the application has set. */
-  private Map<String, String> ownHeaders(Exchange of) {
-    Map<String, String> own = new LinkedHashMap<>(of.headers());
-    own.entrySet()
-        .removeIf(
-            header ->
-                switch (header.getKey().toLowerCase(Locale.ROOT)) {
-                  case "accept" -> header.getValue().matches("(\\*/\\*|text/html).*");
-                  case "cookie" -> visit.exchanges().size() > 1; // then responses set them
-                  default -> AUTOMATIC.matcher(header.getKey()).matches();
-                });
-    return own;
-  }
-
-  private String header(String name, String value) {
-    if (name.equalsIgnoreCase("Authorization") && value.contains(" ")) {
-      String[] parts = value.split(" +", 2);
-      return authorization(parts[0], parts[1]);
-    }
-    String code = name.equalsIgnoreCase("Accept") ? quoted(value) : string(name, value, false);
-    return ".header(%s, %s)".formatted(quoted(name), code);
-  }
-
   /** Headers that many calls have in common are written once. */
   private void shareHeaders() {
-    Map<String, String> own = ownHeaders(exchange);
+    Map<String, String> own = headers.of(exchange);
     if (own.size() > 1
-        && visit.exchanges().stream().map(this::ownHeaders).filter(own::equals).count() > 2) {
-      List<String> headers = pieces.subList(0, 1 + own.size());
-      String supplier = variables.supplier(index, String.join("\n    ", headers));
-      headers.clear();
+        && visit.exchanges().stream().map(headers::of).filter(own::equals).count() > 2) {
+      List<String> shared = pieces.subList(0, 1 + own.size());
+      String supplier = variables.supplier(index, String.join("\n    ", shared));
+      shared.clear();
       pieces.addFirst(supplier + ".get()");
     }
   }
 
-  private String authorization(String scheme, String credentials) {
-    if (scheme.equalsIgnoreCase("Basic")) {
-      String[] both = new String(Base64.getMimeDecoder().decode(credentials), UTF_8).split(":", 2);
-      if (both.length == 2 && !both[1].isEmpty()) { // else the name is the secret
-        return ".basicAuth(%s, %s)"
-            .formatted(string("user", both[0], true), string("password", both[1], true));
-      }
-    }
-    String token = string("token", credentials, false);
-    return scheme.equalsIgnoreCase("Bearer")
-        ? ".bearer(%s)".formatted(token)
-        : ".header(\"Authorization\", %s + %s)".formatted(quoted(scheme + " "), token);
-  }
-
-  private void addBody() {
-    String body = exchange.body();
-    Optional<JsonTemplate> json = JsonTemplate.parse(body);
-    String type = exchange.headers().getOrDefault("Content-Type", "text/plain");
-    if (json.isPresent()) {
-      if (!type.matches("application/json(;.*)?")) {
-        pieces.add(".header(\"Content-Type\", %s)".formatted(quoted(type)));
-      }
-      boolean isLogin = hasPassword(json.get().fields());
-      pieces.add(".json(%s)".formatted(json.get().arguments(f -> code(f, isLogin), variables)));
-    } else if (exchange.sends("multipart")) {
-      addList("multipart", parts());
-    } else if (exchange.sends("x-www-form-urlencoded") && !body.isEmpty()) {
-      addList("form", arguments(Field.parse(body)));
-    } else if (!body.isEmpty()) {
-      addList(
-          "body",
-          List.of("(%s).getBytes(UTF_8)".formatted(variables.embed(index, body)), quoted(type)));
-    }
-  }
-
-  private List<String> parts() {
-    List<Field> fields = new ArrayList<>();
-    List<String> files = new ArrayList<>();
-    String boundary = exchange.body().lines().findFirst().orElse("--");
-    for (String text : exchange.body().split(Pattern.quote(boundary), -1)) {
-      Matcher part = PART.matcher(text);
-      if (!part.find()) {
-        continue;
-      }
-      if (part.group(2) == null) {
-        fields.add(new Field(part.group(1), part.group(3)));
-      } else if (!part.group(2).isEmpty()) {
-        files.add(
-            "Part.file(%s, Path.of(%s))".formatted(quoted(part.group(1)), quoted(part.group(2))));
-      }
-    }
-    List<String> parts = new ArrayList<>();
-    arguments(fields).forEach(field -> parts.add("Part.field(%s)".formatted(field)));
-    parts.addAll(files);
-    return parts.isEmpty() ? List.of("/* not recorded: add Part.file(name, path) */") : parts;
-  }
-
-  private void addList(String method, List<String> arguments) {
-    pieces.add(".%s(%s%s)".formatted(method, BREAK, String.join(", " + BREAK, arguments)));
-  }
-
-  /** Returns each field as two arguments. */
-  private List<String> arguments(List<Field> fields) {
-    boolean isLogin = hasPassword(fields);
-    return fields.stream().map(each -> quoted(each.name()) + ", " + code(each, isLogin)).toList();
-  }
-
   private boolean hasPassword(List<Field> fields) {
     return fields.stream().map(Field::name).anyMatch(variables::isPassword);
-  }
-
-  private String string(String name, String value, boolean isLogin) {
-    return variables.asString(code(new Field(name, value), isLogin));
   }
 
   private String code(Field field, boolean isLogin) {

@@ -1,94 +1,121 @@
 package io.orcastrike.importer;
 
+import static io.orcastrike.importer.JavaText.quoted;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.importer.RequestBody.Text;
 import java.net.URI;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads a curl command, as browsers copy it. */
+/** Works out the requests that curl commands make. Their responses are not known. */
 final class Curl {
-  /** Options that do not change the request. */
-  private static final String IGNORED =
-      "-[fgikLsSv]+|--(url|compressed|insecure|location|globoff|silent|verbose|include|fail)";
+  /** Programs that only show curl's output. */
+  private static final String VIEWERS =
+      "jq( .*)?|json_pp|python3? -m ?json.tool|less|(head|grep) .*";
 
-  private Curl() {}
+  private static final String DATA = "--data.*|--json";
+  private static final Pattern GLOB = Pattern.compile("(?<!\\\\)(\\{|\\[(\\d+-\\d+|\\w-\\w)[]:])");
+  private static final Pattern URL =
+      Pattern.compile(
+          "(?s)(?:(?<scheme>\\w+)://)?(?:(?<login>[^/?#]*)@)?(?<host>[^/?#]*)"
+              + "(?<path>[^?#]*)(?<query>[^#]*).*");
+
+  private final CurlOptions options;
+  private final CurlBody bodies;
 
   /**
-   * Returns the request of a command; its response is not known.
+   * What a command asks of the client.
    *
-   * @throws IllegalArgumentException if it is not a curl command, or has no URL
+   * @param call code to add to the call
+   * @param client code to add to the builder of the client
    */
-  static Exchange read(String command) {
-    if (command.strip().matches("(?s)curl(\\.exe)? \\^\".*")) {
-      throw new IllegalArgumentException(
-          "the command is quoted for cmd.exe; use the browser's \"Copy as cURL (bash)\"");
-    }
-    List<String> words = words(command.strip());
-    if (words.isEmpty() || !words.getFirst().equals("curl")) {
-      throw new IllegalArgumentException("not a curl command; use the browser's \"Copy as cURL\"");
-    }
-    Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    List<String> data = new ArrayList<>();
-    String method = "";
-    String url = "";
-    for (int i = 1; i < words.size(); i++) {
-      String word = words.get(i);
-      String next = i + 1 < words.size() ? words.get(i + 1) : "";
-      switch (word) {
-        case "-H", "--header" -> {
-          String[] field = next.split(":\\s*", 2);
-          headers.put(field[0], field.length == 1 ? "" : field[1]);
-          i++;
+  record Settings(List<String> call, List<String> client) {}
+
+  private Curl(CurlOptions options, Path directory) {
+    this.options = options;
+    this.bodies = new CurlBody(directory);
+  }
+
+  /**
+   * Returns the requests of one or more commands, quoted for bash or cmd.exe.
+   *
+   * @param directory where the names of files start
+   * @throws IllegalArgumentException naming what cannot be reproduced
+   */
+  static List<Exchange> read(String script, Path directory) {
+    String bytes = new String(script.replaceFirst("^\uFEFF", "").getBytes(UTF_8), ISO_8859_1);
+    List<Exchange> requests = new ArrayList<>();
+    for (List<String> words :
+        WindowsCmd.isUsedBy(bytes) ? WindowsCmd.commands(bytes) : Bash.commands(bytes)) {
+      if (words.getFirst().matches("(.*[/\\\\])?curl(\\.exe)?")) {
+        for (CurlOptions options : CurlOptions.parse(words.subList(1, words.size()))) {
+          requests.addAll(new Curl(options, directory).requests());
         }
-        case "-X", "--request" -> {
-          method = next;
-          i++;
-        }
-        case "-d", "--data", "--data-raw", "--data-binary", "--data-ascii" -> {
-          data.add(next);
-          i++;
-        }
-        case "-b", "--cookie" -> {
-          headers.put("Cookie", next);
-          i++;
-        }
-        case "-u", "--user" -> {
-          headers.put("Authorization", basic(next));
-          i++;
-        }
-        case "-A", "--user-agent", "-e", "--referer", "-o", "--output" -> i++;
-        default -> {
-          if (!word.startsWith("-")) {
-            url = word;
-          } else if (!word.matches(IGNORED)) {
-            throw new IllegalArgumentException(
-                "unsupported curl option: "
-                    + (word.startsWith("--") ? word : word.replaceFirst("(?s)(-.).*", "$1")));
-          }
-        }
+      } else if (!String.join(" ", words).matches(VIEWERS)) {
+        throw new IllegalArgumentException(
+            "not a curl command: " + words.getFirst().replaceFirst("(?s)=.*", "=…"));
       }
     }
-    if (!url.matches("https?://.+")) {
-      throw new IllegalArgumentException("no http(s) URL in the curl command");
+    if (requests.isEmpty()) {
+      throw new IllegalArgumentException("no curl command found");
     }
-    if (!data.isEmpty()) {
-      headers.putIfAbsent("Content-Type", "application/x-www-form-urlencoded");
+    return requests;
+  }
+
+  private List<Exchange> requests() {
+    List<String> urls = options.values("--url");
+    if (urls.isEmpty()) {
+      throw new IllegalArgumentException("no URL in the curl command");
     }
-    URI uri = Exchange.parseUri(url.replaceAll("\\\\([\\[\\]{}])", "$1"));
-    if (uri.getUserInfo() != null) {
-      headers.put("Authorization", basic(uri.getUserInfo()));
+    long kinds = List.of(DATA, "--form.*", "--upload-file").stream().filter(options::has).count();
+    if (kinds > 1
+        || (options.has("--upload-file") && options.named("--url|--upload-file").size() > 2)) {
+      throw new IllegalArgumentException(
+          "unsupported: --data, --form and --upload-file combined, or several uploads");
     }
+    if (options.has("--range") && !impliedMethod().matches("GET|HEAD")) {
+      throw new IllegalArgumentException("unsupported: --range with a body");
+    }
+    return urls.stream().map(this::request).toList();
+  }
+
+  private Exchange request(String given) {
+    Matcher url = URL.matcher(withoutGlobs(given));
+    String scheme = url.matches() && url.group("scheme") != null ? url.group("scheme") : "http";
+    if (!scheme.matches("(?i)https?") || !url.group("host").matches("[\\w.:\\[\\]-]+")) {
+      throw new IllegalArgumentException(
+          "not an http(s) URL: %s://%s".formatted(scheme, Text.of(url.group("host")).text()));
+    }
+    String address =
+        Text.of(
+                scheme.toLowerCase(Locale.ROOT)
+                    + "://"
+                    + url.group("host")
+                    + path(url)
+                    + query(url))
+            .text();
+    Map<String, String> headers = headers(url);
+    URI uri = Exchange.parseUri(address);
     return ExchangeBuilder.builder()
-        .method(method.isEmpty() ? data.isEmpty() ? "GET" : "POST" : method)
+        .method(options.last("--request").orElseGet(this::impliedMethod))
         .uri(uri)
+        .address(address)
         .headers(headers)
-        .body(String.join("&", data))
+        .content(body(headers.getOrDefault("Content-Type", "")))
+        .curl(settings())
+        .olderCookies(List.of())
+        .differences(List.of())
         .status(200)
         .answered(uri)
         .responseHeaders(Map.of())
@@ -96,61 +123,140 @@ final class Curl {
         .build();
   }
 
-  private static String basic(String login) {
-    return "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8));
+  private String withoutGlobs(String url) {
+    if (options.has("--globoff")) {
+      return url;
+    }
+    if (GLOB.matcher(url).find()) {
+      throw new IllegalArgumentException(
+          "unsupported URL pattern: {…} or […]; fill in the value, or add --globoff to send it");
+    }
+    return url.replaceAll("\\\\([\\[\\]{}])", "$1");
   }
 
-  /** Splits a command as a POSIX shell does, and $'...' as bash does. */
-  private static List<String> words(String command) {
-    List<String> words = new ArrayList<>();
-    StringBuilder word = new StringBuilder();
-    boolean isBegun = false;
-    for (int i = 0; i < command.length(); i++) {
-      char c = command.charAt(i);
-      boolean isAnsi = command.startsWith("$'", i);
-      if (c == '\'' || c == '"' || isAnsi) {
-        int from = isAnsi ? i + 2 : i + 1;
-        int end = end(command, from, isAnsi ? '\'' : c, c != '\'');
-        String text = command.substring(from, end);
-        word.append(isAnsi ? ansi(text) : c == '"' ? text.replaceAll("\\\\(.)", "$1") : text);
-        isBegun = true;
-        i = end;
-      } else if (Character.isWhitespace(c)) {
-        if (isBegun) {
-          words.add(word.toString());
+  private String path(Matcher url) {
+    String path = url.group("path").isEmpty() ? "/" : url.group("path");
+    if (!options.has("--path-as-is")) {
+      path = path.replaceAll("/\\.(?=/)", "").replaceFirst("/\\.$", "/");
+      for (String before = ""; !before.equals(path); ) {
+        before = path;
+        path = path.replaceFirst("(^|/[^/]*)/\\.\\.(/|$)", "/");
+      }
+    }
+    String file = options.last("--upload-file").orElse("").replaceFirst(".*[/\\\\]", "");
+    return path.endsWith("/")
+        ? path + URLEncoder.encode(file, ISO_8859_1).replace("+", "%20")
+        : path;
+  }
+
+  private String query(Matcher url) {
+    boolean isData = options.has("--get") && options.has(DATA);
+    String more = bodies.joined(options.named(isData ? DATA : "--url-query"));
+    String query = url.group("query");
+    return more.isEmpty()
+        ? query
+        : query
+            + (query.isEmpty() ? "?" : query.equals("?") || query.endsWith("&") ? "" : "&")
+            + more;
+  }
+
+  private String impliedMethod() {
+    if (options.has("--head")) {
+      return "HEAD";
+    }
+    return options.has("--upload-file")
+        ? "PUT"
+        : postsData() || options.has("--form.*") ? "POST" : "GET";
+  }
+
+  private boolean postsData() {
+    return options.has(DATA) && !options.has("--get");
+  }
+
+  private RequestBody body(String type) {
+    if (options.has("--form.*")) {
+      return new RequestBody.Multipart(
+          options.named("--form.*").stream().map(bodies::part).toList());
+    }
+    return postsData()
+        ? bodies.of(options.named(DATA), type)
+        : options.last("--upload-file").map(bodies::file).orElse(RequestBody.NONE);
+  }
+
+  /** {@code Name:} removes a header that curl would add, and {@code Name;} sends an empty one. */
+  private Map<String, String> headers(Matcher url) {
+    Map<String, String> headers = impliedHeaders(url);
+    Map<String, String> given = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    for (String option : options.values("--header")) {
+      String lines = option.startsWith("@") ? bodies.read(option.substring(1)) : option;
+      for (String line : lines.lines().filter(each -> !each.isBlank()).toList()) {
+        String[] field = line.split(":", 2);
+        if (!line.matches("(?s)[\\w!#$%&'*+.^`|~-]+(:.*|;\\s*)")) {
+          throw new IllegalArgumentException(
+              "--header must be NAME: VALUE, was " + line.replaceFirst("(?s)(?<=.)[:= ].*", "…"));
         }
-        word.setLength(0);
-        isBegun = false;
-      } else if (command.startsWith("\\\n", i)) {
-        i++;
-      } else if (command.startsWith("\\\r\n", i)) {
-        i += 2;
-      } else {
-        word.append(c == '\\' && i + 1 < command.length() ? command.charAt(++i) : c);
-        isBegun = true;
+        String name = field[0].replaceFirst(";\\s*", "");
+        headers.remove(name);
+        if (field.length == 1 || !field[1].isBlank()) {
+          RequestHeaders.add(given, name, field.length == 1 ? "" : field[1].trim());
+        }
       }
     }
-    if (isBegun) {
-      words.add(word.toString());
+    headers.putAll(given);
+    return headers;
+  }
+
+  private Map<String, String> impliedHeaders(Matcher url) {
+    Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    headers.put("Accept", options.has("--json") ? "application/json" : "*/*");
+    if (options.has("--json") || postsData()) {
+      headers.put("Content-Type", options.has("--json") ? "application/json" : Field.FORM);
     }
-    return words;
-  }
-
-  private static String ansi(String text) {
-    return Pattern.compile("\\\\u([0-9a-fA-F]{4})")
-        .matcher(text)
-        .replaceAll(
-            code -> Matcher.quoteReplacement("" + (char) Integer.parseInt(code.group(1), 16)))
-        .translateEscapes();
-  }
-
-  private static int end(String command, int from, char quote, boolean hasEscapes) {
-    for (int i = from; i < command.length(); i++) {
-      if (command.charAt(i) == quote) {
-        return i;
+    if (url.group("login") != null) {
+      String login = URLDecoder.decode(url.group("login").replace("+", "%2B"), ISO_8859_1);
+      headers.put("Authorization", basic(login.contains(":") ? login : login + ":"));
+    }
+    options // without a password, curl asks for it, and so does the test
+        .last("--user")
+        .ifPresent(
+            user -> headers.put("Authorization", basic(user.contains(":") ? user : user + ":?")));
+    options
+        .last("--oauth2-bearer")
+        .ifPresent(token -> headers.put("Authorization", "Bearer " + token));
+    options.last("--user-agent").ifPresent(agent -> headers.put("User-Agent", agent));
+    options.last("--referer").ifPresent(from -> headers.put("Referer", from.replace(";auto", "")));
+    options.last("--range").ifPresent(range -> headers.put("Range", "bytes=" + range));
+    for (String cookies : options.values("--cookie")) {
+      if (!cookies.isEmpty() && !cookies.contains("=")) {
+        throw new IllegalArgumentException("unsupported: --cookie with a file; use NAME=VALUE");
       }
-      i += hasEscapes && command.charAt(i) == '\\' ? 1 : 0;
+      headers.merge("Cookie", cookies, (first, second) -> first + ";" + second);
     }
-    throw new IllegalArgumentException("unterminated quote in the curl command");
+    headers.values().removeIf(String::isEmpty);
+    return headers;
+  }
+
+  private static String basic(String login) {
+    return "Basic " + Base64.getEncoder().encodeToString(login.getBytes(ISO_8859_1));
+  }
+
+  private Settings settings() {
+    List<String> client = new ArrayList<>();
+    if (options.has("--insecure")) {
+      client.add(".trustAll()");
+    }
+    for (String entry : options.values("--resolve")) {
+      String[] parts = entry.split(":", 3);
+      if (!entry.matches("[\\w.-]+:\\d+:[^,]+")) {
+        throw new IllegalArgumentException("--resolve must be HOST:PORT:ADDRESS, was " + entry);
+      }
+      client.add(
+          ".resolve(%s, %s)"
+              .formatted(quoted(parts[0]), quoted(parts[2].replaceAll("[\\[\\]]", ""))));
+    }
+    String redirects = options.has("--location") ? options.last("--max-redirs").orElse("") : "0";
+    return new Settings(
+        redirects.matches("0|[1-9]\\d?") ? List.of(".redirects(" + redirects + ")") : List.of(),
+        client);
   }
 }

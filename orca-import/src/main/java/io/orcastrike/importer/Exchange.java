@@ -13,12 +13,17 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request and its response, as recorded.
  *
+ * @param address the URL exactly as recorded, since a {@link URI} cannot hold every query
  * @param headers the request headers, case-insensitive
- * @param body of the request; empty: it had none
+ * @param content the body of the request
+ * @param curl the settings of a curl command; null if the request was recorded
+ * @param olderCookies the names of the cookies that it sends although no response has set them
+ * @param differences what the recording has lost of the request
  * @param answered where the response came from, after redirects
  * @param isRedirected whether a redirect has turned it into a GET
  * @param responseHeaders also case-insensitive
@@ -30,8 +35,12 @@ import org.jsoup.nodes.Document;
 record Exchange(
     String method,
     URI uri,
+    String address,
     Map<String, String> headers,
-    String body,
+    RequestBody content,
+    Curl.@Nullable Settings curl,
+    List<String> olderCookies,
+    List<String> differences,
     int status,
     URI answered,
     boolean isRedirected,
@@ -44,7 +53,8 @@ record Exchange(
   private static final String STATIC_NAMES =
       ".*\\.(css|js|mjs|map|png|jpe?g|gif|svg|webp|ico|woff2?|ttf|mp4|webm)";
   private static final Pattern NOT_IN_URI =
-      Pattern.compile("(?<origin>^\\w+://[^/?#]*)|[ \"<>\\\\^`{|}\\[\\]]|%(?!\\p{XDigit}{2})");
+      Pattern.compile(
+          "(?<origin>^\\w+://[^/?#]*)|[^!-~]|[\"<>\\\\^`{|}\\[\\]]|%(?!\\p{XDigit}{2})");
 
   /** Makes header names case-insensitive. */
   Exchange {
@@ -79,11 +89,18 @@ record Exchange(
                         : URLEncoder.encode(found.group(), UTF_8).replace("+", "%20")));
   }
 
-  /** Returns the query, without the time that scripts add to get past the browser's cache. */
   List<Field> query() {
-    return Field.parse(uri.getRawQuery()).stream()
-        .filter(field -> !(field.name() + field.value()).matches("_?\\d{13}"))
-        .toList();
+    return Field.parse(uri.getRawQuery());
+  }
+
+  /** Returns a header of the request; empty if there is none. */
+  String header(String name) {
+    return headers.getOrDefault(name, "");
+  }
+
+  /** Returns the body of the request; empty unless it is text. */
+  String body() {
+    return content instanceof RequestBody.Text text ? text.text() : "";
   }
 
   /** Tells whether the request may change something. */

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A name and its value in a query or a form, decoded. */
+/** A name and its value in a query or a form, decoded; or an option of a command. */
 record Field(String name, String value) {
+  static final String FORM = "application/x-www-form-urlencoded";
 
   /** Reads {@code a=1&b=2}. A name may occur more than once. */
   static List<Field> parse(@Nullable String encoded) {

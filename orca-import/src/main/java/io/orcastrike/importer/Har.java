@@ -1,10 +1,12 @@
 package io.orcastrike.importer;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -12,9 +14,12 @@ import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Reads a HAR file, in which browsers and Playwright record HTTP traffic. */
 final class Har {
@@ -32,12 +37,14 @@ final class Har {
     if (!entries.isArray()) {
       throw new IOException("not a HAR file: \"log.entries\" is missing");
     }
+    Set<String> cookies = new HashSet<>();
+    entries.forEach(entry -> cookies.addAll(cookiesSetBy(entry.path("response"))));
     List<Exchange> exchanges = new ArrayList<>();
     for (JsonNode entry : entries) {
       String url = entry.at("/request/url").asText();
       if (url.matches("(http|ws)s?://.*") && entry.at("/response/status").asInt() > 0) {
         try {
-          exchanges.add(exchange(entry, url));
+          exchanges.add(exchange(entry, url, cookies));
         } catch (DateTimeException | IllegalArgumentException e) {
           throw new IOException("invalid entry for %s: %s".formatted(url, e.getMessage()), e);
         }
@@ -47,18 +54,25 @@ final class Har {
     return exchanges;
   }
 
-  private static Exchange exchange(JsonNode entry, String url) {
+  private static Exchange exchange(JsonNode entry, String url, Set<String> cookies) {
     JsonNode request = entry.path("request");
     JsonNode response = entry.path("response");
-    URI uri = Exchange.parseUri(url.replaceFirst("#.*", ""));
+    String address = url.replaceFirst("#.*", "");
+    URI uri = Exchange.parseUri(address);
+    Map<String, String> sent = requestHeaders(request.path("headers"), uri);
+    List<String> differences = new ArrayList<>();
+    RequestBody body = HarBody.read(request.path("postData"), sent, differences);
     Instant begin = OffsetDateTime.parse(entry.path("startedDateTime").asText()).toInstant();
     Map<String, String> headers = fields(response.path("headers"));
     headers.putIfAbsent("Content-Type", response.at("/content/mimeType").asText());
     return ExchangeBuilder.builder()
         .method(request.path("method").asText())
         .uri(uri)
-        .headers(fields(request.path("headers")))
-        .body(request.at("/postData/text").asText())
+        .address(address)
+        .headers(sent)
+        .content(body)
+        .olderCookies(cookieNames(sent).filter(name -> !cookies.contains(name)).toList())
+        .differences(differences)
         .status(response.path("status").asInt())
         .answered(uri)
         .responseHeaders(headers)
@@ -66,6 +80,39 @@ final class Har {
         .startedAt(begin.toEpochMilli())
         .endedAt(begin.toEpochMilli() + Math.max(0, entry.path("time").asLong()))
         .build();
+  }
+
+  private static Map<String, String> requestHeaders(JsonNode recorded, URI uri) {
+    Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    for (JsonNode header : recorded) {
+      String value = header.path("value").asText();
+      if (!ISO_8859_1.newEncoder().canEncode(value)) {
+        value = new String(value.getBytes(UTF_8), ISO_8859_1);
+      }
+      RequestHeaders.add(headers, header.path("name").asText(), value);
+    }
+    if (uri.getUserInfo() != null) {
+      byte[] login = uri.getUserInfo().getBytes(UTF_8);
+      headers.putIfAbsent("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
+    }
+    return headers;
+  }
+
+  private static Stream<String> cookieNames(Map<String, String> headers) {
+    return Stream.of(headers.getOrDefault("Cookie", "").split(";\\s*", -1))
+        .map(cookie -> cookie.split("=", 2)[0])
+        .filter(name -> !name.isEmpty());
+  }
+
+  /** Firefox records all cookies of a response in one header, on separate lines. */
+  private static List<String> cookiesSetBy(JsonNode response) {
+    List<String> names = new ArrayList<>();
+    for (JsonNode header : response.path("headers")) {
+      if (header.path("name").asText().equalsIgnoreCase("Set-Cookie")) {
+        header.path("value").asText().lines().forEach(line -> names.add(line.split("=", 2)[0]));
+      }
+    }
+    return names;
   }
 
   private static Map<String, String> fields(JsonNode headers) {
@@ -77,7 +124,7 @@ final class Har {
   private static String text(JsonNode content) {
     String text = content.path("text").asText();
     return content.path("encoding").asText().equals("base64")
-        ? new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8)
+        ? new String(Base64.getDecoder().decode(text), UTF_8)
         : text;
   }
 }

@@ -15,6 +15,7 @@ import java.util.Map;
  * @param hosts the origins that it calls besides the target, by the names of their parameters
  * @param calls the number of calls
  * @param leftOut the number of omitted calls, by kind
+ * @param differences how its requests differ from the recorded ones, one sentence each
  * @param isSanitized whether the recording has no cookies and tokens, perhaps since they were left
  *     out
  */
@@ -25,6 +26,7 @@ public record TestFromRecording(
     Map<String, String> hosts,
     int calls,
     Map<String, Integer> leftOut,
+    List<String> differences,
     boolean isSanitized) {
 
   /**
@@ -44,12 +46,22 @@ public record TestFromRecording(
   }
 
   /**
-   * Generates a test from a curl command.
+   * Generates a test from curl commands whose files are in the working directory.
    *
-   * @throws IllegalArgumentException if it cannot be understood
+   * @throws IllegalArgumentException naming an option or shell syntax that cannot be reproduced
    */
-  public static TestFromRecording ofCurl(String command, String type) {
-    return of(new Visit(List.of(Curl.read(command)), Map.of(), false), type, false);
+  public static TestFromRecording ofCurl(String commands, String type) {
+    return ofCurl(commands, type, Path.of(""));
+  }
+
+  /**
+   * Generates a test from one or more curl commands, quoted for bash or cmd.exe.
+   *
+   * @param directory where the files are that the commands name, as in {@code -d @cart.json}
+   * @throws IllegalArgumentException naming an option or shell syntax that cannot be reproduced
+   */
+  public static TestFromRecording ofCurl(String commands, String type, Path directory) {
+    return of(new Visit(Curl.read(commands, directory), Map.of(), false), type, false);
   }
 
   /**
@@ -72,6 +84,7 @@ public record TestFromRecording(
         writer.hosts(),
         visit.exchanges().size(),
         visit.leftOut(),
+        RequestWriter.differences(visit),
         visit.isSanitized());
   }
 }

@@ -66,12 +66,19 @@ final class TestWriter {
     String code = fields(body) + body + methods;
     return TEMPLATE
         .replace("$CHECKS", checkImports(code))
-        .replace("$STATIC", imports(body, "static java.nio.charset.StandardCharsets.UTF_8"))
+        .replace(
+            "$STATIC",
+            imports(
+                body,
+                "static java.nio.charset.StandardCharsets.ISO_8859_1",
+                "static java.nio.charset.StandardCharsets.UTF_8"))
         .replace(
             "$IMPORTS",
             imports(
                 code,
                 "java.net.URLDecoder",
+                "java.net.URLEncoder",
+                "java.nio.file.Files",
                 "java.nio.file.Path",
                 "java.util.Comparator",
                 "java.util.NoSuchElementException",
@@ -89,6 +96,7 @@ final class TestWriter {
         .replace("$FIELDS", fields(body))
         .replace("$FEED", users().isEmpty() ? "" : "\n        .feed(users)")
         .replace("$SECRETS", forSecrets("\n    %1$s = drone.parameters().secret(\"%1$s\");"))
+        .replace("$CLIENT", RequestWriter.clientSettings(visit))
         .replace("$BODY", body.indent(4));
   }
 
@@ -106,6 +114,7 @@ final class TestWriter {
 
   private String body() {
     StringBuilder body = new StringBuilder();
+    RequestWriter.differences(visit).forEach(each -> body.append(JavaText.comment(each)));
     long ended = visit.exchanges().getFirst().startedAt();
     for (int i = 0; i < calls.size(); i++) {
       body.append(variables.declarations(i - 1));
@@ -235,7 +244,7 @@ final class TestWriter {
         @Override
         public void prepare(DroneContext drone) {
           String target = drone.parameters().text("target", "$TARGET");$HOSTS
-          http = Http.to(target).restrictTo(target$ALLOWED)$ORIGIN.connectionsPerUser(6).open(drone);$SECRETS
+          http = Http.to(target).restrictTo(target$ALLOWED)$ORIGIN.connectionsPerUser(6)$CLIENT.open(drone);$SECRETS
         }
 
         void visit(Iteration it) throws Exception {

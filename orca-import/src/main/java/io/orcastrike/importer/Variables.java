@@ -23,24 +23,8 @@ import java.util.stream.Stream;
  * <p>Calls are numbered by their place in the visit. Used by one thread.
  */
 final class Variables {
-  private static final String PASSWORD_WORDS = "passw(?:or)?[dt]|passphrase|passcode|pwd";
-  private static final String KEY_WORDS = "secret|api.?key|access.?key|token";
-  private static final Pattern PASSWORD =
-      Pattern.compile("(?i).*(%s|(?<![a-z])(pass|pw|pin)(?![a-z])).*".formatted(PASSWORD_WORDS));
-  private static final Pattern KEY =
-      Pattern.compile(
-          "(?i).*(%s|credential|(?<!idempotency)-key|-auth|authorization|^cookie$)(?!.?type).*"
-              .formatted(KEY_WORDS));
   private static final Pattern USER =
       Pattern.compile("(?i)(.*[^a-z])?(user|login|log|e-?mail|account)(.?name|.?id)?]?");
-
-  /** Within XML, GraphQL or other text: a named credential, or a word as long as a token. */
-  private static final Pattern EMBEDDED =
-      Pattern.compile(
-          ("(?i)(?<name>%s|%s)(?:(?:\\s[^<>]*)?>(?<xml>[^<\\s][^<]*)(?=<)"
-                  + "|\"?\\s*[:=]\\s*\"(?<quoted>(?:[^\"\\\\]|\\\\.)++)|=(?<plain>[^&\\s\"]+))"
-                  + "|(?=[\\w-]*\\d)[\\w-]{16,}")
-              .formatted(PASSWORD_WORDS, KEY_WORDS));
 
   /** Within a text: a number in a path, after a name, or in a list of numbers. */
   private static final Pattern EMBEDDED_ID =
@@ -88,7 +72,7 @@ final class Variables {
   }
 
   boolean isPassword(String name) {
-    return passwordInputs.contains(name) || PASSWORD.matcher(name).matches();
+    return passwordInputs.contains(name) || Secrets.isPassword(name);
   }
 
   private boolean isLogin(Exchange exchange) {
@@ -117,7 +101,7 @@ final class Variables {
     if (value.matches("|true|false")) {
       return quoted(value);
     }
-    if (isPassword(name) && !KEY.matcher(name).matches()) {
+    if (isPassword(name) && !Secrets.isKeyName(name)) {
       return secret("password", value);
     }
     if (isLogin && USER.matcher(name).matches() && row.getOrDefault(name, value).equals(value)) {
@@ -128,10 +112,7 @@ final class Variables {
     boolean isRepeated = secretsByValue.containsKey(value) && ValueFinder.isGenerated(value);
     return correlate(call, field)
         .orElseGet(
-            () ->
-                isRepeated || KEY.matcher(name).matches()
-                    ? secret(name, value)
-                    : embed(call, value));
+            () -> isRepeated || Secrets.isKey(field) ? secret(name, value) : embed(call, value));
   }
 
   /** Makes a {@code String} of what {@link #code} returns. */
@@ -141,32 +122,28 @@ final class Variables {
 
   /** Returns the code for a text, with variables for the credentials and tokens within it. */
   String embed(int call, String text) {
-    List<String> pieces = new ArrayList<>();
+    JavaText.Concatenation joined = new JavaText.Concatenation();
     int from = 0;
-    for (Matcher found = EMBEDDED.matcher(text); found.find(); ) {
-      int group = found.groupCount();
-      while (found.group(group) == null) {
-        group--;
-      }
-      String value = found.group(group);
+    for (Secrets.Span span : Secrets.candidates(text)) {
+      Field field = span.field();
+      boolean isSecret =
+          Secrets.isPassword(field.name())
+              || Secrets.isKey(field)
+              || secretsByValue.containsKey(field.value());
       Optional<String> code =
-          group == 0
-              ? correlate(call, new Field("id", value))
-              : Optional.of(asString(code(call, new Field(found.group("name"), value), false)));
-      if (code.isPresent()) {
-        pieces.addAll(withIds(call, text.substring(from, found.start(group))));
-        pieces.add(code.get());
-        from = found.end(group);
+          isSecret ? Optional.of(asString(code(call, field, false))) : correlate(call, field);
+      if (code.isPresent() && !code.get().equals(quoted(field.value()))) {
+        addWithIds(call, text.substring(from, span.from()), joined);
+        joined.code(code.get());
+        from = span.to();
       }
     }
-    pieces.addAll(withIds(call, text.substring(from)));
-    pieces.removeIf(quoted("")::equals);
-    return String.join(" + ", pieces);
+    addWithIds(call, text.substring(from), joined);
+    return joined.toString();
   }
 
-  /** Returns the code for the pieces of a text, with variables for the ids within it. */
-  private List<String> withIds(int call, String text) {
-    List<String> pieces = new ArrayList<>();
+  /** Adds a text, with variables for the ids within it. */
+  private void addWithIds(int call, String text, JavaText.Concatenation joined) {
     int from = 0;
     for (Matcher found = EMBEDDED_ID.matcher(text); found.find(); ) {
       Field field =
@@ -175,16 +152,20 @@ final class Variables {
               : Ids.segment(found.group("path"), found.group("id"));
       Optional<String> code = Names.isId(field.name()) ? id(call, field) : Optional.empty();
       if (code.isPresent()) {
-        pieces.add(quoted(text.substring(from, found.start("id"))));
-        pieces.add(code.get());
+        joined.text(text.substring(from, found.start("id"))).code(code.get());
         from = found.end();
       }
     }
-    pieces.add(quoted(text.substring(from)));
-    return pieces;
+    joined.text(text.substring(from));
   }
 
-  private String secret(String name, String value) {
+  /** Returns the variable for a value that is a key by its form alone. */
+  Optional<String> knownKey(Field field) {
+    return Optional.of(field.value()).filter(Secrets::isKnownKey).map(key -> secret("token", key));
+  }
+
+  /** Returns the variable for a secret. */
+  String secret(String name, String value) {
     return secretsByValue.computeIfAbsent(value, unknown -> unique(name));
   }
 

@@ -3,7 +3,12 @@ package io.orcastrike.importer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Generated tests are compiled and replayed by the tests of orca-cli. */
 class CurlTest {
@@ -26,10 +31,76 @@ class CurlTest {
     assertThat(test.source()).contains("/cart", "X-Shop");
   }
 
+  /** The same request, as Chrome has quoted it over the years, and as written by hand. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "curl ^\"http://a/?b=1^&c=^%^C3^%^A4^\" ^\r\n"
+            + "  --data-raw ^\"^{^\\^\"t^\\^\":^\\^\"x^\\^\\n"
+            + "^\\^\"^}^\"",
+        "curl \"http://a/?b=1&c=^%^C3^%^A4\" --data-raw \"^{^\\^\"t^\\^\":^\\^\"x^\\^\\n^\\^\"^}\"",
+        "curl \"http://a/?b=1&c=\"%\"C3\"%\"A4\" --data-binary \"{\"\"t\"\":\"\"x\\n\"\"}\"",
+        "curl.exe \"http://a/?b=1&c=%C3%A4\" ^\n -d \"{\\\"t\\\":\\\"x\\n\\\"}\""
+      })
+  void readsQuotingForCmd(String command) {
+    assertThat(read(command))
+        .singleElement()
+        .extracting(Exchange::address, Exchange::body)
+        .containsExactly("http://a/?b=1&c=%C3%A4", "{\"t\":\"x\\n\"}");
+  }
+
   @Test
-  void rejectsQuotingForCmd() {
-    assertThatThrownBy(
-            () -> TestFromRecording.ofCurl("curl ^\"http://shop.example/^\"", "CartTest"))
-        .hasMessageContaining("Copy as cURL (bash)");
+  void readsSeveralCommandsAndLineBreaksForCmd() {
+    assertThat(read("curl ^\"http://a/^\" -d ^\"x^\n\ny^\" &\r\ncurl ^\"http://a/^\""))
+        .extracting(Exchange::body)
+        .containsExactly("x\ny", "");
+  }
+
+  @Test
+  void ignoresPromptAndFormattingOfOutput() {
+    assertThat(read("$ curl -s http://a/ | jq '.items' > items.json")).hasSize(1);
+  }
+
+  @Test
+  void configuresClient() {
+    assertThat(
+            TestFromRecording.ofCurl("curl -k --resolve a:443:[::1] https://a/", "ATest").source())
+        .contains(".trustAll()", ".resolve(\"a\", \"::1\")");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = " -> ",
+      quoteCharacter = '~',
+      textBlock =
+          """
+          curl --digest http://a/ -> option: --digest
+          curl -sEhunter2 http://a/ -> option: -E
+          curl -Uann:hunter2 http://a/ -> option: -U
+          curl http://a/ -H -> needs a value: -H
+          curl http://a/ -H "X: $TOKEN" -> variable: $TOKEN
+          curl ${HOST}/a -> variable: ${HOST}
+          curl.exe "http://%HOST%/" -> variable: %HOST%
+          curl http://a/ -d "$(date)" -> syntax: $(
+          curl http://a/?a=1&b=2 -> syntax: &
+          curl http://a/ -d @- <<END -> syntax: <<
+          curl http://a/ -d @- -> standard input
+          cat a | curl http://a/ -> not a curl command: cat
+          KEY=hunter2 curl http://a/ -> not a curl command: KEY
+          curl 'http://a/[1-9]' -> URL pattern
+          curl http://a/ -d @missing.json -> missing.json
+          curl http://a/ -b jar.txt -> --cookie with a file
+          curl http://a/ -d $'a\\u0000' -> NUL
+          curl ftp://ann:hunter2@a/ -> not an http(s) URL
+          """)
+  void rejectsByName(String command, String message) {
+    assertThatThrownBy(() -> read(command))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining(message)
+        .hasMessageNotContaining("hunter2");
+  }
+
+  private static List<Exchange> read(String command) {
+    return Curl.read(command, Path.of(""));
   }
 }

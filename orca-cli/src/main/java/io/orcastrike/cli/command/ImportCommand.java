@@ -46,10 +46,10 @@ public final class ImportCommand implements Callable<Integer> {
       arity = "0..1",
       description =
           "A HAR file, saved by a browser's network tools or by Playwright; or a .curl file with"
-              + " one curl command.")
+              + " curl commands.")
   private @Nullable Path har;
 
-  @Option(names = "--curl", paramLabel = "COMMAND", description = "Instead of FILE: one request.")
+  @Option(names = "--curl", paramLabel = "COMMAND", description = "Instead of FILE: curl commands.")
   private @Nullable String curl;
 
   @Option(
@@ -95,20 +95,27 @@ public final class ImportCommand implements Callable<Integer> {
   }
 
   private TestFromRecording test(String type) throws CliException {
+    // cmd.exe cannot pass several lines as an argument, so commands may be in a file.
+    boolean isCurl = har == null || har.toString().endsWith(".curl");
+    Path directory = console.directory();
     try {
       if (har == null) {
-        return TestFromRecording.ofCurl(String.valueOf(curl), type);
+        return TestFromRecording.ofCurl(String.valueOf(curl), type, directory);
       }
-      Path file = console.directory().resolve(har);
-      return file.toString().endsWith(".curl") // cmd.exe cannot pass several lines as an argument
-          ? TestFromRecording.ofCurl(Files.readString(file), type)
+      Path file = directory.resolve(har);
+      return isCurl
+          ? TestFromRecording.ofCurl(Files.readString(file), type, directory)
           : TestFromRecording.ofHar(file, type, hosts, resources);
     } catch (IOException | IllegalArgumentException e) {
       throw CliException.of(
           "cannot read the recording: " + e.getMessage(),
           har == null ? "--curl" : har,
-          "wrong format, or truncated",
-          "export it again: in a browser's network tools, \"save all as HAR with content\"");
+          isCurl
+              ? "the command uses something that a test cannot reproduce"
+              : "wrong format, or truncated",
+          isCurl
+              ? "edit the command; docs/how-to/record.md lists what is supported"
+              : "export it again: in a browser's network tools, \"save all as HAR with content\"");
     }
   }
 
@@ -151,6 +158,10 @@ public final class ImportCommand implements Callable<Integer> {
     if (!test.leftOut().isEmpty()) {
       text.append("\nskipped\n");
       test.leftOut().forEach((what, count) -> text.append("  %s %s\n".formatted(count, what)));
+    }
+    if (!test.differences().isEmpty()) {
+      text.append("\ndifferences from the recording\n");
+      test.differences().forEach(each -> text.append("  ").append(each).append('\n'));
     }
     List<String> constants =
         TestFromRecording.describeRecordedValues(type + ".java", test.source());

@@ -220,8 +220,8 @@ class ImportCommandTest {
         .content()
         .contains(
             ".header(\"x-a\", \"!\")",
-            ".query(\"q\", \"it's\")",
-            "\"b\", \"\\\"x\\\"\"",
+            ".rawQuery(\"q=it's\")",
+            "\"a=1&b=\\\"x\\\"\"",
             ".post(\"/home\")");
   }
 

@@ -2,7 +2,6 @@ package io.orcastrike.cli.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -139,7 +138,7 @@ class TestFromRecordingTest {
     record("POST /orders\n201 | $JSON | {\"id\": 1}\nGET /users/1?page=1&f={a}^\n200", "http://a");
 
     assertThat(source(false))
-        .contains(".query(\"page\", \"1\")", "\"{a}^\"", ".get(\"/users/{id}\", \"1\")");
+        .contains(".rawQuery(\"page=1&f={a}^\")", ".get(\"/users/{id}\", \"1\")");
   }
 
   @Test
@@ -314,12 +313,6 @@ class TestFromRecordingTest {
 
     assertThat(test.secrets()).hasSize(1);
     assertThat(test.source() + test.users()).doesNotContain("hunter2");
-  }
-
-  @Test
-  void rejectsUnsupportedCurlOption() {
-    assertThatThrownBy(() -> TestFromRecording.ofCurl("curl -F a=1 http://a/", "ATest"))
-        .hasMessageEndingWith("unsupported curl option: -F");
   }
 
   private record Message(String head, Map<String, String> headers, String body) {

@@ -1,0 +1,63 @@
+package io.orcastrike.importer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SecretsTest {
+  private static final String JWT = "eyJhbGciOiJub25lIn0.eyJzdWIiOiIxIn0.madeUp";
+  private static final String KEY = "madeUp3vQ9xT7bLm2Rw8YcN4";
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'a/?t=JWT'",
+        "'a/?x&t=KEY'",
+        "a/hooks/JWT",
+        "'a/?key=madeUp0123456'",
+        "'a/?next=https://ann:madeUp@b/'",
+        "http://KEY@a/",
+        "a -u KEY:X",
+        "a -H 'X-Session-Id: madeUp'",
+        "a -H 'X-Tenant: KEY'",
+        "a -H 'Ocp-Apim-Subscription-Key: madeUp'",
+        "a -H 'Authorization: Basic madeUp'",
+        "a -e 'http://b/?access_token=madeUp'",
+        "a -b 'theme=dark; PHPSESSID=madeUp'",
+        "a --json '{\"a\": [\"JWT\"]}'",
+        "a --json '{\"note\": \"use sk-madeUp0123456789abc now\"}'",
+        "a --json '{\"clientSecret\": \"madeUp\"}'",
+        "a -d '<a><Password><![CDATA[madeUp]]></Password></a>'",
+        "a -d '<a apiKey=\"madeUp\"/>'",
+        "a -d $'city=K\\xf6ln&passwd=madeUp'",
+        "a -F 'login={\"password\":\"madeUp\"};type=application/json'"
+      })
+  void replacesCredentials(String arguments) {
+    TestFromRecording test = importCurl(arguments);
+
+    assertThat(test.secrets()).isNotEmpty();
+    assertThat(test.source() + test.users() + test.differences()).doesNotContain("madeUp");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "a --json '{\"max_tokens\": 256, \"maxOutputTokens\": 9, \"token_type\": \"bearer\"}'",
+        "a --json '{\"secretary\": \"Ann\", \"passenger\": \"Ben\", \"tokenizer\": \"word\"}'",
+        "a -d 'key=color&password_length=12&pageToken=abc'",
+        "a -d 'query { a(max_tokens=5) }'",
+        "a -d order=3f2b8c1e-7a4d-4e9b-b1c6-0d5e8f7a9b2c",
+        "a -d sha=da39a3ee5e6b4b0d3255bfef95601890afd80709",
+        "a -d operation=GetUserProfileWithOrdersV2",
+        "a -H 'Idempotency-Key: KEY' -b 'theme=dark; _ga=GA1.2.1234567890.1700000000'"
+      })
+  void keepsOtherValues(String arguments) {
+    assertThat(importCurl(arguments).secrets()).isEmpty();
+  }
+
+  private static TestFromRecording importCurl(String arguments) {
+    return TestFromRecording.ofCurl(
+        "curl " + arguments.replace("JWT", JWT).replace("KEY", KEY), "ATest");
+  }
+}
