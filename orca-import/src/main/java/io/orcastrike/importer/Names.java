@@ -10,10 +10,13 @@ import java.util.stream.Stream;
 final class Names {
   private static final String ID_SUFFIX = "(?:(?:^|[_.\\[-])(?i:id|pk|uuid)|I[dD])s?]?(?:\\[])?$";
   private static final String VERBS =
-      "new|add|create|edit|change|update|save|delete|remove|destroy|close|reopen|cancel|show|view";
+      "new|add|create|edit|change|update|save|delete|remove|destroy|close|reopen|cancel|show|view"
+          + "|drop|archive|approve|reject|assign|complete|toggle|move|rename|publish";
   private static final String NOT_PLURAL = "(?i).*(ss|us|is|news|settings|preferences|details)";
   private static final Map<String, String> SYNONYMS =
-      Map.of("new", "create", "edit", "update", "change", "update", "destroy", "delete");
+      Map.of(
+          "new", "create", "edit", "update", "change", "update", "destroy", "delete", "drop",
+          "delete");
 
   private Names() {}
 

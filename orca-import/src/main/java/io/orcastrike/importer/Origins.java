@@ -1,7 +1,9 @@
 package io.orcastrike.importer;
 
 import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.flatMapping;
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toSet;
 
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -38,12 +40,18 @@ final class Origins {
         own.add(each.origin());
       }
     }
+    Map<String, Set<String>> passwordInputs =
+        all.stream()
+            .collect(
+                groupingBy(
+                    Exchange::origin,
+                    flatMapping(each -> each.passwordInputs().stream(), toSet())));
     for (List<Exchange> chain : chains) {
       boolean comesBack = // as single sign-on does
           own.contains(chain.getFirst().origin())
               && own.contains(chain.getLast().origin())
               && isTopPage(chain.getLast());
-      if (comesBack || sendsPassword(chain.getFirst(), all)) {
+      if (comesBack || sendsPassword(chain.getFirst(), passwordInputs)) {
         chain.forEach(each -> own.add(each.origin()));
       }
     }
@@ -71,11 +79,9 @@ final class Origins {
     return exchange.origin().endsWith("." + site) || exchange.origin().endsWith("/" + site);
   }
 
-  private static boolean sendsPassword(Exchange request, List<Exchange> all) {
+  private static boolean sendsPassword(Exchange request, Map<String, Set<String>> inputs) {
     return request.isWrite()
-        && all.stream()
-            .filter(each -> each.origin().equals(request.origin()))
-            .flatMap(each -> each.passwordInputs().stream())
+        && inputs.getOrDefault(request.origin(), Set.of()).stream()
             .anyMatch(name -> !name.isEmpty() && Field.decode(request.body()).contains(name));
   }
 }
