@@ -12,6 +12,7 @@ final class Names {
   private static final String VERBS =
       "new|add|create|edit|change|update|save|delete|remove|destroy|close|reopen|cancel|show|view"
           + "|drop|archive|approve|reject|assign|complete|toggle|move|rename|publish";
+  private static final String ADD_TO = ".*\\d/add/?";
   private static final String NOT_PLURAL = "(?i).*(ss|us|is|news|settings|preferences|details)";
   private static final Map<String, String> SYNONYMS =
       Map.of(
@@ -56,6 +57,9 @@ final class Names {
     if (write.method().equals("DELETE")) {
       return Optional.of("delete");
     }
+    if (path.matches(ADD_TO)) {
+      return Optional.of("add to");
+    }
     if (last.matches(VERBS)) {
       return Optional.of(SYNONYMS.getOrDefault(last, last));
     }
@@ -73,7 +77,8 @@ final class Names {
     }
     String path = exchange.answered().getPath();
     String last = last(path);
-    String subject = last.matches(VERBS) ? last + " " + noun(path) : last;
+    String verb = path.matches(ADD_TO) ? "add to" : last;
+    String subject = last.matches(VERBS) ? verb + " " + noun(path) : last;
     return (subject.isEmpty() ? "home" : endsInId(path) ? singular(subject) : subject)
         + (exchange.isPage() ? " page" : " response");
   }
