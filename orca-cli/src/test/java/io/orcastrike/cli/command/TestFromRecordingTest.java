@@ -166,8 +166,9 @@ class TestFromRecordingTest {
             204
             POST /tags | $FORM | name=red
             200 | $HTML | <form method=post action='/tags/drop?id=3'><input name=why></form>\
-            <form method=post action='/tags/drop?id=5$N'><input name=why></form>
-            POST /tags/drop?id=5$N | $FORM | why=old
+            <form method=post action='/tags/drop?id=5$N'><input name=why>\
+            <button name=back></button><button formaction='/tags/drop?id=5$N&now'>Now</button></form>
+            POST /tags/drop?id=5$N&now | $FORM | why=old
             201 | Location: /reports/R-$N
             GET /reports/R-$N
             200
