@@ -256,8 +256,8 @@ final class Ids {
 
   /** An "issuecomment" is a "comment". */
   private static boolean isSame(String kind, String other) {
-    return kind.isEmpty() || other.isEmpty()
+    return (kind.isEmpty() || other.isEmpty())
         ? kind.equals(other)
-        : kind.endsWith(other) || other.endsWith(kind);
+        : (kind.endsWith(other) || other.endsWith(kind));
   }
 }
