@@ -152,14 +152,14 @@ final class TestWriter {
   private static String methods(String body) {
     return ID_METHODS.stream()
         .filter(method -> body.contains(" " + method.getFirst() + "Id("))
-        .map(method -> ID_METHOD.formatted(method.toArray()))
+        .map(method -> ID_METHOD.replace("$NAME", method.get(0)).replace("$PICK", method.get(1)))
         .collect(joining());
   }
 
   private String fields(String body) {
     String users = "  private final Feeder<Row> users = Feeder.csv(\"%s.csv\");\n".formatted(type);
     return (body.contains("(LOGGED_IN") ? CHECK : "")
-        + (body.contains("NO_FORM_ERRORS") ? FORM_CHECK.formatted(Outcome.ERRORS) : "")
+        + (body.contains("NO_FORM_ERRORS") ? FORM_CHECK.replace("$ERRORS", Outcome.ERRORS) : "")
         + (body.contains("NO_JSON_ERRORS") ? JSON_CHECK : "")
         + (users().isEmpty() ? "" : users)
         + forSecrets("  private Secret %s;\n")
@@ -190,7 +190,7 @@ final class TestWriter {
       """
         /** A rejected form often returns status 200 and shows what is wrong. */
         private static final HttpCheck NO_FORM_ERRORS =
-            pageLacks("%s");
+            pageLacks("$ERRORS");
 
       """;
 
@@ -210,10 +210,10 @@ final class TestWriter {
   private static final String ID_METHOD =
       """
 
-        private static String %sId(String text, String expression) {
+        private static String $NAMEId(String text, String expression) {
           return Pattern.compile(expression).matcher(text).results()
               .map(match -> match.group(1))
-              .%s
+              .$PICK
               .orElseThrow(() -> new NoSuchElementException("no id matches " + expression));
         }
       """;
