@@ -94,9 +94,19 @@ public final class Form {
     return new Form(html, pressed, Stream.concat(form.fields.stream(), chosen));
   }
 
-  /** Returns a copy with an extra field, such as one that a script would add. */
+  /**
+   * Returns a copy with an extra field, such as one that a script would add, or a further ticked
+   * checkbox. It follows the fields of the same name, or else comes last.
+   */
   public Form add(String name, Object value) {
-    Field extra = new Field(new Entry(LAST, name, FormEncoding.text(value), Kind.FIELD));
+    int place =
+        fields.stream()
+            .map(Field::entry)
+            .filter(entry -> entry.name().equals(name))
+            .mapToInt(Entry::place)
+            .max()
+            .orElse(LAST);
+    Field extra = new Field(new Entry(place, name, FormEncoding.text(value), Kind.FIELD));
     return new Form(html, pressed, Stream.concat(fields.stream(), Stream.of(extra)));
   }
 

@@ -45,7 +45,7 @@ class TestFromRecordingTest {
             <form method=post action=/cart><input type=hidden name=item value=b$S>\
             <input type=checkbox name=tag value=x><input type=checkbox name=tag value=y>\
             <textarea name=note></textarea><button name=drop></button><button name=buy></button></form>
-            POST /cart | $FORM | item=b$S&note=one%0D%0Atwo&tag=x&tag=y&buy=
+            POST /cart | $FORM | item=b$S&tag=x&tag=y&note=one%0D%0Atwo&buy=
             302 | Location: /cart/$N
             GET /cart/$N
             200 | $HTML | thanks
