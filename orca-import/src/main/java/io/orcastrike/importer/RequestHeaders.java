@@ -58,7 +58,7 @@ final class RequestHeaders {
   /** Adds a header; the values of a repeated one are joined (RFC 9110, 5.3). */
   static void add(Map<String, String> headers, String name, String value) {
     String separator = name.equalsIgnoreCase("Cookie") ? "; " : ", ";
-    headers.merge(name, value, (first, second) -> first + separator + second);
+    headers.merge(name, value, (first, second) -> (first + separator + second).trim());
   }
 
   /** Returns the headers that the client sends unless a call has its own. */

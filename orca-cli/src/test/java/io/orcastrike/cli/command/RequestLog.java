@@ -58,7 +58,8 @@ final class RequestLog implements AutoCloseable {
     Map<String, String> headers = new TreeMap<>();
     for (String next = in.readLine(); next != null && !next.isEmpty(); next = in.readLine()) {
       String[] field = next.split(":", 2);
-      headers.merge(field[0].toLowerCase(Locale.ROOT), field[1].trim(), (a, b) -> a + ", " + b);
+      headers.merge(
+          field[0].toLowerCase(Locale.ROOT), field[1].trim(), (a, b) -> (a + ", " + b).trim());
     }
     if (headers.containsKey("expect")) {
       client.getOutputStream().write("HTTP/1.1 100 Continue\r\n\r\n".getBytes(ISO_8859_1));
