@@ -40,6 +40,10 @@ public final class Form {
     Field(Entry entry) {
       this(entry, null);
     }
+
+    boolean isValueOf(String name) {
+      return entry.name().equals(name) && entry.kind() != Kind.COMPANION;
+    }
   }
 
   private Form(HtmlForm html, @Nullable Button pressed, Stream<Field> fields) {
@@ -55,13 +59,20 @@ public final class Form {
   }
 
   /**
-   * Returns a copy in which the field has this one value. If a submit button has the name, it is
-   * pressed.
+   * Returns a copy in which the field has this one value. If a checkbox has the name and the value,
+   * it is ticked and the others stay as they are. If a submit button has the name, it is pressed. A
+   * hidden field that shares its name with a visible one, such as a checkbox, is still sent.
    *
    * @throws NoSuchElementException if the page has no such field; lists the available fields
    */
   public Form with(String name, Object value) {
     String text = FormEncoding.text(value);
+    for (Entry box : html.checkboxes()) {
+      if (box.name().equals(name) && box.value().equals(text)) {
+        Stream<Field> others = fields.stream().filter(each -> !each.entry().equals(box));
+        return new Form(html, pressed, Stream.concat(Stream.of(new Field(box)), others));
+      }
+    }
     Optional<Button> button = button(each -> each.name().equals(name) && each.value().equals(text));
     if (button.isEmpty() && !html.places().containsKey(name)) {
       button = button(each -> each.name().equals(name));
@@ -95,8 +106,8 @@ public final class Form {
   }
 
   /**
-   * Returns a copy with an extra field, such as one that a script would add, or a further ticked
-   * checkbox. It follows the fields of the same name, or else comes last.
+   * Returns a copy with an extra field, such as one that a script would add, or a further chosen
+   * option. It follows the fields of the same name, or else comes last.
    */
   public Form add(String name, Object value) {
     int place =
@@ -110,10 +121,20 @@ public final class Form {
     return new Form(html, pressed, Stream.concat(fields.stream(), Stream.of(extra)));
   }
 
-  /** Returns a copy without the field, as if its checkboxes were unticked. */
+  /**
+   * Returns a copy without the field, as if its checkboxes were unticked. A hidden field that
+   * shares its name with a visible one is still sent.
+   *
+   * @throws NoSuchElementException if the form has no such field; lists the available fields
+   */
   public Form without(String name) {
-    return new Form(
-        html, pressed, fields.stream().filter(each -> !each.entry().name().equals(name)));
+    boolean isButton =
+        button(each -> each.name().equals(name)).isPresent()
+            || html.buttons().stream().anyMatch(each -> each.labels().getFirst().equals(name));
+    if (!isButton && !has(name) && !html.places().containsKey(name)) {
+      throw missingField(name, "");
+    }
+    return new Form(html, pressed, fields.stream().filter(each -> !each.isValueOf(name)));
   }
 
   /**
@@ -156,13 +177,13 @@ public final class Form {
   /** Gives the first entry of that name the value, and removes the others. */
   private Form set(String name, String value) {
     List<Field> changed = new ArrayList<>(fields);
-    int index = fields.stream().map(each -> each.entry().name()).toList().indexOf(name);
+    int index = fields.stream().map(each -> each.isValueOf(name)).toList().indexOf(true);
     Kind kind =
         html.places().containsKey(name) || index < 0
             ? Kind.FIELD
             : fields.get(index).entry().kind();
     int place = index < 0 ? place(name) : fields.get(index).entry().place();
-    changed.removeIf(each -> each.entry().name().equals(name));
+    changed.removeIf(each -> each.isValueOf(name));
     changed.add(Math.max(0, index), new Field(new Entry(place, name, value, kind)));
     return new Form(html, pressed, changed.stream());
   }
@@ -170,15 +191,15 @@ public final class Form {
   private int place(String name) {
     Integer place = html.places().get(name);
     if (place == null) {
-      Stream<String> buttons =
-          html.buttons().stream().flatMap(each -> each.entries().stream()).map(Entry::name);
-      throw missing(
-          "field",
-          name,
-          Stream.concat(html.places().keySet().stream(), buttons),
-          "; use add(...) for fields added by scripts");
+      throw missingField(name, "; use add(...) for fields added by scripts");
     }
     return place;
+  }
+
+  private NoSuchElementException missingField(String name, String hint) {
+    Stream<String> buttons =
+        html.buttons().stream().flatMap(each -> each.entries().stream()).map(Entry::name);
+    return missing("field", name, Stream.concat(html.places().keySet().stream(), buttons), hint);
   }
 
   private static NoSuchElementException missing(

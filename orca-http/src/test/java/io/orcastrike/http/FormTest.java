@@ -64,6 +64,36 @@ class FormTest {
   }
 
   @Test
+  void ticksCheckboxWithoutChangingOtherFieldsOfItsName() {
+    Form form =
+        form(
+            """
+            <form><input type=hidden name=ok value=0><input type=checkbox name=ok value=1>
+            <input type=checkbox name=t value=w><input type=checkbox name=t value=x checked>
+            <input type=checkbox name=t value=y>
+            """);
+    Form ticked = form.with("ok", 1).with("t", "y").with("t", "x");
+
+    assertThat(ticked.urlEncoded()).isEqualTo("ok=0&ok=1&t=x&t=y");
+    assertThat(ticked.with("t", "w").without("ok").urlEncoded()).isEqualTo("ok=0&t=w&t=x&t=y");
+    assertThat(form.without("ok").without("t").urlEncoded()).isEqualTo("ok=0");
+    assertThatThrownBy(() -> form.without("nope"))
+        .hasMessage("form has no field \"nope\" (fields: ok, t)");
+  }
+
+  @Test
+  void keepsHiddenFieldOnlyIfEnabledControlSharesItsName() {
+    Form form =
+        form(
+            """
+            <form><input type=hidden name=r><input type=radio name=r value=1 checked>
+            <input type=radio name=r value=2><input name=d disabled><input type=hidden name=d>
+            """);
+
+    assertThat(form.with("r", 2).with("d", 3).urlEncoded()).isEqualTo("r=&r=2&d=3");
+  }
+
+  @Test
   void attachesSeveralFiles() {
     Form form = form("<form><input type=file name=f multiple><input name=b>");
     Part one = Part.file("f", "1.txt", new byte[0], "text/plain");

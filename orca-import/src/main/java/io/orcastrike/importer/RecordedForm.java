@@ -20,7 +20,7 @@ import org.jsoup.nodes.FormElement;
  * @param element the form there
  * @param fields the names of all its fields
  * @param button the label of the pressed button; empty: the first, or one among the filled fields
- * @param cleared names of fields that were not sent, or where the user deselected something
+ * @param cleared names of fields that were not sent, or where the user changed what was selected
  * @param filled what the user, or a script, has changed
  */
 record RecordedForm(
@@ -32,6 +32,8 @@ record RecordedForm(
     List<Field> filled) {
   private static final String BUTTONS =
       "input[type=submit], input[type=image], button:not([type=button], [type=reset])";
+  private static final String NOT_EDITABLE =
+      ":not(input, select, textarea), [type~=(?i)^(hidden|submit|image|button|reset)$]";
   private static final Pattern IN_ACTION = Pattern.compile("(?:(\\w+)=)?([\\w~-]+)");
 
   /** Returns the form whose action is the request's URL; the best match if several. */
@@ -49,10 +51,11 @@ record RecordedForm(
         Set<String> names = Set.copyOf(form.elements().eachAttr("name"));
         if (!submitters.isEmpty() && sent.stream().map(Field::name).anyMatch(names::contains)) {
           String button = unnamedButton(form, submitters, sent);
-          List<Field> given = defaults(form, button.isEmpty());
-          List<String> cleared = cleared(form, given, sent);
+          List<Field> given = withoutCompanions(form, defaults(form, button.isEmpty()));
+          List<Field> chosen = withoutCompanions(form, sent);
+          List<String> cleared = cleared(form, given, chosen);
           found.add(
-              new RecordedForm(i, form, names, button, cleared, changed(given, sent, cleared)));
+              new RecordedForm(i, form, names, button, cleared, changed(given, chosen, cleared)));
         }
       }
     }
@@ -201,12 +204,30 @@ record RecordedForm(
         .toList();
   }
 
+  /** Leaves out hidden fields that share a name with a visible one, which a form always sends. */
+  private static List<Field> withoutCompanions(FormElement form, List<Field> fields) {
+    List<Element> enabled =
+        form.elements().stream().filter(each -> each.closest("[disabled]") == null).toList();
+    List<String> editable =
+        enabled.stream()
+            .filter(each -> !each.is(NOT_EDITABLE))
+            .map(each -> each.attr("name"))
+            .toList();
+    List<Field> rest = new ArrayList<>(fields);
+    enabled.stream()
+        .filter(each -> each.is("[type=hidden]") && editable.contains(each.attr("name")))
+        .forEach(each -> rest.remove(field(each)));
+    return rest;
+  }
+
   private static List<String> cleared(FormElement form, List<Field> given, List<Field> sent) {
     List<String> choices = form.select("input[type=checkbox], select[multiple]").eachAttr("name");
     List<Field> buttons = buttons(form).stream().map(RecordedForm::field).toList();
     boolean isPressed = sent.stream().anyMatch(buttons::contains); // which releases the first
+    List<String> added = changed(given, sent, List.of()).stream().map(Field::name).toList();
     return given.stream()
-        .filter(field -> !sent.contains(field) && !(isPressed && buttons.contains(field)))
+        .filter(field -> !sent.contains(field) || added.contains(field.name()))
+        .filter(field -> !(isPressed && buttons.contains(field)))
         .map(Field::name)
         .filter(
             name ->

@@ -65,8 +65,11 @@ class TestFromRecordingTest {
             200 | $HTML | <form method=post action=/save><input type=checkbox name=news checked>\
             <input type=checkbox name=size value=s checked><input type=checkbox name=size value=m checked>\
             <input type=checkbox name=size value=l>\
-            <input type=checkbox name=tag value=x checked><input type=checkbox name=tag value=y checked></form>
-            POST /save | $FORM | size=s&size=m&size=l&tag=y
+            <input type=checkbox name=tag value=x checked><input type=checkbox name=tag value=y checked>\
+            <input type=hidden name=ok value=0><input type=checkbox name=ok value=1>\
+            <input type=hidden name=off value=0><input type=checkbox name=off value=1 checked>\
+            <input type=checkbox name=net value=true><input type=hidden name=net value=false></form>
+            POST /save | $FORM | size=s&size=m&size=l&tag=y&ok=0&ok=1&off=0&net=true&net=false
             200
             """);
 

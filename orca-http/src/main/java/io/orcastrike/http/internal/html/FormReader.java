@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.FormElement;
@@ -26,6 +27,8 @@ import org.jsoup.nodes.FormElement;
 final class FormReader {
   private static final Pattern SPACE = Pattern.compile("[ \t\r\n\f]+");
   private static final Pattern SIZE_ABOVE_ONE = Pattern.compile("\\s*\\+?0*([2-9]|[1-9]\\d)");
+  private static final Set<String> NOT_EDITABLE =
+      Set.of("hidden", "submit", "image", "button", "reset");
   private static final Set<String> WITHOUT_DIRECTION =
       Set.of(
           "checkbox",
@@ -65,17 +68,33 @@ final class FormReader {
         .forEach(each -> checkedRadios.put(each.attr("name"), each));
     Map<String, Integer> places = new LinkedHashMap<>();
     List<Entry> entries = new ArrayList<>();
+    List<Entry> checkboxes = new ArrayList<>();
     List<Button> buttons = new ArrayList<>();
+    Set<String> editable = editableNames(controls);
     for (int place = 0; place < controls.size(); place++) {
       Element control = controls.get(place);
+      String name = control.attr("name");
       if (type(control).equals("submit") || type(control).equals("image")) {
         buttons.add(button(control, place));
-      } else if (!control.attr("name").isEmpty()) {
-        places.putIfAbsent(control.attr("name"), place);
+      } else if (type(control).equals("hidden") && editable.contains(name)) {
+        entries.addAll(isDisabled(control) ? List.of() : entries(control, place, Kind.COMPANION));
+      } else if (!name.isEmpty()) {
+        places.putIfAbsent(name, place);
+        if (type(control).equals("checkbox")) {
+          checkboxes.add(new Entry(place, name, value(control, "checkbox"), Kind.FIELD));
+        }
         entries.addAll(isDisabled(control) ? List.of() : entries(control, place, Kind.FIELD));
       }
     }
-    return new HtmlForm(page(), charset, target(form), places, entries, buttons);
+    return new HtmlForm(page(), charset, target(form), places, entries, checkboxes, buttons);
+  }
+
+  private static Set<String> editableNames(List<Element> controls) {
+    return controls.stream()
+        .filter(each -> !NOT_EDITABLE.contains(type(each)) && !isDisabled(each))
+        .map(each -> each.attr("name"))
+        .filter(name -> !name.isEmpty())
+        .collect(Collectors.toSet());
   }
 
   private PageContext page() {

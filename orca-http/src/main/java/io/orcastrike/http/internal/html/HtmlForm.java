@@ -12,8 +12,10 @@ import org.jsoup.nodes.FormElement;
  * <p>Immutable.
  *
  * @param target where it goes if it has no button
- * @param places the place of the first control of each name, apart from submit buttons
+ * @param places the place of the first control of each name, apart from submit buttons and
+ *     companions
  * @param entries what it sends, apart from the pressed button
+ * @param checkboxes what each checkbox sends if it is ticked
  * @param buttons its submit buttons; the first is the default button
  */
 public record HtmlForm(
@@ -22,6 +24,7 @@ public record HtmlForm(
     Target target,
     Map<String, Integer> places,
     List<Entry> entries,
+    List<Entry> checkboxes,
     List<Button> buttons) {
 
   /** Reads a form of a page. */
@@ -39,6 +42,8 @@ public record HtmlForm(
   /** What an entry comes from. */
   public enum Kind {
     FIELD,
+    /** A hidden field with the name of a control that the user can change. */
+    COMPANION,
     FILE,
     BUTTON
   }
