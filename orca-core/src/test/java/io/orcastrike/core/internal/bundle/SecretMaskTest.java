@@ -8,6 +8,7 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,12 +32,54 @@ class SecretMaskTest {
         "p%c3%a4ss%2f%22w%2brd%22%20%26%20%3cmore%3e!",
         "p\u00e4ss/\\\"w+rd\\\" & <more>!",
         "p\\u00e4ss\\/\\\"w+rd\\\" & <more>!",
-        "p\u00e4ss/&quot;w+rd&quot; &amp; &lt;more&gt;!"
+        "p\u00e4ss/&quot;w+rd&quot; &amp; &lt;more&gt;!",
+        "p\\u00E4ss/\\\"w\\u002Brd\\u0022 \\u0026 \\u003cmore>!",
+        "p&auml;ss&#x2F;&#034;w&plus;rd&#34;&nbsp;&amp; &lt;more>&excl;",
+        "p%E4ss%2F%22w%2Brd%22+%26+%3Cmore%3E%21",
+        "p%25C3%25A4ss%252F%2522w%252Brd%2522%2520%2526%2520%253Cmore%253E%2521",
+        "p\ufffdss/\\\\\\\"w+rd\\\\\\\" \\u0026amp; <more>!",
+        "p\u00c3\u00a4ss/\"w+rd\"\r\n& <more>!"
       })
   void masksSecretInEveryEncoding(String form) {
     parameters.secret("password");
 
     assertThat(mask.apply("a " + form + " b")).isEqualTo("a *** b");
+  }
+
+  @Test
+  void masksSecretWithChangedWhiteSpace() {
+    assertThat(masked(" a  b\n\tc\n", "a b c, a++b%0D%0A%09c, a  b\\n\\tc, abc, A b c"))
+        .isEqualTo("***, ***, ***, abc, A b c");
+  }
+
+  @Test
+  void masksCharactersBeyondLatin1() {
+    assertThat(
+            masked(
+                "\u20ac\ud83d\ude00",
+                "\u20ac\ud83d\ude00 %80%26%23128512%3B \\u20ac\\ud83d\\ude00"))
+        .isEqualTo("*** *** ***");
+  }
+
+  @Test
+  void masksSecretThatLooksEncoded() {
+    assertThat(masked("%25&amp;", "%25&amp; %2525%26amp%3B %25&amp;amp;")).isEqualTo("*** *** ***");
+  }
+
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void copesWithAmbiguousAndLongSecrets() {
+    String backslashes = "\\".repeat(100);
+    String key = "k" + "ey/".repeat(5_000);
+
+    assertThat(masked("\\".repeat(40) + "x", backslashes)).isEqualTo(backslashes);
+    assertThat(masked(key, key.replace("/", "%2F"))).isEqualTo("***");
+  }
+
+  private static String masked(String secret, String text) {
+    Parameters own = Parameters.of(Map.of(), name -> Optional.of(secret));
+    own.secret("password");
+    return new SecretMask(own).apply(text);
   }
 
   @Test
