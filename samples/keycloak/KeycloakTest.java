@@ -49,7 +49,7 @@ public final class KeycloakTest implements LoadTest {
         user.step("code")
             .form("client_id", "shop", "grant_type", "authorization_code", "code", code, "redirect_uri", BACK)
             .post("/token");
-    user.step("userinfo").bearer(tokens.json("/access_token").orElseThrow()).get("/userinfo");
+    user.step("userinfo").bearer(tokens.json("/access_token", String.class)).get("/userinfo");
     it.pause(ofSeconds(1));
     Response renewed =
         user.step("refresh")
@@ -59,7 +59,7 @@ public final class KeycloakTest implements LoadTest {
   }
 
   private static String refreshToken(Response tokens) {
-    return tokens.json("/refresh_token").orElseThrow();
+    return tokens.json("/refresh_token", String.class);
   }
 
   @Override

@@ -48,7 +48,7 @@ final class HttpStep {
     if (!call.accepts(received.status())) {
       throw new HttpStatusException(received);
     }
-    if (!call.requirements().isEmpty()) {
+    if (!call.requirements().isEmpty() || received.hasSuspectBody()) {
       received.decode();
     }
     for (HttpCheck each : call.requirements()) {

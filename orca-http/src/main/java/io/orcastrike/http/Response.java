@@ -118,6 +118,11 @@ public final class Response implements ResponseDetails {
     }
   }
 
+  /** Tells, without decoding the body, whether that will probably fail. */
+  boolean hasSuspectBody() {
+    return body != null && body.isSuspect();
+  }
+
   /** Decodes the body if it was kept. */
   void decode() throws IOException {
     if (body != null) {
@@ -180,7 +185,10 @@ public final class Response implements ResponseDetails {
    * or null. Strings are returned unquoted, anything else as JSON. In place of an index, {@code *}
    * stands for every element, and the values found are returned as one array.
    *
-   * @throws InvalidJsonException if the body is not JSON
+   * <p>Reading stops at the value, so the rest of the body is not checked. If the value is
+   * required, use {@link #json(String, Class)}, whose error shows the path and the body.
+   *
+   * @throws InvalidJsonException if the body is not JSON up to the end of the value
    */
   public Optional<String> json(String pointer) {
     try {
@@ -194,7 +202,8 @@ public final class Response implements ResponseDetails {
    * Returns the body as an object, such as a record. Properties that the type lacks are ignored,
    * and Jackson's annotations apply.
    *
-   * @throws InvalidJsonException if the body is not JSON, is null or does not fit the type
+   * @throws InvalidJsonException if the body is not JSON, has anything after its value, is null or
+   *     does not fit the type
    */
   public <T> T json(Class<T> type) {
     return json("", type);
@@ -202,6 +211,7 @@ public final class Response implements ResponseDetails {
 
   /**
    * Returns the value at a JSON pointer as an object, as in {@code json("/id", UUID.class)}.
+   * Reading stops at the value, so the rest of the body is not checked.
    *
    * @throws InvalidJsonException if the body is not JSON, or the value is missing, is null or does
    *     not fit the type
@@ -234,7 +244,8 @@ public final class Response implements ResponseDetails {
 
   /**
    * Returns the array at a JSON pointer as an unmodifiable list; see {@link #json(String, Class)}.
-   * With {@code *} in place of an index, returns the value of each element that has one.
+   * With {@code *} in place of an index, returns the value of every element; it is an error if one
+   * has none, or null.
    */
   @SuppressWarnings("unchecked") // Class.cast rejects boxed values for int.class
   public <T> List<T> jsonList(String pointer, Class<T> elementType) {

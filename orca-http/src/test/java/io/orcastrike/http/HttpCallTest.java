@@ -222,6 +222,20 @@ class HttpCallTest {
   }
 
   @Test
+  void failsStepIfBodyIsEvidentlyUndecodable() throws Exception {
+    for (String encoding : List.of("zstd", "gzip")) {
+      String path = "/" + encoding;
+      target.on(path, exchange -> Target.answer(exchange, 200, "x", "Content-Encoding", encoding));
+
+      assertThatThrownBy(() -> user.get(path)).hasMessageContaining(encoding);
+      user.head(path);
+      user.step("discarded").discardBody().get(path);
+    }
+
+    assertThat(it.failedSteps()).containsExactly("GET /zstd", "GET /gzip");
+  }
+
+  @Test
   void readsTextAndJsonInDeclaredCharset() throws Exception {
     byte[] latin = "{\"name\":\"caf\u00e9\"}".getBytes(ISO_8859_1);
     target.on(

@@ -135,7 +135,7 @@ class JsonObjectsTest {
         .isInstanceOf(InvalidJsonException.class)
         .hasMessage("no JSON value at \"/items/2/id\" (http 200 from POST /echo); body: " + ITEMS);
     assertThatThrownBy(() -> response.jsonList("/items/*/name", String.class))
-        .hasMessageStartingWith("no JSON value at \"/items/*/name\"");
+        .hasMessageStartingWith("no JSON value at \"/items/0/name\"");
     assertThatThrownBy(() -> response.json("/price", int.class))
         .hasMessageStartingWith("cannot read JSON as int at \"/price\": ");
     assertThatThrownBy(() -> echo("{\"a\": [{\"id\": \"x\"}]}").jsonList("/a", Item.class))
@@ -143,6 +143,57 @@ class JsonObjectsTest {
     assertThatThrownBy(() -> echo("<html>\n  Log in").json(Item.class))
         .hasMessageStartingWith("invalid JSON body: ")
         .hasMessageEndingWith("body: <html> Log in");
+  }
+
+  @Test
+  void rejectsValuesThatOnlyCoercionWouldFit() throws Exception {
+    Response response = echo("{\"id\": \"\", \"zero\": 0, \"text\": \"0\", \"list\": [1, null]}");
+
+    for (Class<?> type : List.of(int.class, Long.class, double.class, boolean.class)) {
+      assertThatThrownBy(() -> response.json("/id", type)).hasMessageContaining("empty String");
+    }
+    assertThatThrownBy(() -> response.json(Item.class)).hasMessageContaining("at \"/id\"");
+    assertThatThrownBy(() -> response.json("/zero", State.class)).hasMessageContaining("as State");
+    assertThatThrownBy(() -> response.json("/text", State.class)).hasMessageContaining("as State");
+    assertThatThrownBy(() -> response.jsonList("/list", int.class))
+        .hasMessageContaining("at \"/list/1\"");
+    assertThat(response.json("/text", int.class)).isZero();
+    assertThat(echo("{}").json(Item.class)).isEqualTo(new Item(0));
+  }
+
+  @Test
+  void requiresValueInEveryElement() throws Exception {
+    Response response = echo("[{\"a\": 1, \"b\": 1, \"c\": []}, {\"b\": null, \"c\": [2]}]");
+
+    assertThatThrownBy(() -> response.jsonList("/*/a", int.class))
+        .hasMessageStartingWith("no JSON value at \"/1/a\"");
+    assertThatThrownBy(() -> response.jsonList("/*/b", Integer.class))
+        .hasMessageStartingWith("no JSON value at \"/1/b\"");
+    assertThat(response.jsonList("/*/c/*", int.class)).containsExactly(2);
+  }
+
+  @Test
+  void rejectsTextAfterWholeBody() throws Exception {
+    for (String rest : List.of("<b>Fatal error</b>", "{}", "}")) {
+      Response response = echo("{\"id\":1}" + rest);
+
+      assertThatThrownBy(() -> response.json(Item.class)).hasMessageStartingWith("invalid JSON");
+      assertThat(response.json("/id")).hasValue("1");
+    }
+    assertThat(echo("{\"id\":1}\r\n").json(Item.class)).isEqualTo(new Item(1));
+  }
+
+  @Test
+  void rejectsObjectAsMapKey() throws Exception {
+    Login login = new Login("ann", "hunter2");
+
+    for (Object key : List.of(login, List.of(login))) {
+      assertThatThrownBy(() -> echo(Map.of(key, 1)))
+          .hasMessageContaining("cannot be a map key")
+          .hasMessageNotContaining("hunter2");
+    }
+    assertThat(echo(List.of(Map.of(7, 1), Map.of(LocalDate.EPOCH, 1))).text())
+        .isEqualTo("[{\"7\":1},{\"1970-01-01\":1}]");
   }
 
   @Test

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
@@ -20,12 +21,18 @@ public final class ContentDecoder {
   private static final int MAX_SKIPPED = 64 * 1024;
   private static final int MAX_ENCODINGS = 5;
   private static final int ZLIB_METHOD = 8;
+  private static final Pattern SUPPORTED =
+      Pattern.compile("(?i)(?:gzip|x-gzip|deflate|br|identity|[,\\s])*+");
 
   private ContentDecoder() {}
 
   /** Drains a short remainder so that the connection can be reused. */
   public static void skip(InputStream rest) throws IOException {
     rest.skip(MAX_SKIPPED);
+  }
+
+  static boolean supports(String encodings) {
+    return SUPPORTED.matcher(encodings).matches();
   }
 
   /**

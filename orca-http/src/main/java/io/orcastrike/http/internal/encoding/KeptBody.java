@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Locale;
+import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,16 @@ public final class KeptBody {
       decoded = encoding == null ? received : decoded(encoding);
     }
     return decoded;
+  }
+
+  /** Tells whether the encoding or the first byte makes it doubtful that it can be decoded. */
+  public boolean isSuspect() {
+    if (encoding == null || received.length == 0) {
+      return false;
+    }
+    return encoding.equalsIgnoreCase("gzip")
+        ? received[0] != (byte) GZIPInputStream.GZIP_MAGIC
+        : !ContentDecoder.supports(encoding);
   }
 
   private byte[] decoded(String from) throws IOException {

@@ -40,7 +40,7 @@ public final class Json {
     return find(body, pointer, /* unquotes= */ true);
   }
 
-  /** Like {@link #at}, but returns strings as JSON, too. */
+  /** Like {@link #at}, but returns strings as JSON, too, and {@code *} skips no element. */
   public static @Nullable String jsonAt(byte[] body, String pointer) {
     return find(body, pointer, /* unquotes= */ false);
   }
@@ -51,7 +51,11 @@ public final class Json {
       if (in.nextToken() == null) {
         throw new JsonException("", "invalid JSON body: it is empty");
       }
-      return new JsonSearch(in, unquotes).find(place);
+      String found = new JsonSearch(in, unquotes).find(place);
+      if (place.matches() && in.nextToken() != null) {
+        throw new JsonException("", "invalid JSON body: it has more than one value");
+      }
+      return found;
     } catch (JsonProcessingException e) {
       throw JsonException.malformed(e);
     } catch (IOException e) { // bytes that are in no Unicode encoding

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.core.JsonToken;
+import io.orcastrike.http.internal.encoding.HeaderField;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -20,12 +21,13 @@ final class JsonSearch {
   private final boolean unquotes;
   private final List<String> found = new ArrayList<>(1);
   private boolean hasWildcard;
-  private boolean hasEmptyArray;
+  private int emptyArrays;
 
   /**
    * Starts at the parser's current token.
    *
-   * @param unquotes whether a single string is returned as its text, and not as JSON
+   * @param unquotes whether a single string is returned as its text, and not as JSON; if not, a
+   *     wildcard needs a value in every element
    */
   JsonSearch(JsonParser in, boolean unquotes) {
     this.in = in;
@@ -35,7 +37,7 @@ final class JsonSearch {
   /** Returns the value, an array of the values that a wildcard matches, or null. */
   @Nullable String find(JsonPointer place) throws IOException {
     visit(place);
-    if (found.isEmpty() && !hasEmptyArray) {
+    if (found.isEmpty() && emptyArrays == 0) {
       return null;
     }
     return hasWildcard ? "[" + String.join(",", found) + "]" : found.getFirst();
@@ -60,13 +62,17 @@ final class JsonSearch {
     for (; !in.nextValue().isStructEnd(); index++) {
       boolean matches =
           isArray ? takesAll || rest.matchesElement(index) : rest.matchesProperty(in.currentName());
+      int before = found.size() + emptyArrays;
       if (!matches) {
         in.skipChildren();
       } else if (visit(rest.tail())) {
         return true;
+      } else if (takesAll && !unquotes && found.size() + emptyArrays == before) {
+        JsonPointer missing = in.getParsingContext().pathAsPointer().append(rest.tail());
+        throw new JsonException("", "no JSON value at " + HeaderField.quoted(missing.toString()));
       }
     }
-    hasEmptyArray |= takesAll && index == 0;
+    emptyArrays += takesAll && index == 0 ? 1 : 0;
     return false;
   }
 

@@ -2,16 +2,25 @@ package io.orcastrike.http.internal.json;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.cfg.CoercionAction;
+import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.cfg.MutableCoercionConfig;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
+import com.fasterxml.jackson.databind.ser.std.StdKeySerializers;
+import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.databind.util.LRUMap;
 import com.fasterxml.jackson.databind.util.LookupCache;
@@ -19,6 +28,9 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.orcastrike.api.Secret;
 import java.io.IOException;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,15 +46,30 @@ public final class ObjectMapping {
           .annotationIntrospector(new TestAnnotations())
           .addModule(new JavaTimeModule())
           .addModule(new Jdk8Module())
-          .addModule(new SimpleModule().addSerializer(Secret.class, new SecretSerializer()))
+          .addModule(
+              new SimpleModule()
+                  .addSerializer(Secret.class, new SecretSerializer())
+                  .setSerializerModifier(new KeyCheck()))
           .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
           .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
           .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+          .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+          .withCoercionConfig(LogicalType.Integer, ObjectMapping::rejectEmptyString)
+          .withCoercionConfig(LogicalType.Float, ObjectMapping::rejectEmptyString)
+          .withCoercionConfig(LogicalType.Boolean, ObjectMapping::rejectEmptyString)
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
           .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
           .build();
+
+  /** Not for objects, where the feature would reject missing properties, too. */
+  private final ObjectReader ofPrimitives =
+      mapper.reader(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
+
+  private static void rejectEmptyString(MutableCoercionConfig config) {
+    config.setCoercion(CoercionInputShape.EmptyString, CoercionAction.Fail);
+  }
 
   private static LookupCache<Object, JavaType> typeCache() {
     return new LRUMap<>(16, TypeFactory.DEFAULT_MAX_CACHE_SIZE);
@@ -68,13 +95,19 @@ public final class ObjectMapping {
    */
   public <T> @Nullable T read(String json, Class<T> type) {
     try {
-      return mapper.readValue(json, type);
+      boolean isPrimitive = (type.isArray() ? type.componentType() : type).isPrimitive();
+      return isPrimitive
+          ? ofPrimitives.forType(type).readValue(json)
+          : mapper.readValue(json, type);
     } catch (JsonProcessingException e) {
       throw failed(e);
     }
   }
 
   private static JsonException failed(JsonProcessingException e) {
+    if (e.getCause() instanceof JsonException key) {
+      return key; // Jackson's path would show the key
+    }
     StringBuilder place = new StringBuilder();
     if (e instanceof JsonMappingException mapping) {
       for (JsonMappingException.Reference step : mapping.getPath()) {
@@ -84,6 +117,42 @@ public final class ObjectMapping {
       }
     }
     return new JsonException(place.toString(), e.getOriginalMessage());
+  }
+
+  /** Rejects map keys whose {@code toString()} would be sent, which may show ignored fields. */
+  private static final class KeyCheck extends BeanSerializerModifier {
+    private static final long serialVersionUID = 1;
+
+    @Override
+    public JsonSerializer<?> modifyKeySerializer(
+        SerializationConfig config, JavaType type, BeanDescription bean, JsonSerializer<?> found) {
+      if (!(found instanceof StdKeySerializers.Default standard)) {
+        return found;
+      }
+      return new JsonSerializer<Object>() {
+        @Override
+        public void serialize(Object key, JsonGenerator to, SerializerProvider provider)
+            throws IOException {
+          if (!isPlain(key)) {
+            throw new JsonException(
+                "",
+                "%s cannot be a map key: use a string, or annotate a method with @JsonKey"
+                    .formatted(key.getClass().getName()));
+          }
+          standard.serialize(key, to, provider);
+        }
+      };
+    }
+
+    private static boolean isPlain(Object key) {
+      boolean isContainer =
+          key instanceof Collection
+              || key instanceof Map
+              || key instanceof Map.Entry
+              || key instanceof Optional;
+      return key instanceof Enum
+          || (!isContainer && key.getClass().getPackageName().startsWith("java."));
+    }
   }
 
   private static final class SecretSerializer extends JsonSerializer<Secret> {

@@ -58,6 +58,7 @@ final class TestJackson {
     set(made, "SerializationFeature", "WRITE_DATES_AS_TIMESTAMPS", false);
     set(made, "SerializationFeature", "WRITE_DURATIONS_AS_TIMESTAMPS", false);
     set(made, "DeserializationFeature", "ADJUST_DATES_TO_CONTEXT_TIME_ZONE", false);
+    set(made, "DeserializationFeature", "FAIL_ON_NUMBERS_FOR_ENUMS", true);
     setReading(made);
     return made;
   }
@@ -67,6 +68,7 @@ final class TestJackson {
     set(builder, "cfg.DateTimeFeature", "ADJUST_DATES_TO_CONTEXT_TIME_ZONE", false);
     set(builder, "DeserializationFeature", "FAIL_ON_NULL_FOR_PRIMITIVES", false);
     set(builder, "SerializationFeature", "FAIL_ON_EMPTY_BEANS", true);
+    set(builder, "cfg.EnumFeature", "FAIL_ON_NUMBERS_FOR_ENUMS", true);
     setReading(builder);
     return builder.getClass().getMethod("build").invoke(builder);
   }
