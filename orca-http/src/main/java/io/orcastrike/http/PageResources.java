@@ -14,7 +14,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jsoup.nodes.Element;
 
 /**
  * Loads a page's styles, scripts, images and icons from the client's target. They load in parallel,
@@ -23,6 +26,9 @@ import java.util.stream.Stream;
 final class PageResources {
   private static final String LINKS =
       "link[rel~=(?i)(^|\\s)(stylesheet|icon|modulepreload)(\\s|$)]";
+
+  /** A URL, which may contain commas, and its size. */
+  private static final Pattern CANDIDATE = Pattern.compile("([^\\s,](?:\\S*[^\\s,])?)(\\s[^,]*)?");
 
   private final HttpUser user;
   private final ResourceCache cache;
@@ -53,12 +59,27 @@ final class PageResources {
 
   private Stream<RequestAddress> addresses() {
     Origin origin = user.http().settings().origin();
-    return page.select(LINKS + ", script, img").stream()
-        .map(each -> each.attr(each.nameIs("link") ? "href" : "src"))
+    return page.select(LINKS + ", script:not([nomodule]), script[type=module], img").stream()
+        .filter(each -> each.closest("noscript") == null)
+        .map(PageResources::url)
         .filter(url -> !url.isBlank())
         .flatMap(this::resolve)
         .filter(address -> address.origin().equals(origin))
         .distinct();
+  }
+
+  /** Of a {@code srcset}, prefers the image for 1x, then {@code src}, then the first. */
+  private static String url(Element element) {
+    String url = element.attr(element.nameIs("link") ? "href" : "src");
+    Matcher candidate = CANDIDATE.matcher(element.nameIs("img") ? element.attr("srcset") : "");
+    while (candidate.find()) {
+      String size = candidate.group(2) == null ? "" : candidate.group(2).strip();
+      if (size.isEmpty() || size.equals("1x")) {
+        return candidate.group(1);
+      }
+      url = url.isBlank() ? candidate.group(1) : url;
+    }
+    return url;
   }
 
   /** Resolves a URL; empty if it is not a valid HTTP URL. */
@@ -78,7 +99,7 @@ final class PageResources {
       for (int followed = 0; followed <= limit; followed++) {
         StoredResponse response = fetch(hop.address());
         RedirectStep next = limit == 0 ? null : hop.next(response.status(), response.location());
-        if (next == null || !user.http().settings().allows(next.origin())) {
+        if (next == null || !next.origin().equals(address.origin())) {
           return response.status() < 400;
         }
         hop = next;

@@ -73,6 +73,34 @@ class ResourceCachingTest {
   }
 
   @Test
+  void doesNotFollowRedirectToAnotherServer() throws Exception {
+    try (Target other = new Target()) {
+      target.on("/logo", exchange -> Target.answer(exchange, 302, "", "Location", other.url()));
+
+      assertThat(visit(it)).containsExactly("/logo");
+      assertThat(other.asked()).isEmpty();
+    }
+  }
+
+  @Test
+  void choosesResourcesLikeBrowserWithScripts() throws Exception {
+    String page =
+        """
+        <head><noscript><link rel=stylesheet href=/no1><img src=/no2></noscript></head>
+        <script nomodule src=/no3></script><noscript><img src=/no4></noscript>
+        <img srcset="/no5 2x,/a,b 1x"><img src=/no6 srcset="/c, /no7 2x">
+        <img src=/d srcset="/no8 2x"><img srcset="/e 400w">
+        """;
+    target.on("/page", exchange -> Target.answer(exchange, 200, page));
+
+    http.user(it).request().withResources().get("/page");
+
+    assertThat(target.asked())
+        .extracting(Target.Asked::path)
+        .containsExactlyInAnyOrder("/page", "/a,b", "/c", "/d", "/e");
+  }
+
+  @Test
   void reloadsWhatVariesByCookie() throws Exception {
     target.on(
         "/logo",

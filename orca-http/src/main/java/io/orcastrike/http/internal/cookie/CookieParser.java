@@ -13,6 +13,7 @@ final class CookieParser {
   private String domain;
   private boolean hostOnly = true;
   private String path;
+  private boolean hasRootPath;
   private boolean secure;
   private @Nullable Instant expires;
   private @Nullable Instant maxAge;
@@ -39,7 +40,11 @@ final class CookieParser {
       attribute(
           Cookie.lower(attribute[0].strip()), attribute.length < 2 ? "" : attribute[1].strip());
     }
-    if (name.isEmpty() || !isSendable(name) || !isSendable(value) || !isAllowed()) {
+    if (name.isEmpty()
+        || !isSendable(name)
+        || !isSendable(value)
+        || !isAllowed()
+        || !fitsPrefix(Cookie.lower(name))) {
       return Optional.empty();
     }
     hostOnly = hostOnly || PublicSuffixes.contains(domain); // the host itself may be a suffix
@@ -50,7 +55,10 @@ final class CookieParser {
   private void attribute(String name, String value) {
     switch (name) {
       case "secure" -> secure = true;
-      case "path" -> path = value.startsWith("/") ? value : defaultPath();
+      case "path" -> {
+        path = value.startsWith("/") ? value : defaultPath();
+        hasRootPath = value.equals("/");
+      }
       case "domain" -> domain(Cookie.lower(value));
       case "max-age" -> maxAge(value);
       case "expires" -> expires = CookieDate.of(value);
@@ -70,6 +78,13 @@ final class CookieParser {
   private boolean isAllowed() {
     return host.equals(domain)
         || (Cookie.isWithin(host, domain) && !PublicSuffixes.contains(domain));
+  }
+
+  /** Applies the rules for cookie name prefixes in RFC 6265bis. */
+  private boolean fitsPrefix(String name) {
+    return name.startsWith("__host-")
+        ? secure && hostOnly && hasRootPath
+        : secure || !name.startsWith("__secure-");
   }
 
   /** Parses {@code Max-Age}, ignoring non-numeric values. */

@@ -33,6 +33,15 @@ class CookieJarTest {
   }
 
   @Test
+  void rejectsCookiesThatBreakRulesOfTheirPrefix() {
+    set("__Secure-a=1", "__secure-b=1", "__Host-c=1; Path=/", "__HOST-d=1; Secure");
+    set("__Host-e=1; Secure; Path=/x", "__Host-f=1; Secure; Path=/; Domain=www.shop.example");
+    set("__Secure-g=1; Secure; Domain=shop.example", "__Host-h=1; Secure; Path=/");
+
+    assertThat(header("/x")).isEqualTo("__Secure-g=1; __Host-h=1");
+  }
+
+  @Test
   void matchesWholePathSegments() {
     set("a=1; Path=/shop");
 
