@@ -76,9 +76,11 @@ public interface Iteration {
    * }</pre>
    *
    * @param interval the wait between the end of one attempt and the start of the next
-   * @param timeout when the last attempt starts; an attempt that is running is not interrupted
+   * @param timeout when the last attempt starts. A result that arrives more than 10% after the
+   *     timeout fails, even if it meets the condition. A running attempt is not interrupted, so it
+   *     needs a timeout of its own
    * @return the result that met the condition
-   * @throws TimeoutException if no result did; its message shows the last one
+   * @throws TimeoutException if no result did in time; its message shows the last one
    * @throws InterruptedException if the run is stopped early, or the grace period ends
    * @throws IllegalArgumentException if interval or timeout is not positive
    * @throws Exception what an attempt or the condition threw, which ends the polling

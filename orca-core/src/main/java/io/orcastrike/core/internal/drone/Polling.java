@@ -39,19 +39,21 @@ public final class Polling {
     this.timeout = TimeUnit.NANOSECONDS.convert(timeout);
   }
 
-  /** Returns the first result that meets the condition. */
+  /** Returns the first result that meets the condition in time. */
   public <T extends @Nullable Object> T run(Callable<T> attempt, Predicate<? super T> until)
       throws Exception {
     long begin = clock.nanos();
     for (long attempts = 1; ; attempts++) {
       T result = attempt.call();
-      if (until.test(result)) {
-        return result;
-      }
+      boolean isMet = until.test(result);
       long now = clock.nanos();
       long left = timeout - (now - begin);
+      if (isMet && left >= -timeout / 10) { // the last attempt starts at the timeout
+        return result;
+      }
       if (left <= 0) {
-        throw timedOut(attempts, result);
+        String late = ", only after " + seconds((now - begin) / 1_000_000 * 1_000_000) + " s";
+        throw timedOut(isMet ? late : "", attempts, result);
       }
       waiting = true;
       try {
@@ -67,12 +69,17 @@ public final class Polling {
     return waiting;
   }
 
-  private TimeoutException timedOut(long attempts, @Nullable Object last) {
+  private static String seconds(long nanos) {
+    return BigDecimal.valueOf(nanos, 9).stripTrailingZeros().toPlainString();
+  }
+
+  private TimeoutException timedOut(String late, long attempts, @Nullable Object last) {
     return new TimeoutException(
         String.format(
             Locale.ROOT,
-            "condition not met within %s s (%,d %s); last result: %s",
-            BigDecimal.valueOf(timeout, 9).stripTrailingZeros().toPlainString(),
+            "condition not met within %s s%s (%,d %s); last result: %s",
+            seconds(timeout),
+            late,
             attempts,
             attempts == 1 ? "attempt" : "attempts",
             last instanceof ResponseDetails response ? response.responseText() : last));

@@ -58,6 +58,30 @@ class WaitingTest {
   }
 
   @Test
+  void acceptsResultUpToTenPercentAfterTimeout() {
+    assertThat(pollOnce(1_100).errors()).isEmpty();
+    assertThat(pollOnce(1_101).errors().getFirst().samples())
+        .containsExactly(
+            "TimeoutException: condition not met within 1 s, only after 1.101 s (1 attempt); last"
+                + " result: done");
+  }
+
+  private static MetricsSnapshot pollOnce(long millis) {
+    return run(
+        it ->
+            it.poll(
+                "job",
+                ofMillis(100),
+                ofMillis(1_000),
+                () -> {
+                  it.pause(ofMillis(millis));
+                  return "done";
+                },
+                "done"::equals),
+        millis);
+  }
+
+  @Test
   void endsPollWhenCutOff() {
     AtomicBoolean hasEnded = new AtomicBoolean();
     Scenario.Body body =
