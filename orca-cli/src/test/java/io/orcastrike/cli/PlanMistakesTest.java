@@ -69,6 +69,20 @@ class PlanMistakesTest {
   }
 
   @Test
+  void printsChecksUnderTheirStepWithoutPaddingToLongName() throws Exception {
+    write(
+        "",
+        "iterations(2)",
+        "it.step(\"a\", () -> it.check(\"x\".repeat(90), true)); it.step(\"b\", () ->"
+            + " it.check(\"y\", true));",
+        "");
+
+    assertThat(checkOnce()).isZero();
+    assertThat(console.out())
+        .containsPattern("step a .{1,20}\\R +check x{90} +passed\\R +step b .{1,20}\\R +check y ");
+  }
+
+  @Test
   void reportsUndeclaredFeeder() throws Exception {
     String words = "scenario \"login\" must declare feeder \"rows\" with feed(...)";
     write("", "iterations(2)", "it.row(rows);", "");

@@ -26,6 +26,8 @@ final class DebugRunPrinter {
 
   private static final int MAX_VERBOSE_REPEATS = 100;
 
+  private static final int MAX_WIDTH = 50;
+
   private final Console console;
   private final TerminalCapabilities capabilities;
   private final boolean verbose;
@@ -59,7 +61,7 @@ final class DebugRunPrinter {
   }
 
   private void print(ScenarioResult result) {
-    TextTable table = new TextTable(capabilities, "", "", "").left(0, 2);
+    TextTable table = new TextTable(capabilities, "", "", "").left(0, 2).maxWidth(MAX_WIDTH);
     add(result.events(), table);
     StringBuilder text = new StringBuilder();
     text.append(mark(result.failure().isEmpty()))

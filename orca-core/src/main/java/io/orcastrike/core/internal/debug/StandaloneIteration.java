@@ -44,6 +44,12 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
   private final Map<Thread, String> notes = new ConcurrentHashMap<>();
 
   /**
+   * The checks, counts and values of each thread's open step, which are listed after it. Once a
+   * step within it has ended, they follow that one.
+   */
+  private final Map<Thread, List<IterationEvent>> held = new ConcurrentHashMap<>();
+
+  /**
    * Creates an iteration without a plan. Its number selects the row of each feeder.
    *
    * @param tests where feeders find their files
@@ -63,7 +69,7 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
     this.tests = tests;
   }
 
-  /** Returns what has happened up to now, in order. */
+  /** Returns what has happened up to now, in order. A step comes before its checks and counts. */
   public List<IterationEvent> events() {
     synchronized (events) {
       return List.copyOf(events);
@@ -100,6 +106,8 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
     long begin = System.nanoTime();
     Thread thread = Thread.currentThread();
     String around = notes.put(thread, "");
+    List<IterationEvent> own = new ArrayList<>();
+    held.put(thread, own);
     Throwable thrown = null;
     try {
       return real.step(name, action);
@@ -110,8 +118,15 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
       Duration duration = Duration.ofNanos(System.nanoTime() - begin);
       String note =
           Objects.requireNonNull(around == null ? notes.remove(thread) : notes.put(thread, around));
-      events.add(new IterationEvent.Step(name, duration, Optional.ofNullable(thrown), note, false));
+      held.remove(thread);
+      own.addFirst(
+          new IterationEvent.Step(name, duration, Optional.ofNullable(thrown), note, false));
+      events.addAll(own);
     }
+  }
+
+  private void addAfterStep(IterationEvent event) {
+    held.getOrDefault(Thread.currentThread(), events).add(event);
   }
 
   @Override
@@ -163,7 +178,7 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
   @Override
   public boolean check(String name, boolean passed) {
     real.check(name, passed);
-    events.add(new IterationEvent.Check(name, passed));
+    addAfterStep(new IterationEvent.Check(name, passed));
     return passed;
   }
 
@@ -189,12 +204,12 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
   @Override
   public void count(String counter, long amount) {
     real.count(counter, amount);
-    events.add(new IterationEvent.Count(counter, amount));
+    addAfterStep(new IterationEvent.Count(counter, amount));
   }
 
   @Override
   public void record(String distribution, long value) {
     real.record(distribution, value);
-    events.add(new IterationEvent.Value(distribution, value));
+    addAfterStep(new IterationEvent.Value(distribution, value));
   }
 }

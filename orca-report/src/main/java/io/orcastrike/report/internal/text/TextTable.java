@@ -18,6 +18,7 @@ public final class TextTable {
   private final int columns;
   private final List<Row> rows = new ArrayList<>();
   private final Set<Integer> left = new HashSet<>();
+  private int maxWidth = Integer.MAX_VALUE;
 
   public TextTable(TerminalCapabilities capabilities, String... titles) {
     this.capabilities = capabilities;
@@ -33,6 +34,12 @@ public final class TextTable {
     return this;
   }
 
+  /** Lets a wider cell shift the rest of its own row, and not widen its column. */
+  public TextTable maxWidth(int width) {
+    maxWidth = width;
+    return this;
+  }
+
   /** Adds a row; one with a single cell spans all columns. */
   public TextTable row(TextStyle paint, String... cells) {
     rows.add(new Row(paint, Arrays.stream(cells).map(TerminalText::harmless).toList()));
@@ -43,7 +50,8 @@ public final class TextTable {
     int[] widths = new int[columns];
     for (Row row : rows) {
       for (int i = 0; row.cells().size() > 1 && i < columns; i++) {
-        widths[i] = Math.max(widths[i], TerminalText.columns(row.cells().get(i)));
+        int width = TerminalText.columns(row.cells().get(i));
+        widths[i] = Math.max(widths[i], width > maxWidth ? 0 : width);
       }
     }
     return rows.stream()
@@ -55,7 +63,8 @@ public final class TextTable {
     StringBuilder line = new StringBuilder();
     for (int i = 0; i < cells.size(); i++) {
       String cell = cells.get(i);
-      String pad = " ".repeat(cells.size() == 1 ? 0 : widths[i] - TerminalText.columns(cell));
+      String pad =
+          " ".repeat(cells.size() == 1 ? 0 : Math.max(0, widths[i] - TerminalText.columns(cell)));
       line.append("  ").append(left.contains(i) ? cell + pad : pad + cell);
     }
     return line.toString().stripTrailing();
