@@ -99,6 +99,7 @@ final class SecretPattern {
   }
 
   /** Returns the end of the longest occurrence that starts here, or -1. */
+  @SuppressWarnings("JdkObsolete") // only hitEnd() tells whether a longer region could match
   private int end(String text, int start) {
     BitSet lengths = new BitSet();
     lengths.set(0);
