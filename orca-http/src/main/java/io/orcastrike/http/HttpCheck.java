@@ -38,8 +38,8 @@ public interface HttpCheck {
    * redirect was not followed, its {@code Location} counts.
    *
    * @param path the whole path, in which each {@code {placeholder}} stands for any one segment,
-   *     such as {@code /orders/{id}}; {@code ;jsessionid=…} is ignored. It may end in the names of
-   *     query parameters that must be present: {@code /login?logout}
+   *     such as {@code /orders/{id}}; {@code ;jsessionid=…} is ignored. It may end in query
+   *     parameters that must be present, with any value or an encoded one: {@code /a?saved&do=list}
    */
   static HttpCheck redirectedTo(String path) {
     AddressPattern pattern = new AddressPattern(path);

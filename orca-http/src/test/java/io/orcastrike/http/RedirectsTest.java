@@ -69,6 +69,9 @@ class RedirectsTest {
         .containsExactly(false, true);
     assertThat(List.of("/lists", "/lists/8", "/lists/{id}/add", "/lists/{id}?error"))
         .noneMatch(path -> HttpCheck.redirectedTo(path).passes(followed));
+    assertThat(List.of("/lists/7?saved=1", "/lists/7?saved=0"))
+        .map(path -> HttpCheck.redirectedTo(path).passes(followed))
+        .containsExactly(true, false);
     assertThat(saved.found(direct)).isEqualTo("was status 200");
   }
 

@@ -12,7 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
 
 /**
  * Writes one recorded request as a call of {@code orca-http}.
@@ -26,7 +25,8 @@ final class CallWriter {
   private static final int MAX_CALL_LENGTH = 70;
   private static final int MAX_PIECE_LENGTH = 92;
   private static final int MIN_ID_LENGTH = 12;
-  private static final String PATH_DELIMITERS = "/|;\\w+=|(?<=/\\d{1,18})\\.[a-z]{2,5}$";
+  private static final String PATH_DELIMITERS =
+      "/|;\\w+=|(?<=/bot\\d{1,18}):|(?<=/\\d{1,18})\\.[a-z]{2,5}$";
   private static final Set<String> VERBS = Set.of("GET", "POST", "PUT", "PATCH", "DELETE", "HEAD");
 
   private final Visit visit;
@@ -37,7 +37,6 @@ final class CallWriter {
   private final RequestWriter request;
   private final List<String> pieces = new ArrayList<>();
   private final Set<String> constants = new LinkedHashSet<>();
-  private final Set<String> ambiguous = new LinkedHashSet<>();
 
   CallWriter(Visit visit, int index, Variables variables) {
     this.visit = visit;
@@ -62,6 +61,12 @@ final class CallWriter {
     if (exchange.status() >= 400) {
       pieces.add(".status(%s /* failed in the recording, too */)".formatted(exchange.status()));
     }
+    Poll poll = exchange.poll();
+    if (poll != null && !poll.statuses().isEmpty()) {
+      pieces.add(
+          ".status(%s)"
+              .formatted(poll.statuses().stream().map(String::valueOf).collect(joining(", "))));
+    }
     exchange.location().ifPresent(this::stopAtRedirect);
     if (withResources && exchange.isPage()) {
       pieces.add(".withResources()");
@@ -70,9 +75,9 @@ final class CallWriter {
     require(form);
     form.ifPresentOrElse(this::submit, this::send);
     return new Call(
-        chain(),
+        poll == null ? chain() : poll.around(chain(), Names.noun(exchange.uri().getPath())),
         comments(RecordedValues.NOT_FOUND, constants)
-            + comments(RecordedValues.AMBIGUOUS, ambiguous));
+            + comments(RecordedValues.AMBIGUOUS, variables.doubts(index)));
   }
 
   private String comments(RecordedValues reason, Set<String> values) {
@@ -104,6 +109,9 @@ final class CallWriter {
 
   /** Returns what a write does, such as "create task", unless another route does the same. */
   private Optional<String> action() {
+    if (Names.operation(exchange).isPresent()) {
+      return Names.operation(exchange);
+    }
     Optional<String> action =
         exchange.isWrite() && exchange.hasResponse() ? Names.action(exchange) : Optional.empty();
     boolean isUnique =
@@ -120,7 +128,7 @@ final class CallWriter {
     boolean isLogin = hasPassword(form.filled());
     // The URL comes from the page, and its id may change each time.
     String origin = exchange.origin().equals(visit.target()) ? "" : exchange.origin();
-    String route = exchange.method() + " " + origin + path((id, piece) -> true);
+    String route = exchange.method() + " " + origin + route();
     boolean isNewPassword =
         isLogin && route.matches("(?i).*(regist|sign.?up|join|passw|new|add).*");
     String name = isLogin && !isNewPassword ? "log in" : action().orElse(route);
@@ -133,12 +141,14 @@ final class CallWriter {
     if (!form.button().isEmpty()) {
       code.append(BREAK + ".press(%s)".formatted(quoted(form.button())));
     }
-    form.cleared().forEach(each -> code.append(BREAK + ".without(%s)".formatted(quoted(each))));
+    form.cleared()
+        .forEach(
+            each -> code.append(BREAK + ".without(%s)".formatted(variables.embed(index, each))));
     Set<String> unfilled = new HashSet<>(form.fields());
     for (Field field : form.filled()) {
       code.append(BREAK)
           .append(unfilled.remove(field.name()) ? ".with(" : ".add(")
-          .append("%s, %s)".formatted(quoted(field.name()), code(field, isLogin)));
+          .append("%s, %s)".formatted(variables.embed(index, field.name()), code(field, isLogin)));
     }
     pieces.add(code + ")");
   }
@@ -147,50 +157,74 @@ final class CallWriter {
     pieces.addAll(request.query());
     pieces.addAll(request.body());
     String method = exchange.method();
-    pieces.addFirst(pieces.isEmpty() && VERBS.contains(method) ? "user" : "user.request()");
+    String start = pieces.isEmpty() && VERBS.contains(method) ? "user" : "user.request()";
+    pieces.addFirst(action().map(name -> "user.step(%s)".formatted(quoted(name))).orElse(start));
     shareHeaders();
-    if (pieces.getFirst().equals("user.request()")) {
-      action().ifPresent(name -> pieces.set(0, "user.step(%s)".formatted(quoted(name))));
-    }
-    List<Field> ids = new ArrayList<>();
-    String path = path((id, piece) -> isReplaceable(id, piece) && ids.add(id));
+    List<String> values = new ArrayList<>();
+    String path = path(values);
     StringBuilder arguments = new StringBuilder(quoted(path));
     if (!exchange.origin().equals(visit.target())) {
       arguments.insert(0, variables.host(exchange.origin()) + " + ");
     }
-    for (Field id : ids) {
-      Optional<String> code = variables.correlate(index, id).or(() -> variables.knownKey(id));
-      if (code.isEmpty()) {
-        mark(id, id.value() + " in");
-      }
-      arguments.append(", ").append(code.orElse(quoted(id.value())));
-    }
+    values.forEach(each -> arguments.append(", ").append(each));
     pieces.add(
         VERBS.contains(method)
             ? ".%s(%s)".formatted(method.toLowerCase(Locale.ROOT), arguments)
             : ".send(%s, %s)".formatted(quoted(method), arguments));
   }
 
-  /** A placeholder encodes its value anew, which must not change one that is sent as recorded. */
-  private boolean isReplaceable(Field id, String piece) {
-    return RequestWriter.percentEncoded(id.value()).equals(piece)
-        || variables.correlate(index, id).isPresent();
-  }
-
-  /**
-   * Returns the path with a placeholder per id: 7 in /orders/7 is an orderId.
-   *
-   * @param accept is offered each id and its recorded text, which stays if it returns false
-   */
-  private String path(BiPredicate<Field, String> accept) {
+  /** Returns the path with a placeholder per id, and adds the code for each to the values. */
+  private String path(List<String> values) {
     StringBuilder path = new StringBuilder();
+    StringBuilder recorded = new StringBuilder();
     for (String piece : exchange.uri().getRawPath().splitWithDelimiters(PATH_DELIMITERS, -1)) {
-      Field field = Ids.segment(path.toString(), piece);
-      if ((isId(field) || path.toString().endsWith(";jsessionid=")) && accept.test(field, piece)) {
+      Field id = Ids.segment(recorded.toString(), piece);
+      boolean isKey = Secrets.isKeyInPath(recorded.toString(), id.value());
+      boolean isId = isKey || isId(id) || path.toString().endsWith(";jsessionid=");
+      Optional<String> code = isId ? variables.correlate(index, id) : Optional.empty();
+      if (code.isPresent() || isKey) {
+        values.add(code.orElseGet(() -> variables.secret("token", id.value())));
         path.append("{id}");
       } else {
-        path.append(piece);
+        String within = withinSegment(piece, values);
+        // A placeholder encodes its value anew, which must not change one that is sent as recorded.
+        if (isId
+            && within.equals(piece)
+            && RequestWriter.percentEncoded(id.value()).equals(piece)) {
+          mark(id, id.value() + " in");
+          values.add(quoted(id.value()));
+          within = "{id}";
+        }
+        path.append(within);
       }
+      recorded.append(piece);
+    }
+    return path.isEmpty() ? "/" : path.toString();
+  }
+
+  /** Replaces the ids in a segment such as {@code Items(7)}. */
+  private String withinSegment(String piece, List<String> values) {
+    StringBuilder segment = new StringBuilder();
+    int from = 0;
+    for (Secrets.Span span : Tokens.of(new Field("", piece))) {
+      boolean isFree = span.from() >= from && !span.field().value().equals(piece);
+      Optional<String> code = isFree ? variables.token(index, span.field()) : Optional.empty();
+      if (code.isPresent()) {
+        values.add(code.get());
+        segment.append(piece, from, span.from()).append("{id}");
+        from = span.to();
+      }
+    }
+    return segment + piece.substring(from);
+  }
+
+  /** Returns the path with a placeholder per id, for the name of a step. */
+  private String route() {
+    StringBuilder path = new StringBuilder();
+    for (String piece : exchange.uri().getRawPath().splitWithDelimiters(PATH_DELIMITERS, -1)) {
+      boolean isId =
+          isId(Ids.segment(path.toString(), piece)) || path.toString().endsWith(";jsessionid=");
+      path.append(isId ? "{id}" : piece);
     }
     return path.isEmpty() ? "/" : path.toString();
   }
@@ -209,7 +243,7 @@ final class CallWriter {
   private void mark(Field id, String what) {
     Ids.Origin origin = variables.trace(index, id);
     if (origin == Ids.Fixed.AMBIGUOUS) {
-      ambiguous.add(what);
+      variables.doubts(index).add(what);
     } else if (origin == Ids.Fixed.UNKNOWN && Names.isId(id.name())) {
       constants.add(what);
     }
@@ -220,10 +254,10 @@ final class CallWriter {
     Map<String, String> own = headers.of(exchange);
     if (own.size() > 1
         && visit.exchanges().stream().map(headers::of).filter(own::equals).count() > 2) {
-      List<String> shared = pieces.subList(0, 1 + own.size());
-      String supplier = variables.supplier(index, String.join("\n    ", shared));
+      List<String> shared = pieces.subList(1, 1 + own.size());
+      String function = variables.headers(index, "\n    " + String.join("\n    ", shared));
       shared.clear();
-      pieces.addFirst(supplier + ".get()");
+      pieces.set(0, "%s.apply(%s)".formatted(function, pieces.getFirst()));
     }
   }
 

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param responseBody as text; empty: there was none, or the recording left it out
  * @param startedAt when it was sent, in milliseconds of the epoch
  * @param endedAt when the response arrived
+ * @param poll how it was repeated until this response came; null if it was sent once
  */
 @RecordBuilder
 record Exchange(
@@ -47,7 +48,8 @@ record Exchange(
     Map<String, String> responseHeaders,
     String responseBody,
     long startedAt,
-    long endedAt) {
+    long endedAt,
+    @Nullable Poll poll) {
   private static final List<String> STATIC =
       List.of("image/", "font/", "video/", "audio/", "text/css", "javascript", "application/font");
   private static final String STATIC_NAMES =

@@ -7,9 +7,11 @@ import io.orcastrike.importer.Mentions.Source;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -52,9 +54,33 @@ final class Ids {
   private final List<Exchange> logins;
   private final Map<Integer, List<Mention>> mentions = new HashMap<>();
 
+  /** The tokens that writes have returned, each with the first such call. */
+  private final Map<String, Integer> returnedBy = new HashMap<>();
+
+  /** Those of them that the visit had not seen before. */
+  private final Set<String> introduced = new HashSet<>();
+
   Ids(List<Exchange> exchanges, List<Exchange> logins) {
     this.exchanges = exchanges;
     this.logins = logins;
+    Set<String> seen = new HashSet<>();
+    for (int i = 0; i < exchanges.size(); i++) {
+      seen.addAll(Tokens.sent(exchanges.get(i)));
+      boolean isChange = isChange(i);
+      for (String token : Tokens.received(exchanges.get(i))) {
+        if (seen.add(token) && isChange) {
+          introduced.add(token);
+        }
+        if (isChange) {
+          returnedBy.putIfAbsent(token, i);
+        }
+      }
+    }
+  }
+
+  /** Tells whether a value first appeared in the response to a write before this call. */
+  boolean isIntroduced(int call, String value) {
+    return introduced.contains(value) && returnedBy.getOrDefault(value, call) < call;
   }
 
   /** Returns the segments of a path, each named as if it were an id: 7 in /orders/7 is orderId. */
@@ -76,15 +102,20 @@ final class Ids {
         Field.decode(raw.replace("+", "%2B")));
   }
 
-  /** Finds out where a call got a value from. */
+  /** Finds out where a call got a value from. One without a name is part of a longer text. */
   Origin trace(int call, Field field) {
     if (field.value().equals("0")) {
       return Fixed.EXISTING; // stands for "none"
     }
-    if (field.name().matches(AMOUNTS) && !Names.isId(field.name())) {
-      return Fixed.UNKNOWN;
+    if (field.name().isEmpty()) {
+      return returnedBy.containsKey(field.value()) ? byValueAlone(0, call, field) : Fixed.UNKNOWN;
     }
     String named = Names.kind(field.name());
+    if (isAmount(field.name())) {
+      return returned(0, call, named, field)
+          .map(Origin.class::cast)
+          .orElseGet(() -> byValueAlone(0, call, field));
+    }
     String kind = named.isEmpty() ? subject(call) : named;
     for (int i = call - 1; i >= 0; i--) { // some databases reuse the id of a deleted row
       if (isDelete(exchanges.get(i))
@@ -95,6 +126,10 @@ final class Ids {
       }
     }
     return trace(0, call, kind, field);
+  }
+
+  static boolean isAmount(String name) {
+    return name.matches(AMOUNTS) && !Names.isId(name);
   }
 
   private Origin trace(int from, int call, String kind, Field field) {
@@ -145,19 +180,26 @@ final class Ids {
         .orElse(Fixed.AMBIGUOUS);
   }
 
-  /** Finds an id that a write has returned under another name. One digit proves nothing. */
+  /** Finds a value that a write has returned under another name, or under none. */
   private Origin byValueAlone(int from, int call, Field field) {
+    String value = field.value();
+    boolean hasDigit = value.matches("(?s).*\\d.*");
+    boolean isNew = isIntroduced(call, value);
     for (int i : changes(call - 1).filter(each -> each >= from).toArray()) {
       Optional<Found> found =
-          mentions(i, field.value())
-              .filter(each -> !each.source().isList() && !hasInPath(i, each.kind(), each.value()))
+          mentions(i, value)
+              .filter(each -> isNew || (hasDigit && !each.source().isList()))
+              .filter(each -> !hasInPath(i, each.kind(), value))
               .flatMap(each -> read(i, each).stream())
               .findFirst();
-      if (found.isPresent() && field.value().matches(".*\\d.*")) {
-        return field.value().length() > 1 ? found.get() : Fixed.AMBIGUOUS;
+      if (found.isPresent()) {
+        // One digit, a plain word or an amount may be the same by chance.
+        boolean isDoubtful =
+            value.matches("\\d|[a-z]+") || isAmount(field.name()) || isAmount(found.get().kind());
+        return isDoubtful ? Fixed.AMBIGUOUS : found.get();
       }
     }
-    return Fixed.UNKNOWN;
+    return isNew && hasDigit ? Fixed.AMBIGUOUS : Fixed.UNKNOWN;
   }
 
   /** Returns how to read an id; empty if that would return another one in the recording. */
@@ -168,18 +210,27 @@ final class Ids {
       return Optional.of(new Found(call, kind, source.code(), false));
     }
     String expression = quoted(mention.expression());
-    return reader(mention)
+    return reader(mention, isFragment(call))
         .map(
             method ->
                 new Found(
                     call,
                     kind,
                     name -> "%s(%s, %s)".formatted(method, source.code().apply(name), expression),
-                    source.isList() && !isOwn(call)));
+                    source.isList() && !method.equals("onlyId") && !isOwn(call)));
+  }
+
+  /** Tells whether a write was answered with a piece of HTML or XML that is no list. */
+  private boolean isFragment(int call) {
+    Exchange exchange = exchanges.get(call);
+    return isChange(call)
+        && !exchange.isJson()
+        && exchange.answered().equals(exchange.uri())
+        && !exchange.responseBody().matches("(?is).*<(html|title|form|[uo]l|table|tbody)\\b.*");
   }
 
   /** Returns the method of the generated test that picks the id among the matches. */
-  private static Optional<String> reader(Mention mention) {
+  private static Optional<String> reader(Mention mention, boolean isFragment) {
     String value = mention.value();
     List<String> all =
         Pattern.compile(mention.expression())
@@ -189,6 +240,9 @@ final class Ids {
             .toList();
     if (!all.contains(value)) {
       return Optional.empty();
+    }
+    if (mention.source().isList() && isFragment && all.stream().allMatch(value::equals)) {
+      return Optional.of("onlyId");
     }
     if (mention.source().isList() && value.matches(Mentions.NUMBER)) {
       long id = Long.parseLong(value);

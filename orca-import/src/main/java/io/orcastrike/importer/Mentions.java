@@ -3,13 +3,11 @@ package io.orcastrike.importer;
 import static io.orcastrike.importer.JavaText.quoted;
 import static java.util.stream.Collectors.joining;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,11 +21,11 @@ final class Mentions {
   /** Up to 18 digits fit into a {@code long}. */
   static final String NUMBER = "\\d{1,18}";
 
-  private static final JsonFactory JSON = new JsonFactory();
   private static final Pattern IN_ADDRESS = Pattern.compile("(?<=[/=])[\\w~-]+(?=$|[/;?#&.'\"])");
   private static final Pattern FRAGMENT_NUMBER = Pattern.compile("#[A-Za-z_-]+(\\d+)$");
   private static final Pattern IN_TEXT =
       Pattern.compile("\\b(\\w{1,40})([\"']? ?[:=>] ?[\"']?)(" + NUMBER + ")\\b");
+  private static final Pattern NUMBERED = Pattern.compile("(\\D+[\\[_-])(" + NUMBER + ")\\D*");
   private static final String ID_KEYS = "iid|number|key|slug";
   private static final String WRAPPERS = "|data|d|results?|items?|content|records?|rows?|value";
   private static final String NOTICES = "(?i)[a-z_-]*(success|flash|notice|toast)[a-z_-]*";
@@ -51,9 +49,11 @@ final class Mentions {
   private final Exchange exchange;
   private final List<Mention> all = new ArrayList<>();
   private final Source body;
+  private final Set<String> sent;
 
   private Mentions(Exchange exchange) {
     this.exchange = exchange;
+    this.sent = Tokens.sent(exchange);
     this.body = new Source(exchange.responseBody(), response -> response + ".text()", true);
   }
 
@@ -101,17 +101,15 @@ final class Mentions {
   }
 
   private void addJson() {
-    boolean isOneThing = false;
-    try (JsonParser parser = JSON.createParser(exchange.responseBody())) {
-      while (parser.nextToken() != null) {
-        if (parser.currentToken().isScalarValue()) {
-          String pointer = parser.getParsingContext().pathAsPointer().toString();
-          isOneThing |= pointer.matches("(/data)?/id") && exchange.isWrite();
-          addScalar(pointer, parser.getText(), !isOneThing && pointer.matches(".*/\\d+(/.*)?"));
-        }
-      }
-    } catch (IOException e) {
+    Map<String, String> values = JsonTemplate.values(exchange.responseBody());
+    if (values.isEmpty()) {
       addText(); // not JSON after all
+    }
+    boolean isOneThing = false;
+    for (Map.Entry<String, String> each : values.entrySet()) {
+      String pointer = each.getKey();
+      isOneThing |= pointer.matches("(/data)?/id") && exchange.isWrite();
+      addScalar(pointer, each.getValue(), !isOneThing && pointer.matches(".*/\\d+(/.*)?"));
     }
   }
 
@@ -132,11 +130,21 @@ final class Mentions {
               kind.isEmpty() && !parent.matches(WRAPPERS) ? Names.kind(parent) : kind,
               source,
               isInList ? expression : ""));
+    } else if (exchange.isWrite() && !isInList && isMadeByServer(value)) {
+      all.add(new Mention(value, key.matches(WRAPPERS) ? "" : Names.kind(key), source, ""));
     }
+  }
+
+  /** Tells whether a value may be an id under any name. Long tokens are found by value alone. */
+  private boolean isMadeByServer(String value) {
+    return (value.matches(NUMBER)
+            || (value.matches("[\\w-]*\\d[\\w-]*") && !ValueFinder.isGenerated(value)))
+        && !sent.contains(value);
   }
 
   private void addAttributes(Document page) {
     Map<String, Source> sources = new HashMap<>();
+    List<Mention> lastResort = new ArrayList<>();
     for (Element element : page.getAllElements()) {
       for (Attribute attribute : element.attributes()) {
         String key = attribute.getKey();
@@ -146,7 +154,9 @@ final class Mentions {
             key.matches("href|(form)?action|hx-[a-z]+|onclick")
                 || (key.startsWith("data-") && attribute.getValue().contains("/"));
         boolean isField = key.equals("value") && name.matches("[\\w.:$\\[\\]-]+");
-        if (!isAddress && !isField && !key.matches("data-([\\w-]+-)?id")) {
+        Matcher numbered = NUMBERED.matcher(key.matches("name|id") ? attribute.getValue() : "");
+        boolean isNumbered = numbered.matches();
+        if (!isAddress && !isField && !isNumbered && !key.matches("data-([\\w-]+-)?id")) {
           continue;
         }
         String notice = notice(element);
@@ -157,6 +167,10 @@ final class Mentions {
         String value = value(element, key);
         if (isAddress) {
           addAddress(value, source);
+        } else if (isNumbered) {
+          String expression = "(?<!\\S)" + ValueFinder.escape(numbered.group(1)) + "(\\d+)";
+          lastResort.add(
+              new Mention(numbered.group(2), Names.kind(numbered.group(1)), source, expression));
         } else if (value.matches(NUMBER)
             || (Names.isId(isField ? name : key) && !value.isEmpty())) {
           String kind = Names.kind(isField ? name : key.substring("data-".length()));
@@ -164,6 +178,7 @@ final class Mentions {
         }
       }
     }
+    all.addAll(lastResort);
   }
 
   private static String field(Element element, String name) {
@@ -237,10 +252,10 @@ final class Mentions {
       return false;
     }
     String words = String.join("\\W+", value.split("[_~-]", -1));
-    Pattern sent = Pattern.compile("(?i)[=\"]%s(&|\"|$)".formatted(words));
+    Pattern typed = Pattern.compile("(?i)[=\"]%s(&|\"|$)".formatted(words));
     return exchange.status() == 201
         || ValueFinder.isGenerated(value)
-        || sent.matcher(Field.decode(exchange.body())).find();
+        || typed.matcher(Field.decode(exchange.body())).find();
   }
 
   /** Returns an expression for values of this shape, which links like /notes/new do not have. */

@@ -41,6 +41,24 @@ final class Names {
         .orElse("");
   }
 
+  /**
+   * Returns the name by which GraphQL, JSON-RPC or a query like {@code ?do=add} tell calls apart.
+   */
+  static Optional<String> operation(Exchange call) {
+    Map<String, String> json = JsonTemplate.values(call.body());
+    return Stream.concat(
+            Stream.of(
+                json.getOrDefault("/operationName", ""),
+                json.getOrDefault("/query", "")
+                    .replaceFirst("(?s)^\\s*(?:query|mutation)\\s+(\\w+).*|.*", "$1"),
+                json.containsKey("/jsonrpc") ? json.getOrDefault("/method", "") : ""),
+            call.query().stream()
+                .filter(field -> field.name().matches("do|action|op|cmd|operationName"))
+                .map(Field::value))
+        .filter(name -> name.matches("[A-Za-z][\\w.-]{0,59}"))
+        .findFirst();
+  }
+
   /** Describes a write, such as "create task"; empty if its path does not tell what it does. */
   static Optional<String> action(Exchange write) {
     String path = write.uri().getPath();
@@ -72,7 +90,11 @@ final class Names {
   /** Describes a response, such as "new task page" or "created task". */
   static String response(Exchange exchange) {
     Optional<String> action = exchange.isWrite() ? action(exchange) : Optional.empty();
-    if (action.isPresent() && !action.get().equals("log out")) {
+    Optional<String> operation = operation(exchange);
+    if (operation.isPresent()) {
+      return operation.get() + (exchange.isPage() ? " page" : " response");
+    }
+    if (action.isPresent() && !action.get().matches("log out|.* (ajax|api|ws|rpc|rest|index)")) {
       return action.get().replaceFirst("e? ", "ed ");
     }
     String path = exchange.answered().getPath();

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jsoup.nodes.Document;
@@ -20,22 +21,33 @@ final class Outcome {
   static final String ERRORS =
       ".error, .errorlist, .field_with_errors, .has-error, .is-invalid, .alert-danger";
 
+  private static final String COUNTS =
+      "(?i)(rows_?)?(deleted|removed|updated|modified|inserted|affected)_?(count|rows)?";
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private Outcome() {}
 
-  /** Returns the checks as Java expressions; none for a read, or if no response was recorded. */
+  /**
+   * Returns the checks as Java expressions; for a read at most its redirect; none if no response
+   * was recorded.
+   */
   static List<String> checks(Visit visit, Exchange exchange, Optional<RecordedForm> form) {
     List<String> checks = new ArrayList<>();
-    if (!exchange.isWrite() || !exchange.hasResponse()) {
+    if (!exchange.hasResponse() || !(exchange.isWrite() || isActionLink(exchange))) {
       return checks;
     }
     Optional<URI> redirect =
         exchange
             .location()
-            .or(() -> Optional.of(exchange.answered()).filter(to -> exchange.isRedirected()))
+            .or(
+                () ->
+                    Optional.of(exchange.answered())
+                        .filter(to -> exchange.isRedirected() || !exchange.isWrite()))
             .filter(visit::includes);
     redirect.ifPresent(to -> checks.add("redirectedTo(%s)".formatted(quoted(shape(to, exchange)))));
+    if (!exchange.isWrite()) {
+      return checks;
+    }
     if (redirect.isEmpty() || exchange.status() >= 400) {
       checks.add("status(%s)".formatted(exchange.status()));
     }
@@ -56,7 +68,15 @@ final class Outcome {
     return checks;
   }
 
-  /** Returns a path with a placeholder for whatever may differ, and the names in its query. */
+  /** Tells whether a GET redirects as a write does: to the same host, after a verb, id or query. */
+  private static boolean isActionLink(Exchange get) {
+    return !get.answered().equals(get.uri())
+        && Exchange.origin(get.answered()).equals(get.origin())
+        && (!get.query().isEmpty()
+            || Names.action(get).filter(name -> !name.startsWith("create ")).isPresent());
+  }
+
+  /** Returns a path and query without whatever may differ: only plain words stay as values. */
   private static String shape(URI address, Exchange write) {
     String sent = letters(Field.decode(write.body())) + "&";
     List<String> requested = List.of(write.uri().getRawPath().split("/", -1));
@@ -73,10 +93,17 @@ final class Outcome {
             .collect(joining("/"));
     String names =
         Field.parse(address.getRawQuery()).stream()
-            .map(Field::name)
-            .filter(name -> name.matches("[A-Za-z_-]+"))
+            .filter(field -> field.name().matches("[A-Za-z_-]+"))
+            .map(
+                field ->
+                    field.name() + (isConstant(field.value(), write) ? "=" + field.value() : ""))
             .collect(joining("&"));
     return (path.isEmpty() ? "/" : path) + (names.isEmpty() ? "" : "?" + names);
+  }
+
+  private static boolean isConstant(String value, Exchange write) {
+    return value.matches("[a-z_-]{1,20}|([A-Z][a-z]{2,}){1,3}")
+        && !Tokens.sent(write).contains(value);
   }
 
   private static String letters(String text) {
@@ -113,6 +140,13 @@ final class Outcome {
       String value = root.path(key).asText();
       if (value.matches("(?i)true|ok|success")) {
         checks.add("json(%s, %s)".formatted(quoted("/" + key), quoted(value)));
+      }
+    }
+    for (Map.Entry<String, JsonNode> field : root.properties()) {
+      if (field.getKey().matches(COUNTS) && field.getValue().asText().matches("[1-9]\\d?")) {
+        checks.add(
+            "json(%s, %s)"
+                .formatted(quoted("/" + field.getKey()), quoted(field.getValue().asText())));
       }
     }
     if (root.has("data") && !root.has("errors")) {

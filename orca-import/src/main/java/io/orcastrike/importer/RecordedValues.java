@@ -15,7 +15,7 @@ enum RecordedValues {
       "hard-coded ids (perhaps created by the visit)"),
   GUESSED(
       "newest of a list, perhaps of another visit",
-      "ids taken from a list (concurrent visits may pick the same one)");
+      "ids taken from a list (right only while visits do not overlap)");
 
   private final String comment;
   private final String heading;

@@ -174,7 +174,13 @@ final class RequestWriter {
     if (json.isPresent()) {
       boolean isLogin = hasPassword(json.get().fields());
       String code =
-          ".json(%s)".formatted(json.get().arguments(f -> codeOf.apply(f, isLogin), variables));
+          ".json(%s)"
+              .formatted(
+                  json.get()
+                      .arguments(
+                          f -> codeOf.apply(f, isLogin),
+                          key -> variables.embed(index, key.value()),
+                          variables));
       return type.equals("application/json") ? List.of(code) : List.of(header, code);
     }
     boolean isForm = exchange.sends(Field.FORM) && text.matches("(?s)[^\\s<{\"=]*=.*");
@@ -197,7 +203,7 @@ final class RequestWriter {
   }
 
   private String part(Part part, boolean isLogin) {
-    String name = quoted(part.name());
+    String name = variables.embed(index, part.name());
     String type = quoted(part.type());
     String fileName = part.fileName();
     if (part.content() instanceof RequestBody.File file) {
@@ -259,11 +265,13 @@ final class RequestWriter {
       String value = Field.decode(piece.substring(at));
       String name = at == 0 ? "value" : Field.decode(piece.substring(0, at - 1));
       String replacement = string(name, value, isLogin);
+      variables.embedEncoded(index, "", piece.substring(0, at), code);
       if (replacement.equals(quoted(value))) {
-        code.text(piece);
+        code.text(piece.substring(at));
+      } else if (replacement.contains("\" + ") || replacement.contains(" + \"")) {
+        variables.embedEncoded(index, name, piece.substring(at), code);
       } else {
-        code.text(piece.substring(0, at))
-            .code("URLEncoder.encode(%s, UTF_8)".formatted(replacement));
+        code.code("URLEncoder.encode(%s, UTF_8)".formatted(replacement));
       }
     }
     return code.toString();
@@ -273,7 +281,7 @@ final class RequestWriter {
   private List<String> arguments(List<Field> fields) {
     boolean isLogin = hasPassword(fields);
     return fields.stream()
-        .map(each -> quoted(each.name()) + ", " + codeOf.apply(each, isLogin))
+        .map(each -> variables.embed(index, each.name()) + ", " + codeOf.apply(each, isLogin))
         .toList();
   }
 

@@ -5,12 +5,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Recognises credentials by their names and by their values. */
 final class Secrets {
   private static final int MIN_KEY_LENGTH = 12;
+  private static final int MIN_PATH_KEY_LENGTH = 20;
 
   /** Anything longer is data, such as a picture in Base64. */
   private static final int MAX_KEY_LENGTH = 256;
@@ -44,11 +43,12 @@ final class Secrets {
               + "|A[KS]IA[A-Z0-9]{16}|(?s)-----BEGIN [A-Z ]*PRIVATE KEY.*");
   private static final Pattern LONG_RUN = Pattern.compile("[A-Za-z0-9]{20,}");
 
-  /** Within XML, GraphQL or other text: a name and its value, or the password of a URL. */
+  /** Within XML, GraphQL, YAML or other text: a name and its value, or the password of a URL. */
   private static final Pattern NAMED =
       Pattern.compile(
           "(?<![\\w-])(?<name>[\\w-]++)(?=(?:\\s[^<>]{0,200})?>(?:<!\\[CDATA\\[)?+([^<\\s][^<]*?)(?:]]>)?<"
-              + "|[\"']?\\s*[:=]\\s*(?:\"((?:[^\"\\\\]++|\\\\.)++)|'([^']++))|=([^&\\s\"';]++)"
+              + "|[\"']?\\s*[:=]\\s*(?:\"((?:[^\"\\\\]++|\\\\.)++)|'([^']++))|=([^&\\s\"';]++)|(?<!\\$\\w{1,40})"
+              + " ?[:=] +(?!\\$\\w+\\s*(?:[,)]|(?m:$)))([^\\s\"'{\\[].{0,200}?) *(?m:$)"
               + "|://[^/:@\\s]*+:(?<login>[^/@\\s]++)@)");
 
   private static final Pattern TOKEN = Pattern.compile(JWT + "|[\\w-]{16,}+");
@@ -85,15 +85,27 @@ final class Secrets {
   }
 
   /** Tells whether a value has the form of a JWT or of a well-known service's key. */
-  static boolean isKnownKey(String value) {
+  private static boolean isKnownKey(String value) {
     return KNOWN_KEY.matcher(value).matches();
+  }
+
+  /** Tells whether a segment is a key, as in a webhook. Hexadecimal ones elsewhere are ids. */
+  static boolean isKeyInPath(String before, String segment) {
+    if (isKnownKey(segment)) {
+      return true;
+    }
+    return before.matches("(?i).*(hook.*/|/services/T\\w+/B\\w+/|/bot\\d+:)")
+        ? segment.length() >= MIN_PATH_KEY_LENGTH && ValueFinder.isGenerated(segment)
+        : isRandom(segment) && segment.matches("(?=.*[a-z]).*[A-Z].*");
   }
 
   /** Returns a path for comments and messages, without the keys in it. */
   static String masked(String path) {
-    return Stream.of(path.split("/", -1))
-        .map(segment -> isKnownKey(segment) ? "***" : segment)
-        .collect(Collectors.joining("/"));
+    StringBuilder masked = new StringBuilder();
+    for (String piece : path.splitWithDelimiters("[/:]", -1)) {
+      masked.append(isKeyInPath(masked.toString(), piece) ? "***" : piece);
+    }
+    return masked.toString();
   }
 
   /** Tells whether a cookie may hold a login, as any opaque value but an analytics id may. */

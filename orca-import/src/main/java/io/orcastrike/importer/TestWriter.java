@@ -20,6 +20,7 @@ final class TestWriter {
   private static final long MIN_PAUSE_MILLIS = 500;
   private static final long MIN_SECONDS = 30;
   private static final long SHORT_VISIT_SECONDS = 5;
+  private static final Pattern LONG_ACCEPT = Pattern.compile("\\(\"Accept\", (\"[^\"\\\\]{50,}\")");
 
   private final Visit visit;
   private final String type;
@@ -62,16 +63,25 @@ final class TestWriter {
 
   String source() {
     String body = body();
+    String accept = repeatedAccept(body);
+    if (!accept.isEmpty()) {
+      body = body.replace("(\"Accept\", " + accept, "(\"Accept\", ACCEPT");
+    }
     String methods = methods(body);
     String code = fields(body) + body + methods;
+    boolean isAlone = variables.hasGuesses();
     return TEMPLATE
+        .replace("$PROFILE", isAlone ? ONE_USER_IMPORT : ARRIVALS_IMPORTS)
+        .replace("$RATE", isAlone ? ONE_USER : "double rate = parameters.number(\"rate\", 1);")
+        .replace("$LOAD", isAlone ? "users(1)" : "arrivalRate(perSecond(rate))")
         .replace("$CHECKS", checkImports(code))
         .replace(
             "$STATIC",
             imports(
                 body,
                 "static java.nio.charset.StandardCharsets.ISO_8859_1",
-                "static java.nio.charset.StandardCharsets.UTF_8"))
+                "static java.nio.charset.StandardCharsets.UTF_8",
+                "static java.time.Duration.ofMillis"))
         .replace(
             "$IMPORTS",
             imports(
@@ -80,9 +90,10 @@ final class TestWriter {
                 "java.net.URLEncoder",
                 "java.nio.file.Files",
                 "java.nio.file.Path",
+                "java.util.Base64",
                 "java.util.Comparator",
                 "java.util.NoSuchElementException",
-                "java.util.function.Supplier",
+                "java.util.function.UnaryOperator",
                 "java.util.regex.Pattern"))
         .replace("$SECONDS", String.valueOf(Math.max(MIN_SECONDS, twoVisits())))
         .replace("$GRACE", grace())
@@ -93,11 +104,22 @@ final class TestWriter {
         .replace("$PLAN", JavaText.quoted(type.replaceFirst("(?<=.)Test$", "")))
         .replace("$TARGET", visit.target())
         .replace("$ORIGIN", visit.sendsOrigin() ? ".header(\"Origin\", target)" : "")
-        .replace("$FIELDS", fields(body))
+        .replace("$FIELDS", (accept.isEmpty() ? "" : ACCEPT.formatted(accept)) + fields(body))
         .replace("$FEED", users().isEmpty() ? "" : "\n        .feed(users)")
         .replace("$SECRETS", forSecrets("\n    %1$s = drone.parameters().secret(\"%1$s\");"))
         .replace("$CLIENT", RequestWriter.clientSettings(visit))
         .replace("$BODY", body.indent(4));
+  }
+
+  /** Returns the literal of a long Accept header that several calls set; empty if there is none. */
+  private static String repeatedAccept(String body) {
+    return LONG_ACCEPT
+        .matcher(body)
+        .results()
+        .map(found -> found.group(1))
+        .filter(literal -> body.indexOf(literal) < body.lastIndexOf(literal))
+        .findFirst()
+        .orElse("");
   }
 
   /** Returns twice the visit's length in seconds, rounded up to tens. */
@@ -114,6 +136,9 @@ final class TestWriter {
 
   private String body() {
     StringBuilder body = new StringBuilder();
+    if (variables.hasGuesses()) {
+      body.append("user.forgetCookies(); // each visit starts as the recorded one did\n");
+    }
     RequestWriter.differences(visit).forEach(each -> body.append(JavaText.comment(each)));
     long ended = visit.exchanges().getFirst().startedAt();
     for (int i = 0; i < calls.size(); i++) {
@@ -176,6 +201,24 @@ final class TestWriter {
     return secrets().stream().map(format::formatted).collect(joining());
   }
 
+  private static final String ARRIVALS_IMPORTS =
+      """
+      import static io.orcastrike.api.LoadProfile.arrivalRate;
+      import static io.orcastrike.api.Rate.perSecond;
+      """;
+
+  private static final String ONE_USER_IMPORT =
+      "import static io.orcastrike.api.LoadProfile.users;\n";
+
+  private static final String ONE_USER =
+      """
+      // One user, because the visit takes ids from a list: concurrent visits would take each other's.
+          // To add load, give each user an account with its own list, or send a unique text and find
+          // the id next to it. Then raise users(1), or use arrivalRate(…).\
+      """;
+
+  private static final String ACCEPT = "  private static final String ACCEPT =\n      %s;\n\n";
+
   private static final String CHECK =
       """
         /** A failed login often returns status 200 and asks for the password again. */
@@ -190,7 +233,9 @@ final class TestWriter {
       """
         /** A rejected form often returns status 200 and shows what is wrong. */
         private static final HttpCheck NO_FORM_ERRORS =
-            pageLacks("$ERRORS");
+            HttpCheck.that("no form errors", response -> response.page().attributes(
+                "$ERRORS",
+                "class").isEmpty());
 
       """;
 
@@ -204,6 +249,13 @@ final class TestWriter {
   private static final List<List<String>> ID_METHODS =
       List.of(
           List.of("first", "findFirst()"),
+          List.of(
+              "only",
+              "distinct()\n"
+                  + "        .reduce((one, other) -> {\n"
+                  + "          throw new IllegalStateException(\"several ids match \" +"
+                  + " expression);\n"
+                  + "        })"),
           List.of("last", "reduce((earlier, later) -> later)"),
           List.of("highest", "max(Comparator.comparingLong(Long::parseLong))"));
 
@@ -220,9 +272,7 @@ final class TestWriter {
 
   private static final String TEMPLATE =
       """
-      import static io.orcastrike.api.LoadProfile.arrivalRate;
-      import static io.orcastrike.api.Rate.perSecond;
-      $CHECKS$STATICimport static java.time.Duration.ofSeconds;
+      $PROFILE$CHECKS$STATICimport static java.time.Duration.ofSeconds;
 
       import io.orcastrike.api.*;
       import io.orcastrike.http.*;
@@ -233,9 +283,9 @@ final class TestWriter {
 
         @Override
         public Plan plan(Parameters parameters) {
-          double rate = parameters.number("rate", 1);
+          $RATE
           return Plan.named($PLAN)
-              .load("visitors", arrivalRate(perSecond(rate))
+              .load("visitors", $LOAD
                   .hold(parameters.duration("duration", ofSeconds($SECONDS)))$GRACE)
               .scenario("visit", this::visit)$FEED
               .build();

@@ -3,9 +3,6 @@ package io.orcastrike.importer;
 import static io.orcastrike.importer.JavaText.quoted;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +21,6 @@ final class ValueFinder {
   private static final int MAX_CONTEXT = 40;
   private static final int MAX_OCCURRENCES = 10;
   private static final Pattern WORD = Pattern.compile("\\w+");
-  private static final JsonFactory JSON = new JsonFactory();
 
   /**
    * Code that extracts a value.
@@ -109,20 +105,14 @@ final class ValueFinder {
   }
 
   private static Optional<Extractor> inJson(Exchange response, String value) {
-    try (JsonParser parser = JSON.createParser(response.responseBody())) {
-      while (response.isJson() && parser.nextToken() != null) {
-        if (parser.currentToken().isScalarValue() && parser.getText().equals(value)) {
-          String pointer = parser.getParsingContext().pathAsPointer().toString();
-          String key = parser.currentName();
-          String name = key == null || key.equals("id") ? "" : key;
-          return Optional.of(
-              Extractor.of(name, "json(%s).orElseThrow()".formatted(quoted(pointer))));
-        }
-      }
-    } catch (IOException e) {
-      // Not JSON after all, so it is searched as text.
-    }
-    return Optional.empty();
+    return JsonTemplate.values(response.isJson() ? response.responseBody() : "").entrySet().stream()
+        .filter(field -> field.getValue().equals(value))
+        .findFirst()
+        .map(
+            field ->
+                Extractor.of(
+                    field.getKey().replaceFirst(".*/((id|\\d+)$)?", ""),
+                    "json(%s).orElseThrow()".formatted(quoted(field.getKey()))));
   }
 
   private static Optional<Extractor> inAttributes(Exchange response, String value) {

@@ -1,19 +1,26 @@
 package io.orcastrike.importer;
 
 import static io.orcastrike.importer.JavaText.quoted;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.importer.Secrets.Span;
 import io.orcastrike.importer.ValueFinder.Extractor;
 import java.util.ArrayList;
+import java.util.Base64;
+import java.util.BitSet;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -26,16 +33,17 @@ final class Variables {
   private static final Pattern USER =
       Pattern.compile("(?i)(.*[^a-z])?(user|login|log|e-?mail|account)(.?name|.?id)?]?");
 
-  /** Within a text: a number in a path, after a name, or in a list of numbers. */
-  private static final Pattern EMBEDDED_ID =
-      Pattern.compile(
-          "(?:(?<path>(?:/[A-Za-z_-]+){1,4}/)|\\b(?<name>\\w{1,40})[\"']? ?[:=>] ?[\"']?)"
-              + "(?<id>\\d{1,18})\\b");
-
   private static final List<String> ORDINALS =
       List.of("", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth");
   private static final Pattern STAND_IN = Pattern.compile("\1(\\w+) \\d+\1");
+  private static final int MIN_PASSWORD_LENGTH = 4;
   private static final int MAX_CODE_LENGTH = 72;
+
+  /** A byte sequence of a URL-encoded text that is decoded on its own. */
+  private static final Pattern ENCODED =
+      Pattern.compile("(?s)%[0-7]\\p{XDigit}|(?:%[89A-Fa-f]\\p{XDigit})++|.");
+
+  private record Replacement(Span span, String code) {}
 
   private record Declaration(String type, String name, String code) {}
 
@@ -46,9 +54,11 @@ final class Variables {
   private final Map<String, String> hostsByOrigin = new LinkedHashMap<>();
   private final Set<String> passwordInputs = new HashSet<>();
   private final Set<String> names =
-      new HashSet<>(Set.of("it", "user", "http", "users", "drone", "target"));
+      new HashSet<>(Set.of("it", "user", "http", "users", "drone", "target", "response", "call"));
   private final Map<Integer, String> responses = new HashMap<>();
   private final Map<Integer, List<Declaration>> declarations = new HashMap<>();
+  private final List<Field> passwords;
+  private final Map<Integer, Set<String>> doubts = new HashMap<>();
   private final Set<String> guesses = new HashSet<>();
   private final Map<String, String> localsByCode = new HashMap<>();
   private final Map<String, String> localsByValue = new HashMap<>();
@@ -58,7 +68,11 @@ final class Variables {
   Variables(List<Exchange> exchanges) {
     this.exchanges = exchanges;
     exchanges.forEach(each -> passwordInputs.addAll(each.passwordInputs()));
-    this.ids = new Ids(exchanges, exchanges.stream().filter(this::isLogin).toList());
+    this.passwords = exchanges.stream().flatMap(this::passwords).toList();
+    this.ids =
+        new Ids(
+            exchanges,
+            exchanges.stream().filter(each -> passwords(each).findAny().isPresent()).toList());
   }
 
   /** Returns the names of the secrets that the test asks for. */
@@ -75,12 +89,12 @@ final class Variables {
     return passwordInputs.contains(name) || Secrets.isPassword(name);
   }
 
-  private boolean isLogin(Exchange exchange) {
+  private Stream<Field> passwords(Exchange exchange) {
     return JsonTemplate.parse(exchange.body())
         .map(JsonTemplate::fields)
         .orElseGet(() -> Field.parse(exchange.sends("urlencoded") ? exchange.body() : ""))
         .stream()
-        .anyMatch(field -> isPassword(field.name()));
+        .filter(field -> isPassword(field.name()));
   }
 
   /** Returns the name of the parameter, and of its field, for an origin other than the target. */
@@ -102,7 +116,11 @@ final class Variables {
       return quoted(value);
     }
     if (isPassword(name) && !Secrets.isKeyName(name)) {
-      return secret("password", value);
+      return password(call, field);
+    }
+    Optional<String> encoded = encodedPassword(call, field);
+    if (encoded.isPresent()) {
+      return encoded.get();
     }
     if (isLogin && USER.matcher(name).matches() && row.getOrDefault(name, value).equals(value)) {
       row.put(name, value);
@@ -112,7 +130,47 @@ final class Variables {
     boolean isRepeated = secretsByValue.containsKey(value) && ValueFinder.isGenerated(value);
     return correlate(call, field)
         .orElseGet(
-            () -> isRepeated || Secrets.isKey(field) ? secret(name, value) : embed(call, value));
+            () -> isRepeated || Secrets.isKey(field) ? secret(name, value) : embed(call, field));
+  }
+
+  /** Names the first password plainly, and others after their field or their call. */
+  private String password(int call, Field field) {
+    String route =
+        exchanges
+            .get(call)
+            .uri()
+            .getPath()
+            .replaceAll("[^/]{16,}", "")
+            .replaceFirst(".*/(?=.)", "");
+    String name =
+        Stream.of("password", field.name(), route + " password")
+            .filter(each -> !names.contains(JavaText.name(each)))
+            .findFirst()
+            .orElse("password");
+    return secret(name, field.value());
+  }
+
+  /** Returns the code for a value that is a password in Base64, or contains one. */
+  private Optional<String> encodedPassword(int call, Field field) {
+    if (!field.value().matches("[A-Za-z0-9+/]{6,}={0,2}")) {
+      return Optional.empty();
+    }
+    String decoded;
+    try {
+      decoded = new String(Base64.getDecoder().decode(field.value()), UTF_8);
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+    return passwords.stream()
+        .filter(
+            each -> each.value().length() >= MIN_PASSWORD_LENGTH && decoded.contains(each.value()))
+        .findFirst()
+        .map(
+            each ->
+                decoded.equals(each.value())
+                    ? "Base64.getEncoder().encodeToString(%s.reveal().getBytes(UTF_8))"
+                        .formatted(password(call, each))
+                    : secret(field.name(), field.value()));
   }
 
   /** Makes a {@code String} of what {@link #code} returns. */
@@ -120,48 +178,90 @@ final class Variables {
     return secretsByValue.containsValue(code) ? code + ".reveal()" : code;
   }
 
-  /** Returns the code for a text, with variables for the credentials and tokens within it. */
+  /** Returns the code for a text, with variables for the credentials, tokens and ids within it. */
   String embed(int call, String text) {
+    return embed(call, new Field("", text));
+  }
+
+  private String embed(int call, Field field) {
     JavaText.Concatenation joined = new JavaText.Concatenation();
     int from = 0;
-    for (Secrets.Span span : Secrets.candidates(text)) {
-      Field field = span.field();
-      boolean isSecret =
-          Secrets.isPassword(field.name())
-              || Secrets.isKey(field)
-              || secretsByValue.containsKey(field.value());
-      Optional<String> code =
-          isSecret ? Optional.of(asString(code(call, field, false))) : correlate(call, field);
-      if (code.isPresent() && !code.get().equals(quoted(field.value()))) {
-        addWithIds(call, text.substring(from, span.from()), joined);
-        joined.code(code.get());
-        from = span.to();
-      }
+    for (Replacement each : replacements(call, field)) {
+      joined.text(field.value().substring(from, each.span().from())).code(each.code());
+      from = each.span().to();
     }
-    addWithIds(call, text.substring(from), joined);
-    return joined.toString();
+    return joined.text(field.value().substring(from)).toString();
   }
 
-  /** Adds a text, with variables for the ids within it. */
-  private void addWithIds(int call, String text, JavaText.Concatenation joined) {
-    int from = 0;
-    for (Matcher found = EMBEDDED_ID.matcher(text); found.find(); ) {
-      Field field =
-          found.group("path") == null
-              ? new Field(found.group("name"), found.group("id"))
-              : Ids.segment(found.group("path"), found.group("id"));
-      Optional<String> code = Names.isId(field.name()) ? id(call, field) : Optional.empty();
-      if (code.isPresent()) {
-        joined.text(text.substring(from, found.start("id"))).code(code.get());
-        from = found.end();
+  /** Adds a URL-encoded value, in which the text around the variables stays as it is. */
+  void embedEncoded(int call, String name, String raw, JavaText.Concatenation joined) {
+    String value = Field.decode(raw);
+    Matcher unit = ENCODED.matcher(raw);
+    int at = 0;
+    for (Replacement each : replacements(call, new Field(name, value))) {
+      while (at < each.span().to() && unit.find()) {
+        if (at < each.span().from()) {
+          joined.text(unit.group());
+        }
+        at += (value.equals(raw) ? unit.group() : Field.decode(unit.group())).length();
       }
+      boolean isNumber = each.span().field().value().matches("\\d+") && !each.code().endsWith(")");
+      joined.code(isNumber ? each.code() : "URLEncoder.encode(%s, UTF_8)".formatted(each.code()));
     }
-    joined.text(text.substring(from));
+    while (unit.find()) {
+      joined.text(unit.group());
+    }
   }
 
-  /** Returns the variable for a value that is a key by its form alone. */
-  Optional<String> knownKey(Field field) {
-    return Optional.of(field.value()).filter(Secrets::isKnownKey).map(key -> secret("token", key));
+  /** Returns the parts of a value that vary, in order. */
+  private List<Replacement> replacements(int call, Field whole) {
+    List<Replacement> all = new ArrayList<>();
+    BitSet taken = new BitSet();
+    List<Span> candidates = Secrets.candidates(whole.value());
+    List<Span> spans = new ArrayList<>(candidates);
+    spans.addAll(Tokens.of(whole));
+    for (int i = 0; i < spans.size(); i++) {
+      Span span = spans.get(i);
+      if (taken.get(span.from(), span.to()).isEmpty()) {
+        Optional<String> code =
+            i < candidates.size() ? credential(call, span.field()) : token(call, span.field());
+        if (code.isPresent()) {
+          all.add(new Replacement(span, code.get()));
+          taken.set(span.from(), span.to());
+        }
+      }
+    }
+    all.sort(Comparator.comparingInt(each -> each.span().from()));
+    return all;
+  }
+
+  private Optional<String> credential(int call, Field field) {
+    boolean isSecret =
+        Secrets.isPassword(field.name())
+            || Secrets.isKey(field)
+            || secretsByValue.containsKey(field.value());
+    return (isSecret ? Optional.of(asString(code(call, field, false))) : correlate(call, field))
+        .filter(code -> !code.equals(quoted(field.value())));
+  }
+
+  /** Returns the variable for a word or number within a text, and notes a doubtful one. */
+  Optional<String> token(int call, Field field) {
+    Optional<String> code =
+        ids.isIntroduced(call, field.value()) ? correlate(call, field) : id(call, field);
+    if (code.isEmpty() && trace(call, field) == Ids.Fixed.AMBIGUOUS) {
+      doubts(call).add(field.name().isEmpty() ? field.value() + " in" : field.name() + " of");
+    }
+    return code;
+  }
+
+  /** Returns the live set of what a call sends as recorded, although the visit may have made it. */
+  Set<String> doubts(int call) {
+    return doubts.computeIfAbsent(call, unknown -> new LinkedHashSet<>());
+  }
+
+  /** Tells whether the test takes an id to be the newest of a list. */
+  boolean hasGuesses() {
+    return !guesses.isEmpty();
   }
 
   /** Returns the variable for a secret. */
@@ -175,10 +275,8 @@ final class Variables {
     if (localsByValue.containsKey(value)) {
       return Optional.of(localsByValue.get(value));
     }
-    if (Names.isId(field.name()) && value.matches("\\d+(,\\d+){1,99}")) {
-      return idList(call, field);
-    }
-    Optional<String> id = id(call, field);
+    Optional<String> id =
+        field.name().equalsIgnoreCase("If-Match") ? entityTag(call, value) : id(call, field);
     if (id.isPresent() || !ValueFinder.isGenerated(value)) {
       return id;
     }
@@ -201,7 +299,8 @@ final class Variables {
     }
     String code = found.code().apply(response(found.call()));
     boolean isNamed = Names.isId(field.name()) && !Names.kind(field.name()).isEmpty();
-    String name = isNamed ? field.name().replaceFirst("s\\W*$", "") : found.kind() + " id";
+    String kind = found.kind() + (Ids.isAmount(field.name()) ? "" : " id");
+    String name = isNamed ? field.name().replaceFirst("s\\W*$", "") : kind;
     String local = declare(found.call(), "String", name, code);
     if (found.isGuess()) {
       guesses.add(local);
@@ -209,13 +308,16 @@ final class Variables {
     return Optional.of(local);
   }
 
-  private Optional<String> idList(int call, Field field) {
-    List<String> codes =
-        Stream.of(field.value().split(",", -1))
-            .map(each -> id(call, new Field(field.name(), each)).orElse(quoted(each)))
-            .toList();
-    return Optional.of("String.join(\",\", %s)".formatted(String.join(", ", codes)))
-        .filter(code -> !codes.stream().allMatch(each -> each.startsWith("\"")));
+  /** Returns the variable for the latest such ETag, preferably of the same path. */
+  private Optional<String> entityTag(int call, String value) {
+    String path = exchanges.get(call).uri().getPath();
+    return IntStream.range(0, call)
+        .boxed()
+        .filter(i -> value.equals(exchanges.get(i).responseHeaders().get("ETag")))
+        .max(
+            Comparator.comparing((Integer i) -> exchanges.get(i).uri().getPath().equals(path))
+                .thenComparing(i -> i))
+        .map(i -> declare(i, "String", "etag", response(i) + ".header(\"ETag\").orElseThrow()"));
   }
 
   /** Finds out where a call got an id from, without declaring a variable. */
@@ -234,9 +336,9 @@ final class Variables {
     return responses.containsKey(call);
   }
 
-  /** Returns the supplier variable for this code, declared before the call if new. */
-  String supplier(int call, String code) {
-    return declare(call - 1, "Supplier<HttpCall>", "api", "() -> " + code);
+  /** Returns the variable for a function that adds headers, declared before the call if new. */
+  String headers(int call, String code) {
+    return declare(call - 1, "UnaryOperator<HttpCall>", "api", "call -> call" + code);
   }
 
   private String declare(int after, String type, String wanted, String code) {

@@ -72,7 +72,10 @@ record Visit(
     }
     boolean isSanitized = recorded.stream().noneMatch(Exchange::hasCredentials);
     return new Visit(
-        isSanitized ? withTokens(kept) : kept, List.copyOf(called), leftOut, isSanitized);
+        Poll.merge(isSanitized ? withTokens(kept) : kept),
+        List.copyOf(called),
+        leftOut,
+        isSanitized);
   }
 
   /** Returns the host, with the port if only that tells it from the application. */

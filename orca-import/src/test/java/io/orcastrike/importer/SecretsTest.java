@@ -2,6 +2,7 @@ package io.orcastrike.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -15,6 +16,9 @@ class SecretsTest {
         "'a/?t=JWT'",
         "'a/?x&t=KEY'",
         "a/hooks/JWT",
+        "a/services/T0/B0/KEY",
+        "a/bot123456:madeUp-AAHdqTcvCH_vGWJxfSeof/send",
+        "a --data-binary $'user: ann\\npassword: madeUp!\\n'",
         "'a/?key=madeUp0123456'",
         "'a/?next=https://ann:madeUp@b/'",
         "http://KEY@a/",
@@ -46,6 +50,8 @@ class SecretsTest {
         "a --json '{\"max_tokens\": 256, \"maxOutputTokens\": 9, \"token_type\": \"bearer\"}'",
         "a --json '{\"secretary\": \"Ann\", \"passenger\": \"Ben\", \"tokenizer\": \"word\"}'",
         "a -d 'key=color&password_length=12&pageToken=abc'",
+        "a/commits/da39a3ee5e6b4b0d3255bfef95601890afd80709",
+        "a --data-binary $'mutation($password: String!) {\\n in(password: $password)\\n}'",
         "a -d 'query { a(max_tokens=5) }'",
         "a -d order=3f2b8c1e-7a4d-4e9b-b1c6-0d5e8f7a9b2c",
         "a -d sha=da39a3ee5e6b4b0d3255bfef95601890afd80709",
@@ -54,6 +60,13 @@ class SecretsTest {
       })
   void keepsOtherValues(String arguments) {
     assertThat(importCurl(arguments).secrets()).isEmpty();
+  }
+
+  @Test
+  void replacesPasswordsInBase64() {
+    assertThat(importCurl("a -d 'enc=bWFkZVVw&both=YW5uOm1hZGVVcA&pw=madeUp'").source())
+        .contains("encodeToString(password.reveal()")
+        .doesNotContain("bWFkZVVw", "YW5uOm1hZGVVcA");
   }
 
   private static TestFromRecording importCurl(String arguments) {

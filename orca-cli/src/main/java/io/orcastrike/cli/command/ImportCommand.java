@@ -147,7 +147,9 @@ public final class ImportCommand implements Callable<Integer> {
 
   private static String summary(String type, TestFromRecording test) {
     StringBuilder text =
-        new StringBuilder("created\n  %s.java, %s calls\n".formatted(type, test.calls()));
+        new StringBuilder(
+            "created\n  %s.java, %s %s\n"
+                .formatted(type, test.calls(), test.calls() == 1 ? "call" : "calls"));
     if (!test.users().isEmpty()) {
       text.append("  %s.csv, one user (add more as needed)\n".formatted(type));
     }
@@ -157,7 +159,7 @@ public final class ImportCommand implements Callable<Integer> {
     }
     if (!test.leftOut().isEmpty()) {
       text.append("\nskipped\n");
-      test.leftOut().forEach((what, count) -> text.append("  %s %s\n".formatted(count, what)));
+      test.leftOut().forEach((what, count) -> text.append("  %s: %s\n".formatted(what, count)));
     }
     if (!test.differences().isEmpty()) {
       text.append("\ndifferences from the recording\n");

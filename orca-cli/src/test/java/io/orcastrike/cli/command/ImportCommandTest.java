@@ -158,7 +158,7 @@ class ImportCommandTest {
     assertThat(console.out())
         .contains(
             "MyVisitTest.java, 3 calls",
-            "1 calls to stats.example",
+            "calls to stats.example: 1",
             "(not found in any response)\n  MyVisitTest.java:",
             "  1234 in POST /orders/1234\n",
             "ORCA_SECRET_PASSWORD=…");

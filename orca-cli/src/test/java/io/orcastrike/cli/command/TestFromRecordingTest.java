@@ -180,7 +180,63 @@ class TestFromRecordingTest {
     assertThat(source)
         .contains("String listId = firstId(createdList.uri()", "user.step(\"delete note\")")
         .contains("id=\" + tagId + \"']", "// newest of a list, perhaps of another visit: noteId")
-        .doesNotContain("recorded value");
+        .contains(".load(\"visitors\", users(1)", "user.forgetCookies()")
+        .doesNotContain("not found in any response");
+  }
+
+  @Test
+  void followsWhatWritesIntroducedAsWholeTokens() throws Exception {
+    String source =
+        replay(
+            """
+            POST /rpc | $JSON | {"jsonrpc":"2.0","id":1,"method":"note.create"}
+            200 | $JSON | {"jsonrpc":"2.0","id":1,"result":1$N}
+            POST /cards
+            200 | $HTML | <li id=card-2$N>milk</li>
+            GET /Items(1$N)?ids=1$N,2$N&q=%C3%A4+in%20(2$N)&row_2$N=x
+            200 | ETag: "$N"
+            PUT /a | If-Match: "$N" | $JSON | {"at":{"1$N":2},"params":[2$N],"filter":"n in (1$N)"}
+            200 | $JSON | {"deleted":1}
+            POST /b | $FORM | qty%5B2$N%5D=3&pw=$P
+            204
+            GET /index.php?do=remove&line=2$N
+            302 | Location: /index.php?do=list&last=2$N
+            GET /index.php?do=list&last=2$N
+            200
+            GET /job
+            200 | $JSON | {"at":1,"state":"queued"}
+            GET /job
+            200 | $JSON | {"at":2,"state":"running"}
+            GET /job
+            200 | $JSON | {"at":3,"state":"done"}
+            GET /file
+            404
+            GET /file
+            200
+            """);
+
+    assertThat(source)
+        .contains("step(\"note.create\")", "step(\"remove\")", "json(\"/deleted\", \"1\")")
+        .contains("redirectedTo(\"/index.php?do=list&last\")", "arrivalRate(perSecond(rate))")
+        .containsOnlyOnce("\"/job\"")
+        .containsOnlyOnce("\"/file\"")
+        .doesNotContain("recorded value", "newest of a list");
+  }
+
+  @Test
+  void marksWhatWritesReturnedUnlessItIsFollowed() throws Exception {
+    record(
+        """
+        POST /a
+        200 | $JSON | {"result": 4, "message": "saved as 815"}
+        POST /b | $JSON | {"filter":"n in (4, 815, 8150, 1.815)"}
+        200
+        """,
+        "http://a");
+
+    assertThat(source(false).lines().filter(line -> line.contains("recorded value")))
+        .map(line -> line.replaceFirst(".*perhaps created by the visit: ", ""))
+        .containsExactly("4 in POST /b", "815 in POST /b");
   }
 
   @Test

@@ -4,18 +4,18 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A path with placeholders and the names of query parameters, such as {@code /items/{item}?saved}.
+ * A path with placeholders and query parameters, such as {@code /items/{item}?saved}.
  *
  * <p>Immutable.
  */
 public final class AddressPattern {
   private final List<String> segments;
-  private final List<String> names;
+  private final List<String> parameters;
 
   /** Reads a pattern. */
   public AddressPattern(String text) {
     this.segments = segments(text);
-    this.names = names(text);
+    this.parameters = parameters(text);
   }
 
   /** Tells whether a path with its query has these segments, and at least these parameters. */
@@ -30,7 +30,13 @@ public final class AddressPattern {
         return false;
       }
     }
-    return names.isEmpty() || names(target).containsAll(names);
+    for (String wanted : parameters) {
+      if (parameters(target).stream()
+          .noneMatch(each -> each.equals(wanted) || each.startsWith(wanted + "="))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static List<String> segments(String target) {
@@ -39,12 +45,8 @@ public final class AddressPattern {
         .toList();
   }
 
-  private static List<String> names(String target) {
+  private static List<String> parameters(String target) {
     int at = target.indexOf('?');
-    return at < 0
-        ? List.of()
-        : Stream.of(target.substring(at + 1).split("&", -1))
-            .map(field -> field.split("=", 2)[0])
-            .toList();
+    return at < 0 ? List.of() : List.of(target.substring(at + 1).split("&"));
   }
 }
