@@ -104,7 +104,8 @@ final class TestWriter {
         .replace("$PLAN", JavaText.quoted(type.replaceFirst("(?<=.)Test$", "")))
         .replace("$TARGET", visit.target())
         .replace("$ORIGIN", visit.sendsOrigin() ? ".header(\"Origin\", target)" : "")
-        .replace("$FIELDS", (accept.isEmpty() ? "" : ACCEPT.formatted(accept)) + fields(body))
+        .replace(
+            "$FIELDS", (accept.isEmpty() ? "" : ACCEPT.replace("$VALUE", accept)) + fields(body))
         .replace("$FEED", users().isEmpty() ? "" : "\n        .feed(users)")
         .replace("$SECRETS", forSecrets("\n    %1$s = drone.parameters().secret(\"%1$s\");"))
         .replace("$CLIENT", RequestWriter.clientSettings(visit))
@@ -217,7 +218,7 @@ final class TestWriter {
           // the id next to it. Then raise users(1), or use arrivalRate(…).\
       """;
 
-  private static final String ACCEPT = "  private static final String ACCEPT =\n      %s;\n\n";
+  private static final String ACCEPT = "  private static final String ACCEPT =\n      $VALUE;\n\n";
 
   private static final String CHECK =
       """
