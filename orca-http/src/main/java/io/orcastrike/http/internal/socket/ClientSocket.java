@@ -7,7 +7,7 @@ public interface ClientSocket {
   /** Waits for bytes and reads what there is; -1 at the end. */
   int read(byte[] into, int from, int length) throws IOException;
 
-  /** Reads without blocking. Returns 0 if nothing is available or the socket cannot tell. */
+  /** Reads without blocking. Returns 0 if nothing is available. */
   int readNow(byte[] into, int from, int length) throws IOException;
 
   /** Writes all of it. */
@@ -19,6 +19,11 @@ public interface ClientSocket {
    * @param probe whether to ask the operating system instead of using the known state
    */
   boolean isQuiet(boolean probe) throws IOException;
+
+  /** Returns the socket to use once another one has taken over the TCP connection. */
+  default ClientSocket over(ClientSocket next) {
+    return next;
+  }
 
   /** Closes the socket gracefully. No read or write may be in progress. */
   void close() throws IOException;

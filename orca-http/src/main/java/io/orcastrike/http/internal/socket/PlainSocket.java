@@ -22,7 +22,7 @@ public final class PlainSocket implements ClientSocket {
 
   @Override
   public int readNow(byte[] into, int from, int length) throws IOException {
-    return readNow(channel, ByteBuffer.wrap(into, from, length));
+    return readNow(ByteBuffer.wrap(into, from, length));
   }
 
   @Override
@@ -35,7 +35,7 @@ public final class PlainSocket implements ClientSocket {
 
   @Override
   public boolean isQuiet(boolean probe) throws IOException {
-    return !probe || isQuiet(channel);
+    return !probe || readNow(ByteBuffer.allocate(1)) == 0;
   }
 
   @Override
@@ -43,11 +43,7 @@ public final class PlainSocket implements ClientSocket {
     channel.close();
   }
 
-  static boolean isQuiet(SocketChannel channel) throws IOException {
-    return readNow(channel, ByteBuffer.allocate(1)) == 0;
-  }
-
-  private static int readNow(SocketChannel channel, ByteBuffer into) throws IOException {
+  private int readNow(ByteBuffer into) throws IOException {
     channel.configureBlocking(false);
     try {
       return channel.read(into);

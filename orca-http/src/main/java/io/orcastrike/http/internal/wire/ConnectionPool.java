@@ -4,12 +4,14 @@ import io.orcastrike.http.internal.socket.AddressChooser;
 import io.orcastrike.http.internal.socket.PollerPool;
 import io.orcastrike.http.internal.socket.TimeoutWatcher;
 import io.orcastrike.http.internal.socket.TlsSessions;
+import io.orcastrike.http.internal.socket.TlsSettings.Peer;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,8 +72,10 @@ final class ConnectionPool {
     return addresses;
   }
 
-  TlsSessions sessions() {
-    return sessions;
+  /** Returns the TLS engine for a new connection, which offers these protocols by ALPN. */
+  SSLEngine tlsEngine(List<String> protocols) throws IOException {
+    int port = sessions.peerPort(origin.port());
+    return settings.tls().engine(new Peer(origin.host(), port, origin.isNamed()), protocols);
   }
 
   int limit() {

@@ -16,6 +16,7 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.time.Duration;
+import java.util.List;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -101,9 +102,9 @@ final class HttpConnection extends Expirable {
   }
 
   void handshake() throws IOException {
-    int port = pool.sessions().peerPort(origin().port());
-    TlsSocket.Peer peer = new TlsSocket.Peer(origin().host(), port, origin().isNamed());
-    socket = TlsSocket.over(channel, peer, settings().tls());
+    TlsSocket tls = new TlsSocket(socket, pool.tlsEngine(List.of("http/1.1")));
+    socket = tls;
+    tls.handshake();
     input = input(socket);
   }
 
@@ -209,16 +210,16 @@ final class HttpConnection extends Expirable {
     }
   }
 
-  /** Prepares for reuse. Hands a non-TLS connection to a poller, if one is available. */
+  /** Prepares for reuse. Hands the connection to a poller, if one is available. */
   private void keep() throws IOException {
     input.rest();
     if (!fresh) {
       return;
     }
     fresh = false;
-    Poller poller = origin().secure() ? null : pool.pollers().next();
+    Poller poller = pool.pollers().next();
     if (poller != null) {
-      socket = new PolledSocket(channel, poller);
+      socket = socket.over(new PolledSocket(channel, poller));
       input.readFrom(socket);
     }
   }
