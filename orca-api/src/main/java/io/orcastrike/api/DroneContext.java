@@ -48,4 +48,15 @@ public interface DroneContext {
    * @throws IllegalArgumentException if this drone's results would exceed 32 KB
    */
   void result(String name, String value);
+
+  /**
+   * Reports something about a client that affects the figures, such as its TLS provider. The
+   * summary shows it, and a comparison lists it if it differs between runs. It is kept as the
+   * {@link #result} {@code setup.<name>}, in which a drone lists all distinct values.
+   *
+   * @throws IllegalArgumentException if this drone's results would exceed 32 KB
+   */
+  default void reportSetup(String name, String value) {
+    result("setup." + name, value);
+  }
 }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The final result of a run.
@@ -91,6 +92,27 @@ public record RunReport(
   /** Returns the warnings that are not already among the reasons. */
   public List<String> otherWarnings() {
     return warnings.stream().filter(warning -> !reasons.contains(warning)).toList();
+  }
+
+  /**
+   * Returns what the clients reported by {@link io.orcastrike.api.DroneContext#reportSetup}, sorted
+   * by name. Where drones differ, their values are separated by semicolons.
+   */
+  public Map<String, String> setup() {
+    String prefix = "setup.";
+    Map<String, String> setup = new TreeMap<>();
+    drones.stream()
+        .flatMap(drone -> drone.results().entrySet().stream())
+        .filter(result -> result.getKey().startsWith(prefix))
+        .distinct()
+        .sorted(Map.Entry.comparingByValue())
+        .forEach(
+            result ->
+                setup.merge(
+                    result.getKey().substring(prefix.length()),
+                    result.getValue(),
+                    (one, other) -> one + "; " + other));
+    return setup;
   }
 
   /** Returns the same report with these warnings instead of its own. */

@@ -48,6 +48,7 @@ final class SetupDifferences {
     add(found, "drones", first.drones().size() + "", second.drones().size() + "");
     add(found, "Orca", first.orcaVersion(), second.orcaVersion());
     add(found, "Java", first.javaVersion(), second.javaVersion());
+    addEach(found, "", before.setup(), after.setup());
     addEach(found, "tag ", first.tags(), second.tags());
     return found;
   }

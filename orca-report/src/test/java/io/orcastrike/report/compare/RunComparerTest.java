@@ -3,13 +3,20 @@ package io.orcastrike.report.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Difference;
 import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.DroneResultBuilder;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.Verdict;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RunComparerTest {
@@ -264,6 +271,25 @@ class RunComparerTest {
     assertThat(
             compare(new SimulatedRun(1).report(), new SimulatedRun(2).file("bb").report()).setUp())
         .containsExactly(new Difference("file Shop.java", "a".repeat(12), "b".repeat(12)));
+  }
+
+  @Test
+  void listsDifferentClientSetup() {
+    RunReport before = withTls(new SimulatedRun(1).report(), "BoringSSL", "BoringSSL");
+    RunReport after = withTls(new SimulatedRun(2).report(), "JDK", "BoringSSL");
+
+    assertThat(compare(before, after).setUp())
+        .containsExactly(new Difference("TLS", "BoringSSL", "BoringSSL; JDK"));
+    assertThat(TextSummary.of(after).text()).contains("  setup   TLS: BoringSSL; JDK");
+  }
+
+  private static RunReport withTls(RunReport report, String... providers) {
+    DroneResultBuilder drone = DroneResultBuilder.builder(report.drones().getFirst());
+    List<DroneResult> drones =
+        Stream.of(providers)
+            .map(name -> drone.results(Map.of("setup.TLS", name, "orders", name)).build())
+            .toList();
+    return RunReportBuilder.builder(report).drones(drones).build();
   }
 
   private static Comparison compare(RunReport before, RunReport after) {

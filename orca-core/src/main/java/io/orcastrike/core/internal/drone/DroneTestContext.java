@@ -15,7 +15,9 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -36,6 +38,7 @@ public final class DroneTestContext implements DroneContext {
   private final DroneLimits limits;
   private final DroneWarmUp engine;
   private final Map<String, String> results = new ConcurrentHashMap<>();
+  private final Map<String, Set<String>> setup = new TreeMap<>();
   private final AtomicBoolean cleanedUp = new AtomicBoolean();
 
   /** Plans the test; runs the author's {@code plan}. */
@@ -143,5 +146,12 @@ public final class DroneTestContext implements DroneContext {
               name));
     }
     results.put(name, value);
+  }
+
+  @Override
+  public synchronized void reportSetup(String name, String value) {
+    Set<String> all = setup.computeIfAbsent(name, first -> new TreeSet<>());
+    all.add(value);
+    DroneContext.super.reportSetup(name, String.join(", ", all));
   }
 }

@@ -44,6 +44,7 @@ public final class Summary {
     SummaryHead head = new SummaryHead(report, capabilities);
     summary.lines.addAll(head.verdict());
     summary.lines.addAll(head.drones());
+    summary.lines.addAll(head.setup());
     summary.lines.addAll(head.timeShares());
     summary.addThresholds();
     summary.addLoad();

@@ -73,6 +73,15 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
         figures + paint(validity).on(capabilities.text("  → ", "  -> ") + validity, capabilities));
   }
 
+  /** What the clients reported about themselves, such as the TLS provider. */
+  List<String> setup() {
+    List<String> texts =
+        report.setup().entrySet().stream()
+            .map(each -> "setup   %s: %s".formatted(each.getKey(), each.getValue()))
+            .toList();
+    return texts(texts, TextStyle.PLAIN, capabilities);
+  }
+
   private static TextStyle paint(Validity validity) {
     return switch (validity) {
       case AS_PLANNED -> TextStyle.GOOD;
