@@ -45,6 +45,7 @@
     <module>orca-junit</module>
     <module>orca-maven-loader</module>
     <module>orca-http</module>
+    <module>orca-native-tls</module>
     <module>orca-micrometer</module>
     <module>orca-import</module>
     <module>orca-maven-plugin</module>
@@ -102,6 +103,7 @@
     <jline.version>4.5.0</jline.version>
     <jmh.version>1.37</jmh.version>
     <jetty.version>12.1.15</jetty.version>
+    <conscrypt.version>2.9.0</conscrypt.version>
     <jsoup.version>1.24.1</jsoup.version>
     <jspecify.version>1.0.1</jspecify.version>
     <record-builder.version>52</record-builder.version>
@@ -184,6 +186,11 @@
       <dependency>
         <groupId>io.orcastrike</groupId>
         <artifactId>orca-junit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.orcastrike</groupId>
+        <artifactId>orca-native-tls</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -358,6 +365,11 @@
         <groupId>io.soabase.record-builder</groupId>
         <artifactId>record-builder-core</artifactId>
         <version>${record-builder.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.conscrypt</groupId>
+        <artifactId>conscrypt-openjdk-uber</artifactId>
+        <version>${conscrypt.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jsoup</groupId>

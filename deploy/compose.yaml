@@ -11,7 +11,7 @@ x-orca: &orca
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
-  tmpfs: [/tmp]
+  tmpfs: ["/tmp:exec"] # the native TLS library is unpacked there
   mem_limit: 512m
 
 services:

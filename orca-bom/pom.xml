@@ -85,6 +85,11 @@
       </dependency>
       <dependency>
         <groupId>io.orcastrike</groupId>
+        <artifactId>orca-native-tls</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.orcastrike</groupId>
         <artifactId>orca-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -62,6 +62,10 @@
       <artifactId>orca-micrometer</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.orcastrike</groupId>
+      <artifactId>orca-native-tls</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
       <exclusions>

@@ -1,5 +1,8 @@
 /** HTTP steps for load tests. */
-@SuppressWarnings("requires-automatic") // the annotations for builders have no module name of their own
+@SuppressWarnings({
+  "requires-automatic", // the annotations for builders have no module name of their own
+  "module" // optional modules are built later
+})
 module io.orcastrike.http {
   requires transitive io.orcastrike.api;
   requires com.fasterxml.jackson.core;
@@ -13,4 +16,8 @@ module io.orcastrike.http {
   requires static org.jspecify;
 
   exports io.orcastrike.http;
+  exports io.orcastrike.http.internal.tls to
+      io.orcastrike.nativetls;
+
+  uses io.orcastrike.http.internal.tls.TlsProvider;
 }

@@ -45,6 +45,7 @@ class ArchitectureTest {
     REDIS_TRANSPORT("redis"),
     MAVEN_LOADER("maven"),
     MICROMETER("micrometer"),
+    NATIVE_TLS("nativetls"),
     TESTKIT("testkit"),
     JUNIT("junit"),
     MAVEN_PLUGIN("plugin"),
@@ -162,7 +163,8 @@ class ArchitectureTest {
     usesOnly(
         Module.HTTP.classes(),
         "api http",
-        "javax.net.ssl",
+        "javax.net",
+        "javax.security.auth.x500",
         "org.brotli.dec",
         "com.fasterxml.jackson",
         "org.jsoup");
@@ -200,6 +202,11 @@ class ArchitectureTest {
         "org.eclipse.aether",
         "org.apache.maven",
         "org.apache.http");
+    usesOnly(
+        Module.NATIVE_TLS.classes(),
+        "nativetls http.internal.tls",
+        "javax.net.ssl",
+        "org.conscrypt");
     usesOnly(Module.MICROMETER.classes(), "micrometer result spi", "io.micrometer.core.instrument");
     usesOnly(
         in("report.html"),
@@ -233,6 +240,7 @@ class ArchitectureTest {
           redis | RedisTransport RedisAddress RedisAcl Role RedisProbe RefusedException ServerClock
           maven | MavenLoader Builder Coordinates
           micrometer | MicrometerSink
+          nativetls | BoringSsl
           report.html | ReportPage HtmlReportSink LivePage Steering Answer
           """)
   void packageExposesOnly(String name, String types) {

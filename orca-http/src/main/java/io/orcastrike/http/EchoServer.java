@@ -2,6 +2,7 @@ package io.orcastrike.http;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.orcastrike.http.internal.tls.SelfSigned;
 import io.orcastrike.http.internal.wire.Origin;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +12,8 @@ import java.net.Socket;
 import java.util.Arrays;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import javax.net.ServerSocketFactory;
+import javax.net.ssl.SSLServerSocket;
 
 /**
  * A server on loopback that answers each request without a body with the same hundred bytes. Its
@@ -34,8 +37,11 @@ final class EchoServer implements AutoCloseable {
   private final ServerSocket server;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-  EchoServer() throws IOException {
-    server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+  /** Starts a server; a secure one has a certificate that nobody trusts. */
+  EchoServer(boolean secure) throws IOException {
+    ServerSocketFactory sockets =
+        secure ? SelfSigned.context().getServerSocketFactory() : ServerSocketFactory.getDefault();
+    server = sockets.createServerSocket(0, 0, InetAddress.getLoopbackAddress());
     threads.execute(this::accept);
   }
 
@@ -45,7 +51,10 @@ final class EchoServer implements AutoCloseable {
   }
 
   Origin origin() {
-    return new Origin(false, server.getInetAddress().getHostAddress(), server.getLocalPort());
+    return new Origin(
+        server instanceof SSLServerSocket,
+        server.getInetAddress().getHostAddress(),
+        server.getLocalPort());
   }
 
   /** Stops listening and closes the remaining connections. */

@@ -10,13 +10,16 @@ import io.orcastrike.http.internal.json.ObjectMapping;
 import io.orcastrike.http.internal.socket.AddressSettings;
 import io.orcastrike.http.internal.socket.TlsSessions.Scope;
 import io.orcastrike.http.internal.socket.TlsSettings;
-import io.orcastrike.http.internal.socket.TrustAllCertificates;
+import io.orcastrike.http.internal.tls.KeyFiles;
+import io.orcastrike.http.internal.tls.TlsEngines;
+import io.orcastrike.http.internal.tls.TlsOptions;
 import io.orcastrike.http.internal.wire.HttpProxy;
 import io.orcastrike.http.internal.wire.Origin;
 import io.orcastrike.http.internal.wire.Timeouts;
 import io.orcastrike.http.internal.wire.WireSettings;
 import java.lang.module.ModuleDescriptor;
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,8 +56,7 @@ public final class HttpBuilder {
   private @Nullable Duration call;
   private AddressSettings addresses = AddressSettings.STANDARD;
   private @Nullable HttpProxy proxy;
-  private @Nullable SSLContext context;
-  private boolean trustsAll;
+  private TlsOptions security = TlsOptions.STANDARD;
   private boolean sharesSessions;
   private int redirects = 5;
   private long maxBody = 10_000_000;
@@ -279,17 +281,52 @@ public final class HttpBuilder {
   }
 
   /**
-   * Uses custom keys and trusted certificates instead of the JDK's defaults. To keep the sessions
-   * of users apart, the context is given a made-up peer port, which its key and trust managers see.
+   * Uses a context as it is, with its own provider, keys and trust. To keep the sessions of users
+   * apart, the context is given a made-up peer port, which its key and trust managers see.
    */
   public HttpBuilder tls(SSLContext settings) {
-    context = settings;
+    security = security.withContext(settings);
     return this;
   }
 
   /** Accepts any certificate for any host. Meant for test systems with self-signed certificates. */
   public HttpBuilder trustAll() {
-    trustsAll = true;
+    security = security.trustingAll();
+    return this;
+  }
+
+  /** Trusts the certificates in a PEM file instead of the JDK's. Repeated calls add to them. */
+  public HttpBuilder trust(Path pem) {
+    tried(() -> security = security.trusting(KeyFiles.certificates(pem)));
+    return this;
+  }
+
+  /** Trusts the certificates in a PKCS #12 or JKS store; otherwise as {@link #trust(Path)}. */
+  public HttpBuilder trust(Path store, String password) {
+    tried(() -> security = security.trusting(KeyFiles.certificates(store, password)));
+    return this;
+  }
+
+  /**
+   * Presents a certificate to any server that asks for one from its issuer.
+   *
+   * @param certificate a PEM file with the certificate, followed by any intermediate ones
+   * @param key a PEM file, possibly the same, with an unencrypted PKCS #8, PKCS #1 or SEC 1 key
+   */
+  public HttpBuilder clientCertificate(Path certificate, Path key) {
+    tried(() -> security = security.withKeys(KeyFiles.keys(certificate, key)));
+    return this;
+  }
+
+  /** Presents a certificate from a PKCS #12 or JKS store, whose keys have the store's password. */
+  public HttpBuilder clientCertificate(Path store, String password) {
+    tried(() -> security = security.withKeys(KeyFiles.keys(store, password)));
+    return this;
+  }
+
+  /** Uses the JDK's TLS even if {@code orca-native-tls} is present, as on the command line. */
+  public HttpBuilder withoutNativeTls() {
+    security = security.onJdk();
     return this;
   }
 
@@ -302,7 +339,7 @@ public final class HttpBuilder {
    *     steps that lead elsewhere, by an absolute URL or a redirect, throw it likewise
    */
   public Http open(DroneContext drone) {
-    HttpSettings settings = settings();
+    HttpSettings settings = settings(provider -> drone.reportSetup("TLS", provider));
     Consumer<Origin> permission =
         origin -> {
           drone.requirePermitted(new Target(origin.host(), origin.port()));
@@ -321,10 +358,10 @@ public final class HttpBuilder {
    * @throws IllegalArgumentException if the settings are wrong, naming every mistake
    */
   public Http open() {
-    return new Http(settings(), origin -> {});
+    return new Http(settings(provider -> {}), origin -> {});
   }
 
-  private HttpSettings settings() {
+  private HttpSettings settings(Consumer<String> tlsProviders) {
     RequestAddress target = tried(this::target);
     Timeouts timeouts = tried(() -> new Timeouts(wait, connect, tls, firstByte, body, call));
     if (owner == null) {
@@ -335,9 +372,7 @@ public final class HttpBuilder {
     if (maxBody < 0 || maxBody > Integer.MAX_VALUE - 8) {
       errors.add("maxBody must be 0 to 2,147,483,639 bytes, was " + maxBody);
     }
-    if (context != null && trustsAll) {
-      errors.add("tls(...) and trustAll() are mutually exclusive");
-    }
+    errors.addAll(security.conflicts());
     if (proxy != null && addresses.overridesOtherThan(proxy.address().host())) {
       errors.add(
           "resolve(...) has no effect with proxy(...), which looks up hosts itself; remove one of"
@@ -356,7 +391,7 @@ public final class HttpBuilder {
         .wire(
             new WireSettings(
                 Objects.requireNonNull(timeouts),
-                tlsSettings(),
+                tlsSettings(tlsProviders),
                 addresses,
                 keepAlive,
                 proxy,
@@ -370,12 +405,12 @@ public final class HttpBuilder {
         .build();
   }
 
-  private TlsSettings tlsSettings() {
+  private TlsSettings tlsSettings(Consumer<String> providers) {
     // Without keep-alive, the connections of a shared pool stand for unrelated clients.
     Scope separate = owner == Owner.DRONE && !keepAlive ? Scope.NONE : Scope.POOL;
     return new TlsSettings(
-        trustsAll ? TrustAllCertificates.context() : context,
-        !trustsAll,
+        new TlsEngines(security, providers),
+        !security.trustsAll(),
         sharesSessions ? Scope.CONTEXT : separate);
   }
 

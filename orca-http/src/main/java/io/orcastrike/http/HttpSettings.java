@@ -1,5 +1,6 @@
 package io.orcastrike.http;
 
+import io.orcastrike.http.internal.socket.TlsSettings;
 import io.orcastrike.http.internal.wire.Origin;
 import io.orcastrike.http.internal.wire.WireSettings;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -60,10 +61,18 @@ record HttpSettings(
 
   /** Returns these settings adapted to the warm-up server. */
   HttpSettings forWarmUp(Origin echo) {
+    WireSettings standard = WireSettings.standard();
     return HttpSettingsBuilder.builder(this)
         .origin(echo)
         .limit(Math.min(limit, MAX_TO_ECHO))
-        .wire(WireSettings.standard())
+        .wire(
+            new WireSettings(
+                standard.timeouts(),
+                TlsSettings.of(wire.tls().engines().options().forWarmUp()),
+                standard.addresses(),
+                true,
+                null,
+                standard.maxHeadBytes()))
         .maxBody(EchoServer.LENGTH)
         .build();
   }

@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.DroneContext;
+import io.orcastrike.http.internal.wire.Origin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -31,6 +32,7 @@ final class HttpWarmUp {
    * @return whether anything was left to do
    */
   static boolean once(HttpSettings settings, DroneContext drone) {
+    loadTls(settings);
     Duration length = drone.warmUp();
     WARMING.lock();
     try {
@@ -42,6 +44,18 @@ final class HttpWarmUp {
       return true;
     } finally {
       WARMING.unlock();
+    }
+  }
+
+  /** Even without time to warm up, the first users must not wait for a provider to load. */
+  private static void loadTls(HttpSettings settings) {
+    Origin target = settings.origin();
+    try {
+      if (target.secure()) {
+        settings.wire().tls().engines().prepare(target.host(), target.isNamed());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
     }
   }
 
@@ -57,7 +71,7 @@ final class HttpWarmUp {
   }
 
   private static void visitFor(Duration length, HttpSettings settings, DroneContext drone) {
-    try (EchoServer echo = new EchoServer();
+    try (EchoServer echo = new EchoServer(settings.origin().secure());
         Http http = new Http(settings.forWarmUp(echo.origin()), origin -> {})) {
       drone.warmUp(it -> visit(http.user(it), it.number()), length);
     } catch (InterruptedException e) {

@@ -57,7 +57,7 @@ class HttpWarmUpTest {
   @Test
   void echoServerRespondsToAnyClient() throws Exception {
     Http http;
-    try (EchoServer echo = new EchoServer();
+    try (EchoServer echo = new EchoServer(false);
         FakeIteration it = new FakeIteration()) {
       http = Http.to("http://" + echo.origin()).sharedConnections(2).open();
       try (http) {
@@ -69,6 +69,17 @@ class HttpWarmUpTest {
         Assertions.assertThatThrownBy(() -> after.user(it).get("/"))
             .isInstanceOf(ConnectException.class);
       }
+    }
+  }
+
+  @Test
+  void secureEchoServerSpeaksTlsWithWarmUpSettings() throws Exception {
+    try (EchoServer echo = new EchoServer(true);
+        Http real = Http.to("https://shop.test").sharedConnections(1).open();
+        Http http = new Http(real.settings().forWarmUp(echo.origin()), origin -> {});
+        FakeIteration it = new FakeIteration()) {
+      assertThat(http.user(it).get("/").body()).hasSize(100);
+      assertThat(it.steps()).contains("GET / > TLS");
     }
   }
 

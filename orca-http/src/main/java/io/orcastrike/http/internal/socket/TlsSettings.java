@@ -2,28 +2,32 @@ package io.orcastrike.http.internal.socket;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.orcastrike.http.internal.tls.TlsEngines;
+import io.orcastrike.http.internal.tls.TlsOptions;
 import java.io.IOException;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import javax.net.ssl.SNIHostName;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The settings for TLS handshakes.
  *
  * <p>Immutable.
  *
- * @param context the trusted certificates and client keys; null for the JDK's own
+ * @param engines with the provider, the trusted certificates and the client's keys
  * @param verifyHosts whether a certificate must match the requested host
  * @param sessions which connections may resume a session
  */
-public record TlsSettings(
-    @Nullable SSLContext context, boolean verifyHosts, TlsSessions.Scope sessions) {
+public record TlsSettings(TlsEngines engines, boolean verifyHosts, TlsSessions.Scope sessions) {
   /** The JDK's trusted certificates, with hosts verified and separate sessions for each pool. */
-  public static final TlsSettings STANDARD = new TlsSettings(null, true, TlsSessions.Scope.POOL);
+  public static final TlsSettings STANDARD = of(TlsOptions.STANDARD);
+
+  /** Returns settings with separate sessions for each pool, whose provider is not reported. */
+  public static TlsSettings of(TlsOptions options) {
+    return new TlsSettings(
+        new TlsEngines(options, provider -> {}), !options.trustsAll(), TlsSessions.Scope.POOL);
+  }
 
   /**
    * The server of a handshake.
@@ -39,7 +43,7 @@ public record TlsSettings(
    * @param protocols to offer by ALPN, the preferred one first
    */
   public SSLEngine engine(Peer peer, List<String> protocols) throws IOException {
-    SSLEngine engine = contextOrDefault().createSSLEngine(peer.host(), peer.port());
+    SSLEngine engine = engines.create(peer.host(), peer.port(), peer.isNamed());
     engine.setUseClientMode(true);
     SSLParameters parameters = engine.getSSLParameters();
     parameters.setApplicationProtocols(protocols.toArray(String[]::new));
@@ -51,13 +55,5 @@ public record TlsSettings(
     }
     engine.setSSLParameters(parameters);
     return engine;
-  }
-
-  private SSLContext contextOrDefault() throws IOException {
-    try {
-      return context == null ? SSLContext.getDefault() : context;
-    } catch (NoSuchAlgorithmException e) {
-      throw new IOException("cannot initialize the default SSLContext", e);
-    }
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.http.internal.socket;
 
+import io.orcastrike.http.internal.tls.TlsErrors;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -62,7 +63,7 @@ public final class TlsSocket implements ClientSocket {
       }
     } catch (SSLException e) {
       release(true);
-      throw e;
+      throw TlsErrors.readable(e);
     } finally {
       inUse.unlock();
     }
@@ -173,6 +174,8 @@ public final class TlsSocket implements ClientSocket {
     SSLEngineResult result;
     try {
       result = engine.unwrap(received, plain.compact());
+    } catch (SSLException e) {
+      throw TlsErrors.readable(e);
     } finally {
       plain.flip();
     }
@@ -182,6 +185,9 @@ public final class TlsSocket implements ClientSocket {
       ended = true;
     } else if (isHandshaking(result)) {
       respond();
+    } else if (result.bytesConsumed() > 0 && result.bytesProduced() == 0) {
+      wrap(nothing); // Conscrypt does not tell when it has an answer to a renegotiation
+      flush();
     }
     return result.getStatus() != Status.BUFFER_UNDERFLOW;
   }

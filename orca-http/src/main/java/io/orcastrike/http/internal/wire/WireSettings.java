@@ -33,7 +33,7 @@ public record WireSettings(
     }
   }
 
-  /** Returns the standard timeouts, the JDK's TLS with hosts verified, and heads of 64 KB. */
+  /** Returns the standard timeouts, TLS with hosts verified, and heads of 64 KB. */
   public static WireSettings standard() {
     return new WireSettings(
         Timeouts.standard(),

@@ -11,6 +11,8 @@ import com.sun.net.httpserver.HttpsServer;
 import io.orcastrike.http.internal.socket.AddressSettings;
 import io.orcastrike.http.internal.socket.TlsSessions.Scope;
 import io.orcastrike.http.internal.socket.TlsSettings;
+import io.orcastrike.http.internal.tls.TlsEngines;
+import io.orcastrike.http.internal.tls.TlsOptions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -152,7 +154,10 @@ class JdkServerTest {
     return new WireClient(
         new WireSettings(
             Timeouts.standard(),
-            new TlsSettings(context, verifyHosts, Scope.POOL),
+            new TlsSettings(
+                new TlsEngines(TlsOptions.STANDARD.withContext(context), name -> {}),
+                verifyHosts,
+                Scope.POOL),
             AddressSettings.STANDARD,
             true,
             null,

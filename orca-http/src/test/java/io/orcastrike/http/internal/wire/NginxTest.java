@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.http.internal.socket.AddressSettings;
-import io.orcastrike.http.internal.socket.TlsSessions.Scope;
 import io.orcastrike.http.internal.socket.TlsSettings;
+import io.orcastrike.http.internal.tls.TlsOptions;
 import io.orcastrike.testkit.FreePort;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -52,7 +52,7 @@ class NginxTest {
         new WireClient(
             new WireSettings(
                 Timeouts.standard(),
-                new TlsSettings(certificates.context(), true, Scope.POOL),
+                TlsSettings.of(TlsOptions.STANDARD.withContext(certificates.context())),
                 AddressSettings.STANDARD,
                 true,
                 null,

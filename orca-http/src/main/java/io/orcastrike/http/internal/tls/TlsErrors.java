@@ -1,0 +1,25 @@
+package io.orcastrike.http.internal.tls;
+
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLException;
+
+/** Rewrites BoringSSL's errors, whose memory addresses would make each one a group of its own. */
+public final class TlsErrors {
+  private static final Pattern REASON =
+      Pattern.compile("OPENSSL_internal:(?:(?:SSLV3|TLSV1)_(ALERT_))?(\\w+)");
+
+  private TlsErrors() {}
+
+  /** Returns an exception that has only the reason as its message, or the same one. */
+  public static SSLException readable(SSLException failure) {
+    Matcher reason = REASON.matcher(String.valueOf(failure.getMessage()));
+    if (!reason.find()) {
+      return failure;
+    }
+    String name = reason.group(2).toLowerCase(Locale.ROOT);
+    // Worded like the JDK's. Without a cause, since reports show the root cause's message.
+    return new SSLException(reason.group(1) == null ? name : "Received fatal alert: " + name);
+  }
+}

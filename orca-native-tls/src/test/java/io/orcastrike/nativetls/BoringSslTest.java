@@ -1,0 +1,111 @@
+package io.orcastrike.nativetls;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.orcastrike.http.Http;
+import io.orcastrike.http.internal.socket.PlainSocket;
+import io.orcastrike.http.internal.socket.TlsSettings;
+import io.orcastrike.http.internal.socket.TlsSettings.Peer;
+import io.orcastrike.http.internal.socket.TlsSocket;
+import io.orcastrike.http.internal.tls.KeyFiles;
+import io.orcastrike.http.internal.tls.TlsOptions;
+import io.orcastrike.nativetls.TlsServer.Line;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.security.Security;
+import java.util.List;
+import javax.net.ssl.SSLEngine;
+import org.conscrypt.Conscrypt;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Timeout(120)
+class BoringSslTest {
+  private static final TlsSettings TRUSTING =
+      TlsSettings.of(
+          TlsOptions.STANDARD.trusting(KeyFiles.certificates(TlsServer.file("root.pem"))));
+
+  @Test
+  void isNotInstalledAsSecurityProvider() throws Exception {
+    assertThat(Conscrypt.isConscrypt(engine())).isTrue();
+    assertThat(Security.getProviders()).noneMatch(Conscrypt::isConscrypt);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "server, close",
+    "server, abort",
+    "server, unread",
+    "server, ended",
+    "stranger, abort",
+    "server, unused"
+  })
+  void freesNativeMemoryWithoutGarbageCollection(String certificate, String end) throws Exception {
+    TlsServer.Script script = line -> line.send("hello");
+    SSLEngine engine = engine();
+    try (TlsServer server = new TlsServer(certificate, "TLSv1.3", script);
+        SocketChannel channel =
+            SocketChannel.open(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()))) {
+      TlsSocket socket = new TlsSocket(new PlainSocket(channel), engine);
+      if (!end.equals("unused")) {
+        assertThat(catchThrowable(socket::handshake) == null)
+            .isEqualTo(certificate.equals("server"));
+      }
+      if (end.equals("unread") || end.equals("ended")) {
+        socket.write(new byte[1], 0, 1);
+        while (socket.read(new byte[1], 0, 1) > 0 && end.equals("ended")) {}
+      }
+      if (end.equals("close")) {
+        socket.close();
+      } else {
+        socket.abort();
+      }
+    }
+
+    assertThat(engine).extracting("delegate.ssl.ssl").isEqualTo(0L);
+  }
+
+  @Test
+  @Tag("machine")
+  void fallsBackToJdkIfLibraryDoesNotLoad() throws Exception {
+    Process java =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--enable-native-access=ALL-UNNAMED",
+                "-Dos.arch=sparc",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Fallback.class.getName())
+            .redirectErrorStream(true)
+            .start();
+
+    assertThat(java.getInputStream())
+        .asString(UTF_8)
+        .contains("hello from JDK (the native library did not load: ");
+    assertThat(java.waitFor()).isZero();
+  }
+
+  private static SSLEngine engine() throws Exception {
+    return TRUSTING.engine(new Peer("localhost", 1, true), List.of("http/1.1"));
+  }
+
+  static final class Fallback {
+    private Fallback() {}
+
+    public static void main(String[] arguments) throws Exception {
+      try (TlsServer server = new TlsServer("server", "TLSv1.3", Line::greet)) {
+        var client = Http.to("https://127.0.0.1:" + server.port()).sharedConnections(1).trustAll();
+        System.out.println(
+            BothProviders.get(client) + " from " + CertificatesTest.reported(client));
+      }
+    }
+  }
+}

@@ -1,0 +1,46 @@
+package io.orcastrike.nativetls;
+
+import io.orcastrike.http.Http;
+import io.orcastrike.http.HttpBuilder;
+import io.orcastrike.testkit.FakeIteration;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The base of tests that run with each provider and each version of TLS. */
+@Timeout(120)
+@ParameterizedClass
+@CsvSource({"BoringSSL, TLSv1.3", "BoringSSL, TLSv1.2", "JDK, TLSv1.3", "JDK, TLSv1.2"})
+abstract class BothProviders {
+  @Parameter(0)
+  String provider;
+
+  @Parameter(1)
+  String protocol;
+
+  TlsServer server(TlsServer.Script script) throws Exception {
+    return new TlsServer("server", protocol, script);
+  }
+
+  /** Returns a client that trusts the root. */
+  HttpBuilder client(TlsServer server) {
+    return client("localhost", server.port()).trust(TlsServer.file("root.pem"));
+  }
+
+  /** Returns a client for a host at 127.0.0.1. */
+  HttpBuilder client(String host, int port) {
+    HttpBuilder client = Http.to("https://" + host + ":" + port).connectionsPerUser(1);
+    if (!host.equals("127.0.0.1")) {
+      client.resolve(host, "127.0.0.1");
+    }
+    return provider.equals("JDK") ? client.withoutNativeTls() : client;
+  }
+
+  static String get(HttpBuilder client) throws Exception {
+    try (Http http = client.open();
+        FakeIteration it = new FakeIteration()) {
+      return http.user(it).get("/").text();
+    }
+  }
+}
