@@ -1,6 +1,7 @@
 package io.orcastrike.nativetls;
 
 import io.orcastrike.http.internal.tls.TlsProvider;
+import java.lang.System.Logger.Level;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
@@ -65,7 +66,14 @@ public final class BoringSsl implements TlsProvider {
       Conscrypt.checkAvailability();
       return Optional.empty();
     } catch (LinkageError | IllegalCallerException e) {
-      return Optional.of("the native library did not load: " + e.getMessage());
+      // Not part of the result, since it may name a random file.
+      System.getLogger(BoringSsl.class.getName())
+          .log(
+              Level.WARNING,
+              "using the JDK's TLS, since the native library did not load; check that the platform"
+                  + " is supported and that the temporary folder is not mounted noexec: "
+                  + e.getMessage());
+      return Optional.of("the native library did not load");
     }
   }
 }

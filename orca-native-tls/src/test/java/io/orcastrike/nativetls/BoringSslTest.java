@@ -89,7 +89,7 @@ class BoringSslTest {
 
     assertThat(java.getInputStream())
         .asString(UTF_8)
-        .contains("hello from JDK (the native library did not load: ");
+        .contains("hello from JDK (the native library did not load)", "sparc");
     assertThat(java.waitFor()).isZero();
   }
 

@@ -168,7 +168,7 @@ class ConnectionsTest extends BothProviders {
         };
     try (TlsServer server = server(refuse)) {
       assertThatThrownBy(() -> get(client(server)))
-          .hasMessageEndingWith("Received fatal alert: handshake_failure (tried 127.0.0.1)")
+          .hasMessageContaining("Received fatal alert: handshake_failure")
           .hasMessageNotContaining("0x");
     }
   }

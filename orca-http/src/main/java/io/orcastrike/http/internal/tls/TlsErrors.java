@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
-/** Rewrites BoringSSL's errors, whose memory addresses would make each one a group of its own. */
+/** Rewrites BoringSSL's errors, which bury the reason in memory addresses and file names. */
 public final class TlsErrors {
   private static final Pattern REASON =
       Pattern.compile("OPENSSL_internal:(?:(?:SSLV3|TLSV1)_(ALERT_))?(\\w+)");
@@ -19,7 +19,10 @@ public final class TlsErrors {
       return failure;
     }
     String name = reason.group(2).toLowerCase(Locale.ROOT);
-    // Worded like the JDK's. Without a cause, since reports show the root cause's message.
-    return new SSLException(reason.group(1) == null ? name : "Received fatal alert: " + name);
+    String text = reason.group(1) == null ? name : "Received fatal alert: " + name; // as the JDK
+    if (name.equals("handshake_failure")) {
+      text += "; unless the server requires a client certificate, try withoutNativeTls()";
+    }
+    return new SSLException(text); // without the cause, whose message reports would append
   }
 }
