@@ -2,6 +2,7 @@ package io.orcastrike.api;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.Executor;
 
 /**
  * The drone that a test is being prepared on.
@@ -40,6 +41,13 @@ public interface DroneContext {
    * @throws NotPermittedException naming the target and what is permitted
    */
   void requirePermitted(Target target);
+
+  /**
+   * Makes the delay of a client's event loop count as generator lag. During the load, the drone
+   * gives the loop an empty task every 10 ms, and measures how late it runs. A loop that rejects a
+   * task is no longer watched.
+   */
+  default void watchEventLoop(Executor loop) {}
 
   /**
    * Reports a free-form result, which appears under this drone's name in the run's result. The last

@@ -101,6 +101,15 @@ public interface Iteration {
   void timed(String name, Duration took);
 
   /**
+   * Dates back the end of the calling thread's current step, for a client whose responses arrive on
+   * another thread. If the step succeeds, it is recorded as having ended then. The times of outer
+   * steps and of the scenario do not change. Outside of a step, it does nothing.
+   *
+   * @param ago how long ago the response arrived; a negative value counts as zero
+   */
+  default void stepEnded(Duration ago) {}
+
+  /**
    * Sets the trace id that the system under test uses for the current work. The id is attached to
    * the current step, or else to the iteration. Reports show it with errors and the slowest
    * iterations, so you can look up their traces. The last id wins, and an empty id clears it.

@@ -75,6 +75,11 @@ public final class DroneLoad {
     this.probe = new TimerProbe(clock, recorder, t0 + warmUp, WindowsTimer.TICK_NANOS);
   }
 
+  /** Counts the delay of these loops as lag. */
+  void watch(EventLoops loops) {
+    probe.watch(loops);
+  }
+
   /** Starts the drivers. No iteration starts before the run does. */
   public void start() {
     probe.start();

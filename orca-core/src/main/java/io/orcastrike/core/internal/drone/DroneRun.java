@@ -59,6 +59,7 @@ final class DroneRun {
   private DroneLoad start(Effect.Begin begin) {
     Partition partition = new Partition(begin.number(), begin.of());
     DroneLoad made = new DroneLoad(test.plan(), partition, clock, lease, t0, recorder);
+    made.watch(test.eventLoops());
     made.start();
     return made;
   }

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -39,6 +40,7 @@ public final class DroneTestContext implements DroneContext {
   private final DroneWarmUp engine;
   private final Map<String, String> results = new ConcurrentHashMap<>();
   private final Map<String, Set<String>> setup = new TreeMap<>();
+  private final EventLoops eventLoops = new EventLoops();
   private final AtomicBoolean cleanedUp = new AtomicBoolean();
 
   /** Plans the test; runs the author's {@code plan}. */
@@ -72,6 +74,10 @@ public final class DroneTestContext implements DroneContext {
     Map<String, String> masked = new TreeMap<>();
     results.forEach((name, value) -> masked.put(mask().apply(name), mask().apply(value)));
     return masked;
+  }
+
+  EventLoops eventLoops() {
+    return eventLoops;
   }
 
   SecretMask mask() {
@@ -123,6 +129,11 @@ public final class DroneTestContext implements DroneContext {
   @Override
   public void warmUp(Scenario.Body body, Duration length) throws InterruptedException {
     engine.warm(body, length);
+  }
+
+  @Override
+  public void watchEventLoop(Executor loop) {
+    eventLoops.add(loop);
   }
 
   @Override

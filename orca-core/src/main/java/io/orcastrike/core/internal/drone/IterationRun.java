@@ -309,6 +309,11 @@ public final class IterationRun implements Iteration {
   }
 
   @Override
+  public void stepEnded(Duration ago) {
+    trail.arrived(workload.clock().nanos() - ago.toNanos());
+  }
+
+  @Override
   public void trace(String id) {
     trail.trace(id);
   }
@@ -402,7 +407,8 @@ public final class IterationRun implements Iteration {
     }
     long end = workload.clock().nanos();
     long paused = isOwnThread() ? pausedNanos.get() - pausedBefore : 0;
-    long took = Math.max(0, end - mark.begin() - paused);
+    long arrived = outcome == IterationOutcome.SUCCEEDED ? mark.endOr(end) : end;
+    long took = Math.max(0, arrived - mark.begin() - paused);
     recorder.step(name, outcome, isWarmUp(), end, took);
     return trail.end(mark, outcome, mark.begin() + took);
   }

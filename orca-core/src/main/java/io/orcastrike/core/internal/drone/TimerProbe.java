@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Measures how late a virtual thread wakes from a 10 ms timer. This shows the drone's own lag even
- * when no arrivals are due.
+ * when no arrivals are due. Each wake-up includes a round trip through the clients' event loops.
  */
 final class TimerProbe implements Runnable {
   private static final long EVERY = DelayHistory.Delay.PROBE_MICROS * 1_000;
@@ -21,6 +21,7 @@ final class TimerProbe implements Runnable {
   private final long tick;
   private final WindowsTimer timer = new WindowsTimer();
   private final Thread thread = Thread.ofVirtual().name("orca-probe").unstarted(this);
+  private volatile EventLoops loops = new EventLoops();
   private volatile boolean stopped;
 
   /**
@@ -35,6 +36,10 @@ final class TimerProbe implements Runnable {
     this.clock = clock;
     this.recorder = recorder;
     this.next = new AtomicLong(from);
+  }
+
+  void watch(EventLoops watched) {
+    loops = watched;
   }
 
   void start() {
@@ -70,6 +75,7 @@ final class TimerProbe implements Runnable {
     try {
       while (!stopped) {
         clock.sleepUntil(next.get());
+        loops.roundTrip();
         long now = clock.nanos();
         recordUpTo(now, now);
       }

@@ -51,6 +51,7 @@ public final class StepRecorder {
     private final @Nullable Mark around;
     private final long begin;
     private long tookNanos;
+    private long arrived = Long.MAX_VALUE;
     private IterationOutcome outcome = IterationOutcome.INTERRUPTED;
     private String trace = "";
 
@@ -68,6 +69,11 @@ public final class StepRecorder {
     /** Returns when the step began, in nanoseconds of the run's clock. */
     public long begin() {
       return begin;
+    }
+
+    /** Returns when its response arrived, if that was reported, or else the given time. */
+    public long endOr(long now) {
+      return Math.min(arrived, now);
     }
 
     private static Mark timed(String name, long endNanos, long tookNanos) {
@@ -167,6 +173,14 @@ public final class StepRecorder {
     add(mark);
     open(mark.around);
     return mark.trace;
+  }
+
+  /** Notes when the response of the thread's open step arrived. */
+  public void arrived(long nanos) {
+    Mark mark = open();
+    if (mark != null) {
+      mark.arrived = nanos;
+    }
   }
 
   /** Notes a step that was timed elsewhere. */
