@@ -1,6 +1,5 @@
 package io.orcastrike.benchmarks;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.http.Http;
@@ -83,11 +82,9 @@ public final class HttpCost {
     WireRequest request =
         new WireRequest(
             "GET",
-            ("GET / HTTP/1.1\r\nHost: "
-                    + origin.authority()
-                    + "\r\nUser-Agent: orca/dev\r\n"
-                    + "Accept-Encoding: gzip\r\n\r\n")
-                .getBytes(US_ASCII),
+            "/",
+            List.of(
+                "Host", origin.authority(), "User-Agent", "orca/dev", "Accept-Encoding", "gzip"),
             null);
     return it -> {
       try (WireResponse reply = connections.exchange(origin, request, new PhaseTimings())) {

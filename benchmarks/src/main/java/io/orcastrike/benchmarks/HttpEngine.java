@@ -23,6 +23,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.util.List;
 
 /** Ways to ask a target for 100 bytes, by blocking code on a virtual thread. */
 enum HttpEngine {
@@ -114,7 +115,7 @@ enum HttpEngine {
   private static Users wire(int port, int users) {
     Connections connections = new WireClient(WireSettings.standard()).connections(users);
     Origin origin = new Origin(false, "127.0.0.1", port);
-    WireRequest request = new WireRequest("GET", REQUEST, null);
+    WireRequest request = new WireRequest("GET", "/", List.of("Host", "127.0.0.1"), null);
     Call call =
         () -> {
           try (WireResponse reply = connections.exchange(origin, request, new PhaseTimings())) {

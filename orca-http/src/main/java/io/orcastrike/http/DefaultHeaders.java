@@ -3,7 +3,6 @@ package io.orcastrike.http;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestHead;
 import io.orcastrike.http.internal.wire.Origin;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,12 +14,8 @@ import org.jspecify.annotations.Nullable;
 final class DefaultHeaders {
   private final List<HeaderField> fields;
 
-  /** All of them, ready to be sent. */
-  private final String lines;
-
   DefaultHeaders(List<HeaderField> fields) {
     this.fields = List.copyOf(fields);
-    this.lines = RequestHead.lines(fields);
   }
 
   /**
@@ -29,16 +24,14 @@ final class DefaultHeaders {
    * @param isOwn whether it goes to the client's target, which alone gets all of them
    */
   void addTo(RequestHead head, Origin origin, boolean isOwn, List<HeaderField> ofCall) {
-    if (ofCall.isEmpty() && isOwn) {
-      head.host(origin).lines(lines);
-      return;
-    }
     if (!isAmong(ofCall, "Host")) {
       head.host(origin);
     }
-    List<HeaderField> sent = new ArrayList<>(fields);
-    sent.removeIf(field -> isAmong(ofCall, field.name()) || !(isOwn || field.isSafeForAnyOrigin()));
-    head.lines(RequestHead.lines(sent));
+    for (HeaderField field : fields) {
+      if ((isOwn || field.isSafeForAnyOrigin()) && !isAmong(ofCall, field.name())) {
+        head.field(field);
+      }
+    }
   }
 
   boolean has(String name) {

@@ -221,7 +221,7 @@ public final class OAuth {
     sent.forEach(head::field);
     CallBody.Bytes body = new CallBody.Bytes(FormEncoding.of(form));
     head.framing(OptionalLong.of(body.content().length));
-    return new WireRequest("POST", head.bytes(), body);
+    return head.request(body);
   }
 
   private static @Nullable String accessToken(byte[] json) {

@@ -180,7 +180,7 @@ final class RedirectingExchange {
     } else if (Route.hasLength(hop.method())) {
       head.framing(OptionalLong.of(0));
     }
-    return new WireRequest(hop.method(), head.bytes(), body);
+    return head.request(body);
   }
 
   /** Merges the user's cookies and the call's, or else the client's, into one header. */

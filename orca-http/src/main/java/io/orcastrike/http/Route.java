@@ -54,7 +54,7 @@ final class Route {
     if (hasLength(method)) {
       head.framing(OptionalLong.of(0));
     }
-    return new WireRequest(method, head.bytes(), null);
+    return head.request(null);
   }
 
   /** Tells whether this method sends a content length even without a body. */

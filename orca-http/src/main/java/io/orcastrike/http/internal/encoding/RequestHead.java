@@ -1,72 +1,55 @@
 package io.orcastrike.http.internal.encoding;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.orcastrike.http.internal.wire.Origin;
+import io.orcastrike.http.internal.wire.RequestBody;
+import io.orcastrike.http.internal.wire.WireRequest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the request line and headers. */
+/** Collects the headers of a request. */
 public final class RequestHead {
-  private final StringBuilder lines = new StringBuilder(256);
+  private final String method;
+  private final String target;
+  private final List<String> fields = new ArrayList<>(16);
 
   public RequestHead(String method, String target) {
-    lines.append(method).append(' ').append(target).append(" HTTP/1.1\r\n");
-  }
-
-  /** Formats headers as lines. */
-  public static String lines(List<HeaderField> fields) {
-    StringBuilder lines = new StringBuilder();
-    fields.forEach(field -> append(lines, field));
-    return lines.toString();
+    this.method = method;
+    this.target = target;
   }
 
   public RequestHead host(Origin origin) {
-    lines.append("Host: ").append(origin.authority()).append("\r\n");
-    return this;
-  }
-
-  /** Adds preformatted lines. */
-  public RequestHead lines(String made) {
-    lines.append(made);
-    return this;
+    return add("Host", origin.authority());
   }
 
   public RequestHead field(HeaderField field) {
-    append(lines, field);
-    return this;
+    return add(field.name(), field.value());
   }
 
   public RequestHead cookies(@Nullable String cookies) {
-    if (cookies != null) {
-      lines.append("Cookie: ").append(cookies).append("\r\n");
-    }
-    return this;
+    return cookies == null ? this : add("Cookie", cookies);
   }
 
   public RequestHead trace(@Nullable Traceparent trace) {
-    if (trace != null) {
-      lines.append(Traceparent.NAME).append(": ").append(trace.value()).append("\r\n");
-    }
-    return this;
+    return trace == null ? this : add(Traceparent.NAME, trace.value());
   }
 
   /** Adds the header for the body's length or for chunked encoding. */
   public RequestHead framing(OptionalLong length) {
-    if (length.isPresent()) {
-      lines.append("Content-Length: ").append(length.getAsLong()).append("\r\n");
-    } else {
-      lines.append("Transfer-Encoding: chunked\r\n");
-    }
+    return length.isPresent()
+        ? add("Content-Length", Long.toString(length.getAsLong()))
+        : add("Transfer-Encoding", "chunked");
+  }
+
+  /** Returns the request. Nothing may be added afterwards. */
+  public WireRequest request(@Nullable RequestBody body) {
+    return new WireRequest(method, target, fields, body);
+  }
+
+  private RequestHead add(String name, String value) {
+    fields.add(name);
+    fields.add(value);
     return this;
-  }
-
-  public byte[] bytes() {
-    return lines.append("\r\n").toString().getBytes(ISO_8859_1);
-  }
-
-  private static void append(StringBuilder lines, HeaderField field) {
-    lines.append(field.name()).append(": ").append(field.value()).append("\r\n");
   }
 }

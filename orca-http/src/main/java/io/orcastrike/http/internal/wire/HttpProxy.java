@@ -1,13 +1,13 @@
 package io.orcastrike.http.internal.wire;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
-import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 
 /**
  * A proxy that all connections go to. It forwards requests without TLS, and opens a tunnel for
@@ -16,7 +16,7 @@ import java.util.Base64;
  * <p>Immutable.
  *
  * @param address where it listens
- * @param login the complete {@code Proxy-Authorization} line with its line ending, or empty
+ * @param login the value of {@code Proxy-Authorization}, or empty
  */
 public record HttpProxy(Origin address, String login) {
   /**
@@ -53,34 +53,28 @@ public record HttpProxy(Origin address, String login) {
   private static String login(String userInfo) {
     String pair = userInfo.contains(":") ? userInfo : userInfo + ":";
     byte[] decoded = URLDecoder.decode(pair.replace("+", "%2B"), UTF_8).getBytes(UTF_8);
-    return "Proxy-Authorization: Basic %s\r\n"
-        .formatted(Base64.getEncoder().encodeToString(decoded));
+    return "Basic " + Base64.getEncoder().encodeToString(decoded);
   }
 
   /** Returns a request as it is sent to the proxy: with the whole URL, and its login. */
   WireRequest forwarded(WireRequest request, Origin to) {
-    byte[] head = request.head();
-    int target = request.method().length() + 1;
-    int fields = target;
-    while (head[fields++] != '\n') {}
-    byte[] origin = ("http://" + to.authority()).getBytes(ISO_8859_1);
-    byte[] added = login.getBytes(ISO_8859_1);
-    byte[] whole =
-        ByteBuffer.allocate(head.length + origin.length + added.length)
-            .put(head, 0, target)
-            .put(origin)
-            .put(head, target, fields - target)
-            .put(added)
-            .put(head, fields, head.length - fields)
-            .array();
-    return new WireRequest(request.method(), whole, request.body());
+    String url = "http://" + to.authority() + request.target();
+    return new WireRequest(request.method(), url, withLogin(request.fields()), request.body());
   }
 
   /** Returns the request for a tunnel. */
   byte[] tunnel(Origin to) {
-    return "CONNECT %s HTTP/1.1\r\nHost: %s\r\n%s\r\n"
-        .formatted(to, to, login)
-        .getBytes(ISO_8859_1);
+    return new WireRequest(
+            "CONNECT", to.toString(), withLogin(List.of("Host", to.toString())), null)
+        .head();
+  }
+
+  private List<String> withLogin(List<String> fields) {
+    List<String> all = new ArrayList<>(fields);
+    if (!login.isEmpty()) {
+      all.addAll(List.of("Proxy-Authorization", login));
+    }
+    return all;
   }
 
   /** Returns where it listens; the login is secret. */

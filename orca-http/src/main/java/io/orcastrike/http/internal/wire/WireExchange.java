@@ -71,7 +71,8 @@ final class WireExchange {
     long begin = System.nanoTime();
     part = ExchangePhase.FIRST_BYTE;
     connection.dueIn(part, begin);
-    connection.socket().write(request.head(), 0, request.head().length);
+    byte[] head = request.head();
+    connection.socket().write(head, 0, head.length);
     return reply(begin, false);
   }
 

@@ -1,25 +1,115 @@
 package io.orcastrike.http.internal.wire;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request: its complete head, and what follows it.
+ * A request, which each protocol encodes in its own way.
  *
  * <p>Safe for use by many threads only if its body is.
- *
- * @param method as it appears in the head
- * @param head all bytes up to and including the empty line, with {@code Content-Length} or {@code
- *     Transfer-Encoding: chunked} if there is a body; not copied, must not change
- * @param body null if there is none
  */
-@SuppressWarnings("ArrayRecordComponent") // never compared; a copy for each request costs time
-public record WireRequest(String method, byte[] head, @Nullable RequestBody body) {
+public final class WireRequest {
+  private final String method;
+  private final String target;
+  private final List<String> fields;
+  private final @Nullable RequestBody body;
+
+  /** Encoded on first use, and kept for requests that are sent again and again. */
+  private volatile byte @Nullable [] head;
+
+  /**
+   * Creates a request.
+   *
+   * @param target the path and query
+   * @param fields header names, each followed by its value; with {@code Host}, and with {@code
+   *     Content-Length} or {@code Transfer-Encoding} if there is a body; not copied
+   * @param body null if there is none
+   */
+  public WireRequest(
+      String method, String target, List<String> fields, @Nullable RequestBody body) {
+    this.method = method;
+    this.target = target;
+    this.fields = fields;
+    this.body = body;
+  }
+
+  public String method() {
+    return method;
+  }
+
+  public @Nullable RequestBody body() {
+    return body;
+  }
+
+  String target() {
+    return target;
+  }
+
+  List<String> fields() {
+    return fields;
+  }
+
   /** Tells whether the request is idempotent and can be resent. */
-  boolean isRepeatable() {
+  public boolean isRepeatable() {
     return switch (method) {
       case "GET", "HEAD", "OPTIONS", "TRACE", "PUT", "DELETE" ->
           body == null || body.isRepeatable();
       default -> false;
+    };
+  }
+
+  /** Returns the HTTP/1.1 head, up to and including the empty line. The array must not change. */
+  public byte[] head() {
+    byte[] bytes = head;
+    if (bytes == null) {
+      StringBuilder lines = new StringBuilder(256);
+      lines.append(method).append(' ').append(target).append(" HTTP/1.1\r\n");
+      for (int i = 0; i < fields.size(); i += 2) {
+        lines.append(fields.get(i)).append(": ").append(fields.get(i + 1)).append("\r\n");
+      }
+      bytes = lines.append("\r\n").toString().getBytes(ISO_8859_1);
+      head = bytes;
+    }
+    return bytes;
+  }
+
+  /**
+   * Passes on the fields as HTTP/2 has them (RFC 9113, section 8.2): pseudo-headers first, names in
+   * lower case, and nothing that is specific to an HTTP/1.1 connection.
+   */
+  public void forEachHttp2Field(Origin origin, BiConsumer<String, String> action) {
+    action.accept(":method", method);
+    action.accept(":authority", authority(origin));
+    action.accept(":scheme", origin.scheme());
+    action.accept(":path", target);
+    for (int i = 0; i < fields.size(); i += 2) {
+      String name = fields.get(i).toLowerCase(Locale.ROOT);
+      String value = fields.get(i + 1).trim();
+      if (isAllowedInHttp2(name, value)) {
+        action.accept(name, value);
+      }
+    }
+  }
+
+  private String authority(Origin origin) {
+    for (int i = 0; i < fields.size(); i += 2) {
+      if (fields.get(i).equalsIgnoreCase("Host")) {
+        return fields.get(i + 1).trim();
+      }
+    }
+    return origin.authority();
+  }
+
+  private static boolean isAllowedInHttp2(String name, String value) {
+    return switch (name) {
+      case "connection", "host", "keep-alive", "proxy-connection", "transfer-encoding", "upgrade" ->
+          false;
+      case "te" -> value.equalsIgnoreCase("trailers");
+      default -> true;
     };
   }
 }

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterAll;
@@ -141,10 +142,10 @@ class NginxTest {
   @Test
   void handlesExpectContinue() throws Exception {
     try (Connections connections = wire.connections(1)) {
-      byte[] head =
-          "POST /taken HTTP/1.1\r\nHost: test\r\nExpect: 100-continue\r\nContent-Length: 5\r\n\r\n"
-              .getBytes(ISO_8859_1);
-      WireRequest request = new WireRequest("POST", head, Sent.of("POST", "hello").body());
+      List<String> fields =
+          List.of("Host", "test", "Expect", "100-continue", "Content-Length", "5");
+      WireRequest request =
+          new WireRequest("POST", "/taken", fields, Sent.of("POST", "hello").body());
       try (WireResponse reply = connections.exchange(plain, request, new PhaseTimings())) {
         assertThat(reply.status()).isEqualTo(200);
         assertThat(new String(reply.readAll(100), ISO_8859_1)).isEqualTo("taken");
@@ -161,8 +162,8 @@ class NginxTest {
   }
 
   private static WireRequest request(String path, String fields) {
-    String head = "GET %s HTTP/1.1\r\nHost: test\r\n%s\r\n".formatted(path, fields);
-    return new WireRequest("GET", head.getBytes(ISO_8859_1), null);
+    return new WireRequest(
+        "GET", path, List.of(("Host: test\r\n" + fields).split(": |\r\n")), null);
   }
 
   private static void awaitListening() throws Exception {

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** Requests for tests. */
 final class Sent {
@@ -20,7 +22,7 @@ final class Sent {
   }
 
   static WireRequest of(String method) {
-    return new WireRequest(method, head(method, ""), null);
+    return request(method, null);
   }
 
   /** A request whose body is sent with its length. */
@@ -29,15 +31,11 @@ final class Sent {
   }
 
   static WireRequest sized(String method, long length, Writer writer) {
-    return new WireRequest(
-        method,
-        head(method, "Content-Length: %s\r\n".formatted(length)),
-        body(OptionalLong.of(length), writer));
+    return request(method, body(OptionalLong.of(length), writer), "Content-Length", "" + length);
   }
 
   static WireRequest chunked(String method, Writer writer) {
-    return new WireRequest(
-        method, head(method, "Transfer-Encoding: chunked\r\n"), body(OptionalLong.empty(), writer));
+    return request(method, body(OptionalLong.empty(), writer), "Transfer-Encoding", "chunked");
   }
 
   /** A request whose body has no end. */
@@ -71,7 +69,8 @@ final class Sent {
     };
   }
 
-  private static byte[] head(String method, String fields) {
-    return "%s / HTTP/1.1\r\nHost: test\r\n%s\r\n".formatted(method, fields).getBytes(ISO_8859_1);
+  private static WireRequest request(String method, RequestBody body, String... fields) {
+    List<String> all = Stream.concat(Stream.of("Host", "test"), Stream.of(fields)).toList();
+    return new WireRequest(method, "/", all, body);
   }
 }
