@@ -107,6 +107,9 @@ final class Curl {
             .text();
     Map<String, String> headers = headers(url);
     URI uri = Exchange.parseUri(address);
+    List<Field> versions = options.named("--http[12].*");
+    String version = versions.isEmpty() ? "" : versions.getLast().name();
+    boolean upgrades = version.equals("--http2") && uri.getScheme().equals("http");
     return ExchangeBuilder.builder()
         .method(options.last("--request").orElseGet(this::impliedMethod))
         .uri(uri)
@@ -114,8 +117,12 @@ final class Curl {
         .headers(headers)
         .content(body(headers.getOrDefault("Content-Type", "")))
         .curl(settings())
+        .isHttp2(version.startsWith("--http2"))
         .olderCookies(List.of())
-        .differences(List.of())
+        .differences(
+            upgrades
+                ? List.of("HTTP/2 is spoken at once, whereas curl asks to upgrade")
+                : List.of())
         .status(200)
         .answered(uri)
         .responseHeaders(Map.of())

@@ -23,7 +23,8 @@ record CurlOptions(List<Field> all) {
       --form-string -T,--upload-file --oauth2-bearer --max-redirs --resolve
       """;
   private static final String FLAGS =
-      "-G,--get -I,--head -L,--location -k,--insecure -g,--globoff --path-as-is -:,--next ";
+      "-G,--get -I,--head -L,--location -k,--insecure -g,--globoff --path-as-is -:,--next --http1.1"
+          + " --http2 --http2-prior-knowledge ";
 
   /** Options that change nothing in a request, or only what the test's client decides itself. */
   private static final String IGNORED_WITH_VALUE =
@@ -38,7 +39,7 @@ record CurlOptions(List<Field> all) {
       -s,--silent -S,--show-error -v,--verbose -i,--include --show-headers -f,--fail --fail-early
       --fail-with-body -#,--progress-bar --no-progress-meter -N,--no-buffer -O,--remote-name
       -J,--remote-header-name -R,--remote-time --create-dirs --trace-time -q,--disable --basic
-      --retry-all-errors --retry-connrefused --compressed -4,--ipv4 -6,--ipv6 --http1.1 --http2
+      --retry-all-errors --retry-connrefused --compressed -4,--ipv4 -6,--ipv6
       --http3 --tlsv1.2 --tlsv1.3 --ssl-no-revoke --tcp-nodelay --no-keepalive
       """;
 

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param headers the request headers, case-insensitive
  * @param content the body of the request
  * @param curl the settings of a curl command; null if the request was recorded
+ * @param isHttp2 whether it was sent by HTTP/2, or by HTTP/3, to which that comes closest
  * @param olderCookies the names of the cookies that it sends although no response has set them
  * @param differences what the recording has lost of the request
  * @param answered where the response came from, after redirects
@@ -40,6 +41,7 @@ record Exchange(
     Map<String, String> headers,
     RequestBody content,
     Curl.@Nullable Settings curl,
+    boolean isHttp2,
     List<String> olderCookies,
     List<String> differences,
     int status,

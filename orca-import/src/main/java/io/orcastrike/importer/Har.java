@@ -62,6 +62,9 @@ final class Har {
     Map<String, String> sent = requestHeaders(request.path("headers"), uri);
     List<String> differences = new ArrayList<>();
     RequestBody body = HarBody.read(request.path("postData"), sent, differences);
+    if (usesVersion(entry, 3)) {
+      differences.add("recorded over HTTP/3, which the test does not speak");
+    }
     Instant begin = OffsetDateTime.parse(entry.path("startedDateTime").asText()).toInstant();
     Map<String, String> headers = fields(response.path("headers"));
     headers.putIfAbsent("Content-Type", response.at("/content/mimeType").asText());
@@ -71,6 +74,7 @@ final class Har {
         .address(address)
         .headers(sent)
         .content(body)
+        .isHttp2(usesVersion(entry, 2) || usesVersion(entry, 3))
         .olderCookies(cookieNames(sent).filter(name -> !cookies.contains(name)).toList())
         .differences(differences)
         .status(response.path("status").asInt())
@@ -80,6 +84,12 @@ final class Har {
         .startedAt(begin.toEpochMilli())
         .endedAt(begin.toEpochMilli() + Math.max(0, entry.path("time").asLong()))
         .build();
+  }
+
+  /** Browsers write a version as h2, HTTP/2 or http/2.0. */
+  private static boolean usesVersion(JsonNode entry, int major) {
+    return Stream.of("/request/httpVersion", "/response/httpVersion")
+        .anyMatch(field -> entry.at(field).asText().matches("(?i)(h|http/)" + major + "\\b.*"));
   }
 
   private static Map<String, String> requestHeaders(JsonNode recorded, URI uri) {

@@ -58,6 +58,9 @@ final class RequestWriter {
                 settings.add(".header(%s, %s)".formatted(quoted(name), quoted(value))));
     for (Exchange each : visit.exchanges()) {
       settings.addAll(each.curl() == null ? List.of() : each.curl().client());
+      if (each.isHttp2() && each.origin().equals(visit.target())) {
+        settings.add(".http2()");
+      }
     }
     return settings.stream().map(each -> "\n        " + each).collect(Collectors.joining());
   }
