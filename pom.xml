@@ -46,6 +46,7 @@
     <module>orca-maven-loader</module>
     <module>orca-http</module>
     <module>orca-native-tls</module>
+    <module>orca-http2</module>
     <module>orca-micrometer</module>
     <module>orca-import</module>
     <module>orca-maven-plugin</module>
@@ -200,6 +201,11 @@
       </dependency>
       <dependency>
         <groupId>io.orcastrike</groupId>
+        <artifactId>orca-http2</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.orcastrike</groupId>
         <artifactId>orca-micrometer</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -344,6 +350,16 @@
       <dependency>
         <groupId>org.eclipse.jetty</groupId>
         <artifactId>jetty-server</artifactId>
+        <version>${jetty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jetty</groupId>
+        <artifactId>jetty-alpn-java-server</artifactId>
+        <version>${jetty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jetty.http2</groupId>
+        <artifactId>jetty-http2-server</artifactId>
         <version>${jetty.version}</version>
       </dependency>
       <dependency>

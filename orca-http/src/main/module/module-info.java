@@ -18,6 +18,11 @@ module io.orcastrike.http {
   exports io.orcastrike.http;
   exports io.orcastrike.http.internal.tls to
       io.orcastrike.nativetls;
+  exports io.orcastrike.http.internal.socket to
+      io.orcastrike.http2;
+  exports io.orcastrike.http.internal.wire to
+      io.orcastrike.http2;
 
   uses io.orcastrike.http.internal.tls.TlsProvider;
+  uses io.orcastrike.http.internal.wire.Http2Engine;
 }

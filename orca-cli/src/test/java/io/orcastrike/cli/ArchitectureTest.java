@@ -39,6 +39,7 @@ class ArchitectureTest {
     API("api"),
     CORE("core", "result", "spi"),
     HTTP("http"),
+    HTTP2("http2"),
     REPORT("report"),
     IMPORT("importer"),
     ES_SINK("elasticsearch"),
@@ -83,6 +84,7 @@ class ArchitectureTest {
               return new ClassFileImporter()
                   .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
                   .withImportOption(location -> !location.contains("-tests.jar"))
+                  .withImportOption(location -> !location.contains("/shaded/"))
                   .importPackages("io.orcastrike");
             });
     List<Path> sources =
@@ -168,6 +170,7 @@ class ArchitectureTest {
         "org.brotli.dec",
         "com.fasterxml.jackson",
         "org.jsoup");
+    usesOnly(Module.HTTP2.classes(), "http2 http.internal shaded", "javax.net.ssl", "io.netty");
     usesOnly(
         Module.IMPORT.classes(),
         "importer",
@@ -281,6 +284,7 @@ class ArchitectureTest {
       names = {"CLI", "MAVEN_PLUGIN", "JUNIT", "TESTKIT"})
   void librariesDoNotPrintExitReadEnvironmentOrLoadServices(Module module) {
     noClasses()
+        .that(named("TlsEngines|Http2Engine").negate()) // they find the optional modules
         .should()
         .accessField(System.class, "out")
         .orShould()

@@ -42,6 +42,7 @@ class EmbeddableTest {
           "spi",
           "importer",
           "http",
+          "http2",
           "redis",
           "elasticsearch",
           "maven",
@@ -62,7 +63,7 @@ class EmbeddableTest {
    */
   private static final List<String> KNOWN =
       List.of(
-          "io.orcastrike.http.HttpWarmUp.warmed",
+          "io.orcastrike.http.HttpWarmUp.WARMED",
           "io.orcastrike.http.HttpWarmUp.WARMING",
           "io.orcastrike.core.internal.load.FeederFiles.READ",
           "io.orcastrike.http.internal.socket.Expirable.DUE",

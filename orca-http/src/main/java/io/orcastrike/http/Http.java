@@ -5,8 +5,11 @@ import io.orcastrike.http.HttpSettings.Owner;
 import io.orcastrike.http.StepTimings.PartNames;
 import io.orcastrike.http.internal.encoding.BoundedCache;
 import io.orcastrike.http.internal.wire.Connections;
+import io.orcastrike.http.internal.wire.Http2Engine;
 import io.orcastrike.http.internal.wire.Origin;
 import io.orcastrike.http.internal.wire.WireClient;
+import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -39,10 +42,22 @@ public final class Http implements AutoCloseable {
   /** Whether any user ever had cookies or a cache: until then, no state is looked for. */
   private volatile boolean hasUserState;
 
-  /** Creates a client that connects only to permitted origins. */
-  Http(HttpSettings settings, Consumer<Origin> permission) {
+  Http(HttpSettings settings) {
+    this(settings, origin -> {}, () -> {});
+  }
+
+  /**
+   * Creates a client that connects only to permitted origins.
+   *
+   * @param onFallback called when an origin gets HTTP/1.1 instead of HTTP/2
+   */
+  Http(HttpSettings settings, Consumer<Origin> permission, Runnable onFallback) {
+    WireClient.Http2 http2 =
+        settings.http2()
+            ? new WireClient.Http2(Http2Engine.create(), settings.origin(), onFallback)
+            : null;
     this.settings = settings;
-    this.wire = new WireClient(settings.wire(), permission);
+    this.wire = new WireClient(settings.wire(), permission, http2);
     this.shared = wire.connections(settings.limit());
     this.routes = new BoundedCache<>(key -> new Route(settings, key));
   }
@@ -78,6 +93,10 @@ public final class Http implements AutoCloseable {
   @Override
   public void close() {
     wire.close();
+  }
+
+  List<Executor> eventLoops() {
+    return wire.eventLoops();
   }
 
   int openConnections() {
@@ -118,6 +137,6 @@ public final class Http implements AutoCloseable {
 
   UserState newUser() {
     return new UserState(
-        settings.owner() == Owner.USER ? wire.connections(settings.limit()) : null);
+        settings.owner() == Owner.USER ? wire.userConnections(settings.limit()) : null);
   }
 }

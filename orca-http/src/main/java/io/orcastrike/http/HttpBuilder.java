@@ -62,6 +62,7 @@ public final class HttpBuilder {
   private long maxBody = 10_000_000;
   private @Nullable JsonCodec json;
   private boolean keepAlive = true;
+  private boolean http2;
   private boolean gzip = true;
   private boolean parts = true;
   private Tracing tracing = Tracing.NONE;
@@ -198,6 +199,22 @@ public final class HttpBuilder {
    */
   public HttpBuilder withoutKeepAlive() {
     keepAlive = false;
+    return this;
+  }
+
+  /**
+   * Speaks HTTP/2: by ALPN to an {@code https} target, and by prior knowledge (h2c) to an {@code
+   * http} one. Calls fail if the target does not speak it. Other origins may fall back to HTTP/1.1,
+   * which the result then says.
+   *
+   * <p>A user's own requests share one connection, up to the server's stream limit. A shared pool
+   * opens connections up to its limit before it puts several requests on one.
+   *
+   * <p>Needs the dependency {@code io.orcastrike:orca-http2}, which the command line has. Without
+   * it, {@link #open} throws an {@link IllegalStateException}.
+   */
+  public HttpBuilder http2() {
+    http2 = true;
     return this;
   }
 
@@ -349,7 +366,10 @@ public final class HttpBuilder {
         };
     permission.accept(settings.origin());
     HttpWarmUp.once(settings, drone);
-    return new Http(settings, permission);
+    drone.reportSetup("protocol", http2 ? "HTTP/2" : "HTTP/1.1");
+    Http http = new Http(settings, permission, () -> drone.reportSetup("protocol", "HTTP/1.1"));
+    http.eventLoops().forEach(drone::watchEventLoop);
+    return http;
   }
 
   /**
@@ -358,7 +378,7 @@ public final class HttpBuilder {
    * @throws IllegalArgumentException if the settings are wrong, naming every mistake
    */
   public Http open() {
-    return new Http(settings(provider -> {}), origin -> {});
+    return new Http(settings(provider -> {}));
   }
 
   private HttpSettings settings(Consumer<String> tlsProviders) {
@@ -396,6 +416,7 @@ public final class HttpBuilder {
                 keepAlive,
                 proxy,
                 MAX_HEAD_BYTES))
+        .http2(http2)
         .redirects(redirects)
         .allowed(List.copyOf(allowed))
         .maxBody(maxBody)

@@ -13,6 +13,7 @@ import java.util.List;
  *
  * @param basePath the prefix of each path; empty, or {@code /...} without a trailing slash
  * @param limit the maximum connections per origin, for the drone or for each user
+ * @param http2 whether the target must speak HTTP/2
  * @param redirects the maximum number to follow
  * @param allowed the only origins that may be called; empty: any
  * @param maxBody the most bytes of a body that are kept
@@ -28,6 +29,7 @@ record HttpSettings(
     int limit,
     DefaultHeaders headers,
     WireSettings wire,
+    boolean http2,
     int redirects,
     List<Origin> allowed,
     long maxBody,

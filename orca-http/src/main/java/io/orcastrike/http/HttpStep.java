@@ -64,6 +64,7 @@ final class HttpStep {
       exchange.parts().resources(System.nanoTime() - begin);
       iteration.check("resources loaded", isWhole);
     }
+    exchange.parts().endStep(iteration);
     return received;
   }
 

@@ -21,7 +21,7 @@ import org.jsoup.nodes.Element;
 
 /**
  * Loads a page's styles, scripts, images and icons from the client's target. They load in parallel,
- * up to the connection limit.
+ * up to the limit of connections or HTTP/2 streams.
  */
 final class PageResources {
   private static final String LINKS =

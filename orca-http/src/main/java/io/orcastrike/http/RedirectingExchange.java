@@ -8,6 +8,7 @@ import io.orcastrike.http.internal.encoding.KeptBody;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.encoding.RequestHead;
 import io.orcastrike.http.internal.encoding.Traceparent;
+import io.orcastrike.http.internal.wire.Origin;
 import io.orcastrike.http.internal.wire.PhaseTimings;
 import io.orcastrike.http.internal.wire.ResponseHead;
 import io.orcastrike.http.internal.wire.WireRequest;
@@ -56,7 +57,8 @@ final class RedirectingExchange {
       requireAllowed(hop);
       WireRequest request = request(hop, followed == 0);
       PhaseTimings timings = new PhaseTimings(begin);
-      try (WireResponse reply = user.connections().exchange(hop.origin(), request, timings)) {
+      Origin origin = hop.origin();
+      try (WireResponse reply = user.connections().exchange(origin, request, timings)) {
         if (DefaultHeaders.isAmong(call.headers(), "Connection")) { // always "close"
           reply.last();
         }
@@ -70,7 +72,8 @@ final class RedirectingExchange {
                 reply.head(),
                 next == null ? body(reply) : null,
                 settings.json());
-        user.iteration().exchange(() -> Transcript.of(request) + response.transcript());
+        user.iteration()
+            .exchange(() -> Transcript.of(request, origin, timings) + response.transcript());
         if (next == null) {
           return response;
         }
@@ -78,7 +81,7 @@ final class RedirectingExchange {
         ContentDecoder.skip(reply.body());
         hop = next;
       } catch (IOException e) {
-        user.iteration().exchange(() -> Transcript.of(request) + e);
+        user.iteration().exchange(() -> Transcript.of(request, origin, timings) + e);
         throw e;
       } finally {
         parts.add(timings);

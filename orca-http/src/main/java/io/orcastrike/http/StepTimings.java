@@ -5,6 +5,7 @@ import static io.orcastrike.api.Iteration.PART;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.http.internal.wire.PhaseTimings;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The phase timings of a step, summed over its redirects.
@@ -21,6 +22,7 @@ final class StepTimings {
   private long firstByte = NONE;
   private long body = NONE;
   private long resources = NONE;
+  private @Nullable PhaseTimings last;
   private int retries;
   private int failedAddresses;
 
@@ -31,6 +33,7 @@ final class StepTimings {
     send = sum(send, timings.sending());
     firstByte = sum(firstByte, timings.firstByte());
     body = sum(body, timings.body());
+    last = timings;
     retries += timings.retried();
     failedAddresses += timings.failedAddresses();
   }
@@ -42,6 +45,14 @@ final class StepTimings {
   /** Records how long the page's resources took to load. */
   void resources(long nanos) {
     resources = nanos;
+  }
+
+  /** Ends the step when its last byte arrived, if another thread received that. */
+  void endStep(Iteration it) {
+    long ago = last == null || resources >= 0 ? NONE : last.sinceArrival();
+    if (ago >= 0) {
+      it.stepEnded(Duration.ofNanos(ago));
+    }
   }
 
   int retries() {

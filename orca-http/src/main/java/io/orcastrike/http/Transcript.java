@@ -3,6 +3,8 @@ package io.orcastrike.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.http.internal.wire.Origin;
+import io.orcastrike.http.internal.wire.PhaseTimings;
 import io.orcastrike.http.internal.wire.RequestBody;
 import io.orcastrike.http.internal.wire.WireRequest;
 import java.io.ByteArrayOutputStream;
@@ -27,8 +29,13 @@ final class Transcript {
 
   private Transcript() {}
 
-  static String of(WireRequest request) {
-    String sent = head(new String(request.head(), ISO_8859_1).replace("\r\n", "\n"));
+  /** Returns a request as the protocol of its exchange has it. */
+  static String of(WireRequest request, Origin origin, PhaseTimings timings) {
+    String sent =
+        head(
+            timings.isHttp2()
+                ? request.http2Text(origin)
+                : new String(request.head(), ISO_8859_1).replace("\r\n", "\n"));
     return request.body() == null ? sent : sent + text(request.body()) + "\n";
   }
 

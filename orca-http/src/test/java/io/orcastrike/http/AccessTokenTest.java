@@ -35,7 +35,7 @@ class AccessTokenTest {
 
   AccessTokenTest() throws IOException {
     target = new Target();
-    http = Http.to(target.url()).sharedConnections(5).withoutPhases().open();
+    http = Protocol.to(target.url()).sharedConnections(5).withoutPhases().open();
     user = http.user(it);
     login = new OAuth(http, target.url() + "/token", "load test", "se:cret", nanos::get);
     target.on(
@@ -183,7 +183,7 @@ class AccessTokenTest {
   void sendsClientHeadersOnlyToEndpointOnTarget() throws Exception {
     for (String url : List.of(target.url(), "http://127.0.0.1:1")) {
       try (Http gated =
-          Http.to(url)
+          Protocol.to(url)
               .header("X-Gate", "1")
               .header("Accept", "text/html")
               .sharedConnections(1)

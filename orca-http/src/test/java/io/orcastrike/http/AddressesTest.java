@@ -3,7 +3,6 @@ package io.orcastrike.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.net.httpserver.HttpServer;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -104,7 +103,7 @@ class AddressesTest {
   @Test
   void reportsAllInvalidAddresses() {
     HttpBuilder client =
-        Http.to("http://shop.test")
+        Protocol.to("http://shop.test")
             .resolve("shop.test", "10.0.0.1")
             .resolve("shop.test", "localhost")
             .resolve("shop.test", "10.0.0.256")
@@ -125,7 +124,7 @@ class AddressesTest {
   }
 
   private HttpBuilder shop() {
-    return Http.to("http://shop.test:" + port);
+    return Protocol.to("http://shop.test:" + port);
   }
 
   private HttpBuilder shopAt(String addresses) {
@@ -148,19 +147,19 @@ class AddressesTest {
 
   private void serve(String... addresses) throws IOException {
     for (String address : addresses) {
-      HttpServer server = HttpServer.create(new InetSocketAddress(address, port), 0);
-      port = server.getAddress().getPort();
-      server.createContext(
-          "/",
-          exchange -> {
-            try (exchange) {
-              String from = exchange.getRemoteAddress().getAddress().getHostAddress();
-              boolean isPair = exchange.getRequestURI().getPath().equals("/pair");
-              Target.answer(exchange, 200, isPair ? from + " " + address : address);
-            }
-          });
-      server.start();
-      opened.add(() -> server.stop(0));
+      TestServer server =
+          TestServer.start(
+              new InetSocketAddress(address, port),
+              null,
+              exchange -> {
+                try (exchange) {
+                  String from = exchange.getRemoteAddress().getAddress().getHostAddress();
+                  boolean isPair = exchange.getRequestURI().getPath().equals("/pair");
+                  Target.answer(exchange, 200, isPair ? from + " " + address : address);
+                }
+              });
+      port = server.port();
+      opened.add(server);
     }
   }
 

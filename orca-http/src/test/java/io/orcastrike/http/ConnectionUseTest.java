@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.orcastrike.testkit.FakeIteration;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ class ConnectionUseTest {
   @Test
   void usersShareDroneConnections() throws Exception {
     try (Target target = new Target();
-        Http http = Http.to(target.url()).sharedConnections(1).open()) {
+        Http http = Protocol.to(target.url()).sharedConnections(1).open()) {
       for (int i = 0; i < 3; i++) {
         try (FakeIteration it = new FakeIteration(i)) {
           http.user(it).get("/");
@@ -33,8 +34,9 @@ class ConnectionUseTest {
 
   @Test
   void keepsPerUserConnectionUntilUserEnds() throws Exception {
+    assumeFalse(Protocol.HTTP2, "see Http2StreamsTest");
     try (Target target = new Target();
-        Http http = Http.to(target.url()).connectionsPerUser(1).open()) {
+        Http http = Protocol.to(target.url()).connectionsPerUser(1).open()) {
       try (FakeIteration one = new FakeIteration();
           FakeIteration other = new FakeIteration()) {
         for (FakeIteration it : List.of(one, other, one, other)) {
@@ -53,8 +55,8 @@ class ConnectionUseTest {
   @Test
   void opensConnectionPerRequestWithoutKeepAlive() throws Exception {
     try (Target target = new Target();
-        Http without = Http.to(target.url()).sharedConnections(1).withoutKeepAlive().open();
-        Http with = Http.to(target.url()).sharedConnections(1).open();
+        Http without = Protocol.to(target.url()).sharedConnections(1).withoutKeepAlive().open();
+        Http with = Protocol.to(target.url()).sharedConnections(1).open();
         FakeIteration it = new FakeIteration()) {
       for (int i = 0; i < 5; i++) {
         without.user(it).get("/");
@@ -64,14 +66,17 @@ class ConnectionUseTest {
 
       assertThat(target.asked()).extracting(Target.Asked::from).doesNotHaveDuplicates();
       assertThat(target.asked())
-          .allSatisfy(asked -> assertThat(asked.header("Connection")).isEqualTo("close"));
+          .allSatisfy(
+              asked ->
+                  assertThat(asked.header("Connection"))
+                      .isEqualTo(Protocol.HTTP2 ? null : "close"));
     }
   }
 
   @Test
   void sendsRequestsOfOneUserInParallel() throws Exception {
     try (Target target = new Target();
-        Http http = Http.to(target.url()).connectionsPerUser(6).open();
+        Http http = Protocol.to(target.url()).connectionsPerUser(6).open();
         FakeIteration it = new FakeIteration()) {
       target.on(
           "/image",
@@ -93,17 +98,18 @@ class ConnectionUseTest {
       user.get("/");
 
       assertThat(it.steps()).filteredOn("image"::equals).hasSize(200);
-      assertThat(http.openConnections()).isBetween(1, 6);
+      assertThat(target.asked().stream().map(Target.Asked::from).distinct()).hasSizeBetween(1, 6);
       assertThat(target.last().header("Cookie").split("; ")).hasSize(20).doesNotHaveDuplicates();
     }
   }
 
   @Test
   void includesConnectionWaitInStep() throws Exception {
+    assumeFalse(Protocol.HTTP2, "see Http2StreamsTest");
     CountDownLatch go = new CountDownLatch(1);
     CyclicBarrier arrived = new CyclicBarrier(2);
     try (Target target = new Target();
-        Http http = Http.to(target.url()).sharedConnections(1).open();
+        Http http = Protocol.to(target.url()).sharedConnections(1).open();
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         FakeIteration one = new FakeIteration();
         FakeIteration other = new FakeIteration()) {

@@ -30,7 +30,7 @@ class CookiesTest {
                 "only=login; Path=/login",
                 "Location",
                 "/home"));
-    http = Http.to(target.url()).sharedConnections(5).open();
+    http = Protocol.to(target.url()).sharedConnections(5).open();
   }
 
   @AfterEach
@@ -105,7 +105,7 @@ class CookiesTest {
   @Test
   void mergesCookiesSetOnClient() throws Exception {
     try (Http own =
-            Http.to(target.url()).sharedConnections(1).header("Cookie", "consent=1").open();
+            Protocol.to(target.url()).sharedConnections(1).header("Cookie", "consent=1").open();
         FakeIteration it = new FakeIteration()) {
       own.user(it).get("/login?one");
       own.user(it).get("/");

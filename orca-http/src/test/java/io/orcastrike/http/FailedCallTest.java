@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Timeout;
 /** What is known of a call that went wrong. */
 @Timeout(30)
 class FailedCallTest {
+  private static final String OK = Protocol.statusLine(200, "OK");
+
   private final Target target;
   private final Http http;
   private final StandaloneIteration it = new StandaloneIteration(0, getClass().getClassLoader());
@@ -29,7 +31,7 @@ class FailedCallTest {
   FailedCallTest() throws IOException {
     target = new Target();
     target.on("/no", exchange -> Target.answer(exchange, 503, "{\"why\":\"busy\"}", "X-Id", "7"));
-    http = Http.to(target.url()).sharedConnections(5).maxBody(100_000).open();
+    http = Protocol.to(target.url()).sharedConnections(5).maxBody(100_000).open();
     user = http.user(it);
   }
 
@@ -48,7 +50,7 @@ class FailedCallTest {
     assertThat(thrown.response().json("/why")).contains("busy");
     assertThat(thrown.response().header("x-id")).contains("7");
     assertThat(thrown.responseText())
-        .isEqualTo("HTTP/1.1 503 Service Unavailable\n{\"why\":\"busy\"}");
+        .isEqualTo(Protocol.statusLine(503, "Service Unavailable") + "\n{\"why\":\"busy\"}");
   }
 
   @Test
@@ -65,7 +67,8 @@ class FailedCallTest {
 
     for (String path : List.of("/typed", "/untyped")) {
       assertThat(failed(() -> user.get(path)).responseText())
-          .endsWith("Error\nShop\nSold out Tea & cups");
+          .endsWith(
+              Protocol.statusLine(500, "Internal Server Error") + "\nShop\nSold out Tea & cups");
     }
     assertThat(failed(() -> user.get("/xml")).responseText()).endsWith("\n<a code='7'>no</a>");
   }
@@ -75,7 +78,7 @@ class FailedCallTest {
     Duration brief = Duration.ofMillis(1);
 
     assertThatThrownBy(() -> it.poll("job", brief, brief, () -> user.get("/"), response -> false))
-        .hasMessageEndingWith("last result: HTTP/1.1 200 OK\nhello");
+        .hasMessageEndingWith("last result: " + OK + "\nhello");
   }
 
   @Test
@@ -129,7 +132,7 @@ class FailedCallTest {
 
     assertThat(thrown).isInstanceOf(ResponseDetails.class);
     assertThat(((ResponseDetails) thrown).status()).isEqualTo(200);
-    assertThat(((ResponseDetails) thrown).responseText()).isEqualTo("HTTP/1.1 200 OK\nhello");
+    assertThat(((ResponseDetails) thrown).responseText()).isEqualTo(OK + "\nhello");
   }
 
   @Test
@@ -147,11 +150,14 @@ class FailedCallTest {
             .toList();
     assertThat(told).hasSize(4);
     assertThat(told.get(0))
-        .startsWith("POST /old HTTP/1.1\n")
-        .contains("\nAuthorization: Basic ***\n", "\n\n{\"a\":1}\nHTTP/1.1 302 ");
-    assertThat(told.get(1)).startsWith("GET / HTTP/1.1\n").endsWith("\n\nhello\n");
-    assertThat(told.get(2)).contains("\n\n(4 bytes of binary data)\nHTTP/1.1 200 OK\n");
-    assertThat(told.get(3)).startsWith("DELETE /gone HTTP/1.1\n").contains("Exception");
+        .startsWith("POST /old " + Protocol.NAME + "\n")
+        .containsIgnoringCase("\nAuthorization: Basic ***\n")
+        .contains("\n\n{\"a\":1}\n" + Protocol.NAME + " 302");
+    assertThat(told.get(1)).startsWith("GET / " + Protocol.NAME + "\n").endsWith("\n\nhello\n");
+    assertThat(told.get(2)).contains("\n\n(4 bytes of binary data)\n" + OK + "\n");
+    assertThat(told.get(3))
+        .startsWith("DELETE /gone " + Protocol.NAME + "\n")
+        .contains("Exception");
     assertThat(new String(target.asked().get(0).content(), UTF_8)).isEqualTo("{\"a\":1}");
   }
 

@@ -32,7 +32,7 @@ class HttpCallTest {
 
   HttpCallTest() throws IOException {
     target = new Target();
-    http = Http.to(target.url()).sharedConnections(5).maxBody(100_000).open();
+    http = Protocol.to(target.url()).sharedConnections(5).maxBody(100_000).open();
     user = http.user(it);
   }
 
@@ -151,7 +151,8 @@ class HttpCallTest {
             "text/plain")
         .post("/");
 
-    assertThat(target.last().header("Transfer-Encoding")).isEqualTo("chunked");
+    assertThat(target.last().header("Transfer-Encoding"))
+        .isEqualTo(Protocol.HTTP2 ? null : "chunked");
     assertThat(target.last().body().lines()).hasSize(1_000).last().isEqualTo("line 999");
   }
 

@@ -19,7 +19,7 @@ class HttpUserTest {
 
   HttpUserTest() throws IOException {
     target = new Target();
-    http = Http.to(target.url()).sharedConnections(10).open();
+    http = Protocol.to(target.url()).sharedConnections(10).open();
   }
 
   @AfterEach
@@ -116,7 +116,7 @@ class HttpUserTest {
   @Test
   void omitsPhasesWhenDisabled() throws Exception {
     http.close();
-    http = Http.to(target.url()).sharedConnections(1).withoutPhases().open();
+    http = Protocol.to(target.url()).sharedConnections(1).withoutPhases().open();
 
     http.user(it).get("/");
 
@@ -126,7 +126,7 @@ class HttpUserTest {
   @Test
   void prependsBasePath() throws Exception {
     http.close();
-    http = Http.to(target.url() + "/api/v1/").sharedConnections(1).withoutPhases().open();
+    http = Protocol.to(target.url() + "/api/v1/").sharedConnections(1).withoutPhases().open();
 
     http.user(it).get("/items/{item}?a={b}", "x y", "z&");
 
@@ -138,7 +138,7 @@ class HttpUserTest {
   void sendsAbsoluteUrlToOtherOriginWithoutCredentials() throws Exception {
     http.close();
     http =
-        Http.to(target.url())
+        Protocol.to(target.url())
             .sharedConnections(1)
             .header("Authorization", "Bearer default")
             .header("X-Of", "all")

@@ -76,7 +76,7 @@ class HttpWarmUpTest {
   void secureEchoServerSpeaksTlsWithWarmUpSettings() throws Exception {
     try (EchoServer echo = new EchoServer(true);
         Http real = Http.to("https://shop.test").sharedConnections(1).open();
-        Http http = new Http(real.settings().forWarmUp(echo.origin()), origin -> {});
+        Http http = new Http(real.settings().forWarmUp(echo.origin()));
         FakeIteration it = new FakeIteration()) {
       assertThat(http.user(it).get("/").body()).hasSize(100);
       assertThat(it.steps()).contains("GET / > TLS");

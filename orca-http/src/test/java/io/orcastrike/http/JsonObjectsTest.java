@@ -27,7 +27,7 @@ class JsonObjectsTest {
       "{\"items\": [{\"id\": 7, \"new\": 1}, {\"id\": 8}], \"none\": [], \"price\": 0.10}";
 
   private final Target target = new Target();
-  private final Http http = Http.to(target.url()).sharedConnections(1).open();
+  private final Http http = Protocol.to(target.url()).sharedConnections(1).open();
   private final FakeIteration it = new FakeIteration();
 
   enum State {
@@ -216,7 +216,7 @@ class JsonObjectsTest {
             return type.cast(new Item(Integer.parseInt(json)));
           }
         };
-    try (Http own = Http.to(target.url()).sharedConnections(1).jsonCodec(codec).open()) {
+    try (Http own = Protocol.to(target.url()).sharedConnections(1).jsonCodec(codec).open()) {
       Response response = own.user(it).request().json(Map.of("a", new Item(7))).post("/echo");
 
       assertThat(response.text()).isEqualTo("{\"a\":7}");

@@ -43,7 +43,7 @@ class PageTest {
 
   PageTest() throws IOException {
     target = new Target();
-    http = Http.to(target.url()).sharedConnections(5).withoutPhases().open();
+    http = Protocol.to(target.url()).sharedConnections(5).withoutPhases().open();
     user = http.user(it);
     target.on(
         "/auth/login",
@@ -76,7 +76,7 @@ class PageTest {
       target.on(kept, exchange -> Target.answer(exchange, 200, "x", "Cache-Control", "max-age=60"));
     }
     target.on("/logo.png", exchange -> Target.answer(exchange, 200, "x"));
-    try (Http browser = Http.to(target.url()).connectionsPerUser(6).open()) {
+    try (Http browser = Protocol.to(target.url()).connectionsPerUser(6).open()) {
       browser.user(it).step("home").withResources().get("/home");
       assertThat(paths())
           .containsExactlyInAnyOrder("/home", "/app.css", "/app.js?v=1", "/logo.png");

@@ -31,7 +31,7 @@ class PermittedTargetsTest {
   @Test
   void rejectsClientForForbiddenTarget() {
     for (String url : new String[] {other.url(), "http://no-such-host.invalid"}) {
-      HttpBuilder client = Http.to(url).sharedConnections(2);
+      HttpBuilder client = Protocol.to(url).sharedConnections(2);
       assertThatThrownBy(() -> client.open(drone))
           .isInstanceOf(NotPermittedException.class)
           .hasMessageContaining(String.valueOf(io.orcastrike.api.Target.of(url)));
@@ -42,8 +42,8 @@ class PermittedTargetsTest {
   void requiresPermissionForTheAddressesOfAResolvedHost() {
     io.orcastrike.api.Target cdn = io.orcastrike.api.Target.of("http://cdn.test");
     drone.permitting(cdn, io.orcastrike.api.Target.of(permitted.url()));
-    HttpBuilder direct = Http.to("http://cdn.test").resolve("cdn.test", "127.0.0.2");
-    HttpBuilder indirect = Http.to(permitted.url()).resolve("cdn.test", "127.0.0.2");
+    HttpBuilder direct = Protocol.to("http://cdn.test").resolve("cdn.test", "127.0.0.2");
+    HttpBuilder indirect = Protocol.to(permitted.url()).resolve("cdn.test", "127.0.0.2");
 
     assertThatThrownBy(() -> direct.sharedConnections(1).open(drone))
         .isInstanceOf(NotPermittedException.class)
@@ -59,8 +59,8 @@ class PermittedTargetsTest {
     permitted.on("/away", exchange -> Target.answer(exchange, 302, "", "Location", other.url()));
     for (HttpBuilder client :
         new HttpBuilder[] {
-          Http.to(permitted.url()).sharedConnections(2),
-          Http.to(permitted.url()).connectionsPerUser(2)
+          Protocol.to(permitted.url()).sharedConnections(2),
+          Protocol.to(permitted.url()).connectionsPerUser(2)
         }) {
       try (Http http = client.open(drone)) {
         HttpUser user = http.user(it);

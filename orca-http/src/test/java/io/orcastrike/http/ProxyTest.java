@@ -31,7 +31,8 @@ class ProxyTest {
       assertThat(http.user(it).get("/").text()).isEqualTo("hello");
 
       assertThat(proxy.heads()).hasSize(1);
-      assertThat(proxy.heads().get(0)).startsWith("GET " + target.url() + "/ HTTP/1.1\r\n");
+      assertThat(proxy.heads().get(0))
+          .startsWith(Protocol.HTTP2 ? "CONNECT " : "GET " + target.url() + "/ HTTP/1.1\r\n");
       assertThat(it.steps()).startsWith("GET /");
     }
   }
@@ -41,7 +42,7 @@ class ProxyTest {
     try (Target target = new Target();
         ForwardProxy proxy = new ForwardProxy("Basic bWU6cEBzKw=="); // me:p@s+
         Http http =
-            Http.to(target.url())
+            Protocol.to(target.url())
                 .connectionsPerUser(1)
                 .proxy("http://me:p%40s+@my_proxy:" + proxy.port())
                 .resolve("my_proxy", "127.0.0.1")
@@ -54,7 +55,8 @@ class ProxyTest {
   @Test
   void rejectsALoginWithAnUnencodedDelimiter() {
     assertThatThrownBy(
-            Http.to("http://shop").sharedConnections(1).proxy("http://me:12#3@proxy:3128")::open)
+            Protocol.to("http://shop").sharedConnections(1).proxy("http://me:12#3@proxy:3128")
+                ::open)
         .hasMessageContaining("percent-encode special characters");
   }
 
@@ -88,14 +90,14 @@ class ProxyTest {
   @Test
   void omitsPasswordFromErrors() {
     HttpBuilder wrong =
-        Http.to("http://shop").sharedConnections(1).proxy("https://me:se cret@proxy:3128");
+        Protocol.to("http://shop").sharedConnections(1).proxy("https://me:se cret@proxy:3128");
     assertThatThrownBy(wrong::open)
         .hasMessageContaining("proxy must be a URL such as http://proxy:3128")
         .hasMessageNotContaining("cret");
   }
 
   private static HttpBuilder through(String login, ForwardProxy proxy, Target target) {
-    return Http.to(target.url())
+    return Protocol.to(target.url())
         .connectionsPerUser(1)
         .proxy("http://%slocalhost:%s".formatted(login, proxy.port()));
   }

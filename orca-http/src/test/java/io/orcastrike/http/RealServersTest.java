@@ -20,9 +20,13 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.apache.catalina.Context;
 import org.apache.catalina.startup.Tomcat;
+import org.apache.coyote.http2.Http2Protocol;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http2.server.HTTP2CServerConnectionFactory;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.Server;
@@ -36,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Against servers as they are in use; Node.js and HAProxy must be installed: run with {@code
+ * Against servers as they are in use; Node.js, HAProxy and nginx must be installed: run with {@code
  * -Pmachine}. Each has a long text, compressed, below /long, a redirect below /moved, and sends
  * back what is sent to it.
  */
@@ -51,7 +55,7 @@ class RealServersTest {
   }
 
   /** A server. */
-  private record Running(String url, AutoCloseable end) implements AutoCloseable {
+  record Running(String url, AutoCloseable end) implements AutoCloseable {
     @Override
     public void close() throws Exception {
       end.close();
@@ -63,14 +67,15 @@ class RealServersTest {
         named("Jetty", folder -> jetty()),
         named("Tomcat", RealServersTest::tomcat),
         named("Node.js", RealServersTest::node),
-        named("HAProxy before Jetty", RealServersTest::haproxy));
+        named("HAProxy before Jetty", RealServersTest::haproxy),
+        named("nginx before Jetty", RealServersTest::nginxProxy));
   }
 
   @ParameterizedTest
   @MethodSource("servers")
   void reusesOneConnection(Start start, @TempDir Path folder) throws Exception {
     try (Running server = start.in(folder);
-        Http http = Http.to(server.url()).sharedConnections(1).open();
+        Http http = Protocol.to(server.url()).sharedConnections(1).open();
         FakeIteration it = new FakeIteration()) {
       HttpUser user = http.user(it);
       for (int i = 0; i < 3; i++) {
@@ -92,7 +97,11 @@ class RealServersTest {
 
   private static Running jetty() throws Exception {
     Server server = new Server();
-    ServerConnector connector = new ServerConnector(server);
+    ServerConnector connector =
+        new ServerConnector(
+            server,
+            new HttpConnectionFactory(),
+            new HTTP2CServerConnectionFactory(new HttpConfiguration()));
     connector.setHost("127.0.0.1");
     server.addConnector(connector);
     server.setHandler(
@@ -128,6 +137,7 @@ class RealServersTest {
     server.setHostname("127.0.0.1");
     server.setPort(0);
     server.getConnector().setProperty("compression", "on");
+    server.getConnector().addUpgradeProtocol(new Http2Protocol());
     Context context = server.addContext("", null);
     Tomcat.addServlet(
             context,
@@ -160,7 +170,7 @@ class RealServersTest {
     Files.writeString(
         script,
         """
-        require('http').createServer((request, response) => {
+        require('%s').createServer((request, response) => {
           if (request.url === '/long') {
             response.writeHead(200, {'Content-Encoding': 'gzip'});
             response.end(require('zlib').gzipSync('0123456789'.repeat(20000)));
@@ -171,7 +181,7 @@ class RealServersTest {
           }
         }).listen(%s, '127.0.0.1');
         """
-            .formatted(port));
+            .formatted(Protocol.HTTP2 ? "http2" : "http", port));
     return started(port, folder, "node", script.toString());
   }
 
@@ -199,6 +209,50 @@ class RealServersTest {
           proxy.close();
           behind.close();
         });
+  }
+
+  private static Running nginxProxy(Path folder) throws Exception {
+    Running behind = jetty();
+    Running proxy =
+        nginx(
+            folder,
+            "location / { proxy_pass %s; proxy_set_header Host $http_host; }"
+                .formatted(behind.url()));
+    return new Running(
+        proxy.url(),
+        () -> {
+          proxy.close();
+          behind.close();
+        });
+  }
+
+  /** Starts nginx with further directives for its server. */
+  static Running nginx(Path folder, String directives) throws Exception {
+    int port = FreePort.find();
+    Path configuration = folder.resolve("nginx.conf");
+    Files.writeString(
+        configuration,
+        """
+        daemon off;
+        master_process off;
+        pid nginx.pid;
+        error_log stderr;
+        events {}
+        http {
+          access_log off;
+          client_body_temp_path body;
+          proxy_temp_path proxy;
+          fastcgi_temp_path fastcgi;
+          uwsgi_temp_path uwsgi;
+          scgi_temp_path scgi;
+          server {
+            %s
+            listen 127.0.0.1:%s %s;
+          }
+        }
+        """
+            .formatted(directives, port, Protocol.HTTP2 ? "http2" : ""));
+    return started(port, folder, "nginx", "-p", folder.toString(), "-c", configuration.toString());
   }
 
   private static Running started(int port, Path folder, String... command) throws Exception {

@@ -26,7 +26,10 @@ class RedirectsTest {
   RedirectsTest() throws IOException {
     target = new Target();
     http =
-        Http.to(target.url()).sharedConnections(5).header("Authorization", "Bearer default").open();
+        Protocol.to(target.url())
+            .sharedConnections(5)
+            .header("Authorization", "Bearer default")
+            .open();
     user = http.user(it);
   }
 
@@ -88,7 +91,7 @@ class RedirectsTest {
     try (Target other = new Target();
         Target login = new Target();
         Http restricted =
-            Http.to(target.url()).restrictTo(login.url()).sharedConnections(1).open()) {
+            Protocol.to(target.url()).restrictTo(login.url()).sharedConnections(1).open()) {
       redirect("/away", 302, other.url() + "/");
       redirect("/in", 302, login.url() + "/");
       target.on("/page", exchange -> Target.answer(exchange, 200, "<img src=/away>"));

@@ -17,7 +17,7 @@ class ResourceCachingTest {
 
   ResourceCachingTest() throws IOException {
     target = new Target();
-    http = Http.to(target.url()).sharedConnections(2).open();
+    http = Protocol.to(target.url()).sharedConnections(2).open();
     target.on(
         "/home",
         exchange ->

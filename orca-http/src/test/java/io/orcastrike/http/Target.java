@@ -2,30 +2,25 @@ package io.orcastrike.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Comparator.reverseOrder;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
-import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import javax.net.ssl.SSLContext;
 
 /** A server on loopback that remembers what it was asked. */
 final class Target implements AutoCloseable {
-  private static final int BACKLOG = 100;
-
-  private final HttpServer server;
+  private final Map<String, HttpHandler> handlers = new ConcurrentSkipListMap<>(reverseOrder());
+  private final TestServer server;
   private final String url;
-  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final List<Asked> asked = new CopyOnWriteArrayList<>();
 
   /** A request, its header fields in lower case. */
@@ -41,22 +36,18 @@ final class Target implements AutoCloseable {
   }
 
   Target() throws IOException {
-    this(HttpServer.create(address(), BACKLOG), "http://127.0.0.1:");
+    this(null, "http://127.0.0.1:");
   }
 
-  private Target(HttpServer server, String url) {
-    this.server = server;
-    this.url = url + server.getAddress().getPort();
-    server.setExecutor(threads);
+  private Target(SSLContext tls, String url) throws IOException {
     on("/", exchange -> answer(exchange, 200, "hello"));
-    server.start();
+    this.server = TestServer.start(address(), tls, this::handle);
+    this.url = url + server.port();
   }
 
   /** Starts one that speaks TLS, as the host {@code localhost}. */
   static Target secure(SSLContext context) throws IOException {
-    HttpsServer server = HttpsServer.create(address(), BACKLOG);
-    server.setHttpsConfigurator(new HttpsConfigurator(context));
-    return new Target(server, "https://localhost:");
+    return new Target(context, "https://localhost:");
   }
 
   private static InetSocketAddress address() {
@@ -65,23 +56,25 @@ final class Target implements AutoCloseable {
 
   /** Answers what is below a path so. */
   Target on(String path, HttpHandler handler) {
-    server.createContext(
-        path,
-        exchange -> {
-          Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-          headers.putAll(exchange.getRequestHeaders());
-          asked.add(
-              new Asked(
-                  exchange.getRequestMethod(),
-                  exchange.getRequestURI().toString(),
-                  headers,
-                  exchange.getRequestBody().readAllBytes(),
-                  exchange.getRemoteAddress().getPort()));
-          try (exchange) {
-            handler.handle(exchange);
-          }
-        });
+    handlers.put(path, handler);
     return this;
+  }
+
+  private void handle(HttpExchange exchange) throws IOException {
+    Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    headers.putAll(exchange.getRequestHeaders());
+    asked.add(
+        new Asked(
+            exchange.getRequestMethod(),
+            exchange.getRequestURI().toString(),
+            headers,
+            exchange.getRequestBody().readAllBytes(),
+            exchange.getRemoteAddress().getPort()));
+    String path = exchange.getRequestURI().getPath();
+    String longest = handlers.keySet().stream().filter(path::startsWith).findFirst().orElse("/");
+    try (exchange) {
+      handlers.get(longest).handle(exchange);
+    }
   }
 
   static void answer(HttpExchange exchange, int status, String body, String... header)
@@ -117,7 +110,6 @@ final class Target implements AutoCloseable {
 
   @Override
   public void close() {
-    server.stop(0);
-    threads.close();
+    server.close();
   }
 }

@@ -38,7 +38,7 @@ class TlsTest {
 
   @Test
   void recordsHandshakeAsPhaseOfFirstCall() throws Exception {
-    try (Http http = Http.to(target.url()).sharedConnections(1).tls(context).open();
+    try (Http http = Protocol.to(target.url()).sharedConnections(1).tls(context).open();
         FakeIteration it = new FakeIteration()) {
       assertThat(http.user(it).get("/").text()).isEqualTo("hello");
       http.user(it).get("/");
@@ -51,7 +51,7 @@ class TlsTest {
 
   @Test
   void sendsSecureCookies() throws Exception {
-    try (Http http = Http.to(target.url()).connectionsPerUser(1).tls(context).open();
+    try (Http http = Protocol.to(target.url()).connectionsPerUser(1).tls(context).open();
         FakeIteration it = new FakeIteration()) {
       http.user(it).get("/login");
       http.user(it).get("/cart");
@@ -71,7 +71,7 @@ class TlsTest {
           Target.answer(exchange, 200, session.getRequestedServerNames().getFirst().getEncoded());
         });
     HttpBuilder client =
-        Http.to(shop).resolve("shop.test", "127.0.0.1").resolve("other.test", "127.0.0.1");
+        Protocol.to(shop).resolve("shop.test", "127.0.0.1").resolve("other.test", "127.0.0.1");
     try (Http http = client.sharedConnections(1).tls(context).open();
         FakeIteration it = new FakeIteration()) {
       assertThat(http.user(it).get("/sni").text()).isEqualTo("shop.test");
@@ -86,7 +86,7 @@ class TlsTest {
 
   @Test
   void rejectsUntrustedCertificate() throws Exception {
-    try (Http http = Http.to(target.url()).sharedConnections(1).open();
+    try (Http http = Protocol.to(target.url()).sharedConnections(1).open();
         FakeIteration it = new FakeIteration()) {
       assertThatThrownBy(() -> http.user(it).get("/")).isInstanceOf(IOException.class);
       assertThat(it.failedSteps()).containsExactly("GET /");
@@ -96,8 +96,8 @@ class TlsTest {
   @Test
   void rejectsHostnameMismatchUnlessTrustingAll() throws Exception {
     String other = target.url().replace("localhost", "127.0.0.1");
-    try (Http http = Http.to(other).sharedConnections(1).tls(context).open();
-        Http trusting = Http.to(other).sharedConnections(1).trustAll().open();
+    try (Http http = Protocol.to(other).sharedConnections(1).tls(context).open();
+        Http trusting = Protocol.to(other).sharedConnections(1).trustAll().open();
         FakeIteration it = new FakeIteration()) {
       assertThatThrownBy(() -> http.user(it).get("/")).isInstanceOf(IOException.class);
 

@@ -93,7 +93,7 @@ class TracedTest {
   }
 
   private HttpBuilder http() {
-    return Http.to(target.url()).sharedConnections(1);
+    return Protocol.to(target.url()).sharedConnections(1);
   }
 
   private List<String> sent() {

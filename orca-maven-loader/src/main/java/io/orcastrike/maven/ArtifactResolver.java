@@ -43,6 +43,7 @@ final class ArtifactResolver {
       List.of(
           new Exclusion("io.orcastrike", "orca-api", "*", "*"),
           new Exclusion("io.orcastrike", "orca-http", "*", "*"),
+          new Exclusion("io.orcastrike", "orca-http2", "*", "*"),
           new Exclusion("io.orcastrike", "orca-native-tls", "*", "*"),
           new Exclusion("org.slf4j", "slf4j-api", "*", "*"));
 

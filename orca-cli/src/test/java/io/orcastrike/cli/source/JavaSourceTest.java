@@ -79,6 +79,21 @@ class JavaSourceTest {
   }
 
   @Test
+  void providesHttp2AndSaysThatTheTargetLacksIt() throws Exception {
+    Files.writeString(
+        folder.resolve("Calls.java"),
+        "//DEPS io.orcastrike:orca-http2:9\n" + CALLS.replace(".open(", ".http2().open("));
+    try (StubServer target = StubServer.start(StubScript.after(Duration.ZERO))) {
+      new TestConsole()
+          .in(folder)
+          .run("run", "Calls.java", "--out", "out", "--param", "target=" + target.address());
+    }
+    assertThat(folder.resolve("out/result.json"))
+        .content()
+        .contains("setup.protocol", "does not speak HTTP/2");
+  }
+
+  @Test
   void usesHostOrcaHttpWhenSentInline() throws Exception {
     Path source = Files.writeString(folder.resolve("Calls.java"), CALLS);
     InlineBundle packed = packed(source);

@@ -18,6 +18,7 @@ import io.orcastrike.result.SlowIteration;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -143,6 +144,26 @@ class IterationRunTest {
     assertThat(series.service().max()).isZero();
     assertThat(series.response().max()).isZero();
     assertThat(series.pausedMicros()).isEqualTo(350_000);
+  }
+
+  @Test
+  void datesBackOnlyTheCurrentStep() {
+    CompletableFuture<String> response = new CompletableFuture<>();
+    Scenario.Body body =
+        it ->
+            it.step(
+                "call",
+                () -> {
+                  response.get();
+                  it.stepEnded(Duration.ofMillis(299));
+                });
+    Bench bench = Bench.started(Plans.of(iterations(1), body));
+    bench.at(0).until(() -> response.getNumberOfDependents() > 0).at(300);
+    response.complete("here");
+
+    assertThat(bench.ended().series())
+        .extracting(series -> series.key().step() + " " + series.service().max() / 1_000)
+        .containsExactlyInAnyOrder(" 300", "call 1");
   }
 
   @Test

@@ -42,6 +42,35 @@ class TimerProbeTest {
     assertThat(seen.percentile(50)).isBetween(489_000L, 501_000L);
   }
 
+  @Test
+  void countsTheDelayOfAnEventLoopAndSkipsAClosedOne() {
+    ManualClock clock = new ManualClock();
+    long from = clock.nanos();
+    MetricsRecorder recorder = new MetricsRecorder(from, Set.of(), text -> text);
+    EventLoops loops = new EventLoops();
+    loops.add(
+        task -> {
+          throw new IllegalStateException("closed");
+        });
+    loops.add(
+        task -> {
+          clock.set(from + 5 * Bench.MILLI);
+          task.run();
+        });
+    TimerProbe probe = new TimerProbe(clock, recorder, from, 0);
+    probe.watch(loops);
+
+    probe.start();
+    Distribution seen = Distribution.EMPTY;
+    while (seen.count() < 1) {
+      seen = seen.plus(recorder.cutAll(1, DroneHealth.UNKNOWN).drone().probe());
+      Thread.yield();
+    }
+    probe.stop();
+
+    assertThat(seen.max()).isBetween(5_000L, 5_050L);
+  }
+
   @ParameterizedTest
   @CsvSource({"15, 0", "16, 375"})
   void doesNotCountTheTimersResolutionAsLag(long lateMillis, long recordedMicros) {

@@ -10,6 +10,7 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLEngineResult.Status;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * TLS over another socket. It drives an engine, since a provider's {@code SSLSocket} may pin the
@@ -67,6 +68,11 @@ public final class TlsSocket implements ClientSocket {
     } finally {
       inUse.unlock();
     }
+  }
+
+  /** Returns the protocol agreed by ALPN; empty or null if there is none. */
+  public @Nullable String protocol() {
+    return engine.getApplicationProtocol();
   }
 
   @Override

@@ -45,7 +45,7 @@ final class ChunkedBody extends ResponseBody {
   }
 
   @Override
-  long left() {
+  protected long left() {
     return -1;
   }
 

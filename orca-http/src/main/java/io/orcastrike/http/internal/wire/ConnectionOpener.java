@@ -17,6 +17,7 @@ final class ConnectionOpener {
 
   private final ConnectionPool pool;
   private final PhaseTimings timings;
+  private final boolean http2;
   private final @Nullable HttpProxy proxy;
   private final long begin = System.nanoTime();
   private final long due;
@@ -30,8 +31,9 @@ final class ConnectionOpener {
   /** A lack of local ports, which the failure of a later address must not hide. */
   private @Nullable BindException shortage;
 
-  ConnectionOpener(ConnectionPool pool, PhaseTimings timings) {
+  ConnectionOpener(ConnectionPool pool, PhaseTimings timings, boolean http2) {
     this.pool = pool;
+    this.http2 = http2;
     this.timings = timings;
     this.proxy = pool.settings().proxy();
     this.due = begin + pool.settings().timeouts().connect().toNanos();
@@ -84,7 +86,7 @@ final class ConnectionOpener {
   }
 
   private void establish(HttpConnection connection) throws IOException {
-    if (proxy != null && pool.origin().secure()) {
+    if (proxy != null && (pool.origin().secure() || http2)) {
       connection.tunnel(proxy);
     }
     long connected = System.nanoTime();
@@ -92,7 +94,7 @@ final class ConnectionOpener {
     if (pool.origin().secure()) {
       part = ExchangePhase.TLS;
       connection.dueIn(part, connected);
-      connection.handshake();
+      connection.handshake(http2 ? List.of("h2", "http/1.1") : List.of("http/1.1"));
       timings.tls(System.nanoTime() - connected);
     }
     connection.notDue();

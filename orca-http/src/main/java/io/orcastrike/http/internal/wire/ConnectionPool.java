@@ -5,6 +5,7 @@ import io.orcastrike.http.internal.socket.PollerPool;
 import io.orcastrike.http.internal.socket.TimeoutWatcher;
 import io.orcastrike.http.internal.socket.TlsSessions;
 import io.orcastrike.http.internal.socket.TlsSettings.Peer;
+import io.orcastrike.http.internal.wire.WireExchange.UnansweredException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The connection pool for one origin. The most recently used connection is reused first. If all are
  * busy, callers wait in order and are served before new callers.
  */
-final class ConnectionPool {
+final class ConnectionPool implements Connections.Pool {
   /** The initial capacity for idle connections. The first resize would deoptimize compiled code. */
   private static final int ROOM = 256;
 
@@ -86,8 +87,25 @@ final class ConnectionPool {
     return closed;
   }
 
+  @Override
+  public WireResponse exchange(WireRequest asked, PhaseTimings timings)
+      throws IOException, InterruptedException {
+    HttpProxy proxy = settings.proxy();
+    WireRequest request = proxy == null || origin.secure() ? asked : proxy.forwarded(asked, origin);
+    HttpConnection connection = take(request, timings);
+    if (!connection.isFresh()) {
+      try {
+        return new WireExchange(connection, request, timings).run();
+      } catch (UnansweredException e) {
+        timings.retry();
+        connection = reopen(connection, timings);
+      }
+    }
+    return new WireExchange(connection, request, timings).run();
+  }
+
   /** Returns an idle or new connection, waiting if necessary. */
-  HttpConnection take(WireRequest request, PhaseTimings timings)
+  private HttpConnection take(WireRequest request, PhaseTimings timings)
       throws IOException, InterruptedException {
     @Nullable HttpConnection taken;
     Waiter waiter = null;
@@ -114,7 +132,7 @@ final class ConnectionPool {
   }
 
   /** Replaces an unusable connection with a new one. */
-  HttpConnection reopen(HttpConnection ended, PhaseTimings timings) throws IOException {
+  private HttpConnection reopen(HttpConnection ended, PhaseTimings timings) throws IOException {
     forget(ended);
     return open(timings);
   }
@@ -154,8 +172,8 @@ final class ConnectionPool {
     }
   }
 
-  /** Closes all connections. Waiting or reading threads get an exception. */
-  void close() {
+  @Override
+  public void close() {
     List<HttpConnection> idle;
     List<HttpConnection> busy;
     List<Waiter> refused;
@@ -200,7 +218,7 @@ final class ConnectionPool {
   private HttpConnection open(PhaseTimings timings) throws IOException {
     boolean opened = false;
     try {
-      HttpConnection connection = new ConnectionOpener(this, timings).run();
+      HttpConnection connection = new ConnectionOpener(this, timings, false).run();
       opened = true;
       return connection;
     } finally {
@@ -224,8 +242,13 @@ final class ConnectionPool {
 
   /** Closes a connection and stops tracking it. */
   void forget(HttpConnection connection) {
-    watcher.remove(connection);
     connection.end();
+    detach(connection);
+  }
+
+  /** Stops tracking a connection, and leaves it open. */
+  void detach(HttpConnection connection) {
+    watcher.remove(connection);
     lock.lock();
     try {
       open.remove(connection);
@@ -251,7 +274,11 @@ final class ConnectionPool {
 
   private void checkOpen() throws IOException {
     if (closed) {
-      throw new IOException("connection pool for %s is closed".formatted(origin));
+      throw closedException();
     }
+  }
+
+  IOException closedException() {
+    return new IOException("connection pool for %s is closed".formatted(origin));
   }
 }

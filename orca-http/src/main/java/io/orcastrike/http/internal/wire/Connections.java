@@ -22,4 +22,14 @@ public interface Connections extends AutoCloseable {
   /** Closes all connections, even busy ones. Waiting or reading threads get an exception. */
   @Override
   void close();
+
+  /** The connections to one origin. Each protocol implements this. */
+  interface Pool {
+    /** Sends a request and reads the head of its response, as {@link Connections#exchange} says. */
+    WireResponse exchange(WireRequest request, PhaseTimings timings)
+        throws IOException, InterruptedException;
+
+    /** Closes all connections, even busy ones. Waiting or reading threads get an exception. */
+    void close();
+  }
 }

@@ -1,9 +1,15 @@
 package io.orcastrike.http.internal.wire;
 
+import io.orcastrike.http.internal.socket.Expirable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.ConnectException;
 import java.time.Duration;
+import javax.net.ssl.SSLException;
 
 /** A phase of an HTTP exchange, with its name for error messages. */
-enum ExchangePhase {
+public enum ExchangePhase {
   CONNECT("connecting to %s"),
   TLS("TLS handshake with %s"),
   SENDING("sending to %s"),
@@ -20,7 +26,7 @@ enum ExchangePhase {
     return text.formatted(origin);
   }
 
-  Duration limit(Timeouts timeouts) {
+  public Duration limit(Timeouts timeouts) {
     return switch (this) {
       case CONNECT -> timeouts.connect();
       case TLS -> timeouts.tls();
@@ -29,8 +35,46 @@ enum ExchangePhase {
     };
   }
 
+  /**
+   * Returns an exception that names this phase, the origin and why the operation failed.
+   *
+   * @param isClosed whether its pool was closed
+   * @param detail appended to the message
+   */
+  public IOException failure(
+      Expirable operation,
+      Origin origin,
+      Timeouts timeouts,
+      boolean isClosed,
+      IOException cause,
+      String detail) {
+    String what = at(origin);
+    if (operation.isPastLimit()) {
+      return timeouts.callTimedOut(what + detail);
+    }
+    if (operation.isOverdue()) {
+      return timeoutException(origin, timeouts, detail);
+    }
+    if (Thread.currentThread().isInterrupted()) {
+      return new InterruptedIOException(what + " was interrupted");
+    }
+    if (isClosed) {
+      return new IOException(what + " was aborted: connection pool closed");
+    }
+    String message = "%s failed: %s%s".formatted(what, cause.getMessage(), detail);
+    IOException failure =
+        switch (cause) {
+          case MalformedResponseException malformed -> new MalformedResponseException(message);
+          case EOFException end -> new EOFException(message);
+          case SSLException tls -> new SSLException(message);
+          default -> this == CONNECT ? new ConnectException(message) : new IOException(message);
+        };
+    failure.initCause(cause);
+    return failure;
+  }
+
   /** Returns the timeout exception for this phase, with a detail appended to its message. */
-  HttpTimeoutException timeoutException(Origin origin, Timeouts timeouts, String detail) {
+  private HttpTimeoutException timeoutException(Origin origin, Timeouts timeouts, String detail) {
     String how =
         switch (this) {
           case CONNECT, TLS, FIRST_BYTE -> "timed out after";

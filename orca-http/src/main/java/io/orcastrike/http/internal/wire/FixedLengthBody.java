@@ -34,7 +34,7 @@ final class FixedLengthBody extends ResponseBody {
   }
 
   @Override
-  long left() {
+  protected long left() {
     return left;
   }
 }

@@ -65,7 +65,7 @@ record Framing(long length, boolean isChunked, boolean isPersistent) {
   }
 
   /** Parses {@code Content-Length}. */
-  private static final class ContentLength {
+  static final class ContentLength {
     private static final int MAX_DIGITS = 18;
     private static final int SHOWN = 60;
 

@@ -8,16 +8,14 @@ import io.orcastrike.http.internal.socket.Poller;
 import io.orcastrike.http.internal.socket.TlsSocket;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.net.BindException;
-import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** A connection to an origin. It is either owned by one thread or idle in its pool. */
@@ -99,13 +97,21 @@ final class HttpConnection extends Expirable {
                   answer.status(),
                   answer.status() == 407 ? ": proxy authentication required" : ""));
     }
+    input.skip(answer.length());
   }
 
-  void handshake() throws IOException {
-    TlsSocket tls = new TlsSocket(socket, pool.tlsEngine(List.of("http/1.1")));
+  void handshake(List<String> protocols) throws IOException {
+    TlsSocket tls = new TlsSocket(socket, pool.tlsEngine(protocols));
     socket = tls;
     tls.handshake();
     input = input(socket);
+  }
+
+  /** Hands the new connection over to another engine. */
+  Http2Connector.Transport transport() {
+    byte[] unread = Arrays.copyOfRange(input.bytes(), input.from(), input.to());
+    return new Http2Connector.Transport(
+        channel, socket instanceof TlsSocket tls ? tls : null, unread);
   }
 
   /** Applies the call's timeout until the exchange is done. */
@@ -164,32 +170,7 @@ final class HttpConnection extends Expirable {
 
   /** Returns such an exception with a detail appended to its message. */
   IOException failed(ExchangePhase part, IOException cause, String detail) {
-    String what = part.at(origin());
-    if (isPastLimit()) {
-      return settings().timeouts().callTimedOut(what + detail);
-    }
-    if (isOverdue()) {
-      return part.timeoutException(origin(), settings().timeouts(), detail);
-    }
-    if (Thread.currentThread().isInterrupted()) {
-      return new InterruptedIOException(what + " was interrupted");
-    }
-    if (pool.isClosed()) {
-      return new IOException(what + " was aborted: connection pool closed");
-    }
-    String message = "%s failed: %s%s".formatted(what, cause.getMessage(), detail);
-    IOException failure =
-        switch (cause) {
-          case MalformedResponseException malformed -> new MalformedResponseException(message);
-          case EOFException end -> new EOFException(message);
-          case SSLException tls -> new SSLException(message);
-          default ->
-              part == ExchangePhase.CONNECT
-                  ? new ConnectException(message)
-                  : new IOException(message);
-        };
-    failure.initCause(cause);
-    return failure;
+    return part.failure(this, origin(), settings().timeouts(), pool.isClosed(), cause, detail);
   }
 
   /** Closes an idle connection gracefully. */

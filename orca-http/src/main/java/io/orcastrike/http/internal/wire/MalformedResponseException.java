@@ -10,7 +10,7 @@ import java.io.IOException;
 public final class MalformedResponseException extends IOException {
   private static final long serialVersionUID = 1;
 
-  MalformedResponseException(String message) {
+  public MalformedResponseException(String message) {
     super(message);
   }
 }

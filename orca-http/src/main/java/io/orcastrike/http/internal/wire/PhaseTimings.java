@@ -16,6 +16,9 @@ public final class PhaseTimings {
   private long sending = NONE;
   private long firstByte = NONE;
   private long body = NONE;
+  private long arrivedAt;
+  private boolean hasArrived;
+  private boolean http2;
   private int retried;
   private int failedAddresses;
 
@@ -63,7 +66,7 @@ public final class PhaseTimings {
     return body;
   }
 
-  /** Returns how often the request was sent again, since the target had closed the connection. */
+  /** Returns how often the request was sent again, since the target had not taken it. */
   public int retried() {
     return retried;
   }
@@ -73,35 +76,54 @@ public final class PhaseTimings {
     return failedAddresses;
   }
 
+  /** Tells whether the request was sent by HTTP/2. */
+  public boolean isHttp2() {
+    return http2;
+  }
+
+  /** Returns how long ago another thread received the response's last byte; -1 if none did. */
+  public long sinceArrival() {
+    return hasArrived ? System.nanoTime() - arrivedAt : NONE;
+  }
+
+  public void arrivedAt(long nanoTime) {
+    arrivedAt = nanoTime;
+    hasArrived = true;
+  }
+
+  public void http2(boolean used) {
+    http2 = used;
+  }
+
   void addressFailed() {
     failedAddresses++;
   }
 
-  void waited(long nanos) {
-    waited = nanos;
+  public void waited(long nanos) {
+    waited = Math.max(waited, 0) + nanos;
   }
 
   void connect(long nanos) {
-    connect = nanos;
+    connect = Math.max(connect, 0) + nanos;
   }
 
   void tls(long nanos) {
-    tls = nanos;
+    tls = Math.max(tls, 0) + nanos;
   }
 
-  void sending(long nanos) {
+  public void sending(long nanos) {
     sending = nanos;
   }
 
-  void firstByte(long nanos) {
+  public void firstByte(long nanos) {
     firstByte = nanos;
   }
 
-  void body(long nanos) {
+  public void body(long nanos) {
     body = nanos;
   }
 
-  void retry() {
+  public void retry() {
     retried++;
   }
 }

@@ -2,6 +2,7 @@ package io.orcastrike.http.internal.wire;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Locale;
 import java.util.OptionalLong;
 
 /** What is sent after the head of a request. */
@@ -19,4 +20,17 @@ public interface RequestBody {
 
   /** Tells whether it can be written more than once, with the same bytes. */
   boolean isRepeatable();
+
+  /** Returns the exception for a body that writes more than its length. */
+  static IOException tooLong(long length) {
+    return new IOException(
+        String.format(
+            Locale.ROOT, "request body exceeds its declared length of %,d bytes", length));
+  }
+
+  /** Returns the exception for a body that writes less than its length. */
+  static IOException tooShort(long length, long written) {
+    return new IOException(
+        String.format(Locale.ROOT, "request body declared %,d bytes but had %,d", length, written));
+  }
 }

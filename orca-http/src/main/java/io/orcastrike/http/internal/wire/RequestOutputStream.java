@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.HexFormat;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,9 +57,7 @@ final class RequestOutputStream extends OutputStream {
   public void write(byte[] bytes, int from, int count) throws IOException {
     taken += count;
     if (!isChunked() && taken > length) {
-      throw new IOException(
-          String.format(
-              Locale.ROOT, "request body exceeds its declared length of %,d bytes", length));
+      throw RequestBody.tooLong(length);
     }
     int end = from + count;
     for (int at = from; at < end; ) {
@@ -87,8 +84,7 @@ final class RequestOutputStream extends OutputStream {
       endPiece();
       append(LAST_CHUNK);
     } else if (taken < length) {
-      throw new IOException(
-          String.format(Locale.ROOT, "request body declared %,d bytes but had %,d", length, taken));
+      throw RequestBody.tooShort(length, taken);
     }
     send();
   }

@@ -1,10 +1,9 @@
 package io.orcastrike.http.internal.wire;
 
 import java.io.IOException;
-import java.io.InputStream;
 
 /** The body of a response while it is read. */
-abstract sealed class ResponseBody extends InputStream
+abstract sealed class ResponseBody extends WireResponse.Body
     permits FixedLengthBody, ChunkedBody, ResponseBody.OpenBody {
   private final HttpConnection connection;
   private final PhaseTimings timings;
@@ -30,16 +29,28 @@ abstract sealed class ResponseBody extends InputStream
   /** Reads some bytes, at least one; -1 at the end. */
   abstract int readSome(ReceiveBuffer input, byte[] into, int at, int length) throws IOException;
 
-  /** Returns how many bytes are left; -1 if unknown. */
-  abstract long left();
-
-  final boolean isEnded() {
+  @Override
+  protected final boolean isEnded() {
     return ended;
   }
 
-  /** Tells whether reading it has failed. */
-  final boolean isBroken() {
-    return broken;
+  @Override
+  protected final void release(boolean keepsConnection) {
+    connection.done(keepsConnection && isFullyRead());
+  }
+
+  /** Drains the buffered bytes without blocking, and tells whether the body ended. */
+  private boolean isFullyRead() {
+    if (ended || broken) {
+      return ended;
+    }
+    connection.input().useBufferedOnly();
+    try {
+      discard();
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   /** Called when the last byte was read. */
@@ -68,12 +79,6 @@ abstract sealed class ResponseBody extends InputStream
     }
   }
 
-  @Override
-  public final int read() throws IOException {
-    byte[] one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
-  }
-
   /** A body that ends where its connection does. */
   static final class OpenBody extends ResponseBody {
     OpenBody(HttpConnection connection, PhaseTimings timings) {
@@ -86,7 +91,7 @@ abstract sealed class ResponseBody extends InputStream
     }
 
     @Override
-    long left() {
+    protected long left() {
       return -1;
     }
   }

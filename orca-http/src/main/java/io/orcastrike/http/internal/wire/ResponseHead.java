@@ -3,8 +3,10 @@ package io.orcastrike.http.internal.wire;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,36 @@ public final class ResponseHead {
   ResponseHead(byte[] bytes, int[] bounds) {
     this.bytes = bytes;
     this.bounds = bounds;
+  }
+
+  /** Returns the head of an HTTP/2 response, without its pseudo-headers. */
+  public static ResponseHead ofHttp2(
+      int status, Iterable<Map.Entry<CharSequence, CharSequence>> fields)
+      throws MalformedResponseException {
+    StringBuilder text = new StringBuilder(256).append("HTTP/2 ").append(status).append('\n');
+    int[] bounds = new int[12 * BOUNDS];
+    int end = 0;
+    for (Map.Entry<CharSequence, CharSequence> field : fields) {
+      String name = field.getKey().toString();
+      String value = field.getValue().toString();
+      if (value.indexOf('\r') >= 0 || value.indexOf('\n') >= 0 || value.indexOf(0) >= 0) {
+        throw new MalformedResponseException("line break or NUL in header " + name);
+      }
+      if (!name.startsWith(":")) {
+        bounds = end < bounds.length ? bounds : Arrays.copyOf(bounds, 2 * end);
+        bounds[end++] = text.length();
+        bounds[end++] = text.append(name).length();
+        bounds[end++] = text.length();
+        bounds[end++] = text.append(value.trim()).length();
+      }
+    }
+    return new ResponseHead(text.toString().getBytes(ISO_8859_1), Arrays.copyOf(bounds, end));
+  }
+
+  /** Returns the declared length of the body; -1 if there is none. */
+  public long contentLength() throws MalformedResponseException {
+    String value = first("Content-Length");
+    return value == null ? -1 : Framing.ContentLength.of(value, -1);
   }
 
   /** Returns the value of the first field with this name, ignoring case; null without one. */

@@ -61,17 +61,24 @@ public record Timeouts(
   }
 
   /** Limits an operation to the time that is left of its call. */
-  void limit(Expirable operation, PhaseTimings timings) {
+  public void limit(Expirable operation, PhaseTimings timings) {
     if (call != null) {
       operation.limitTo(timings.callBegin() + call.toNanos());
     }
   }
 
   /** Throws if a call has no time left for another request. */
-  void requireTimeLeft(PhaseTimings timings, Origin origin) throws HttpTimeoutException {
+  public void requireTimeLeft(PhaseTimings timings, Origin origin) throws HttpTimeoutException {
     if (call != null && System.nanoTime() - timings.callBegin() >= call.toNanos()) {
       throw callTimedOut("before a request to " + origin);
     }
+  }
+
+  /** Returns the exception for a wait in a pool that took too long. */
+  public HttpTimeoutException waitTimedOut(Expirable wait, String activity) {
+    return wait.isPastLimit()
+        ? callTimedOut(activity)
+        : new HttpTimeoutException(activity + " timed out after " + ExchangePhase.text(waiting));
   }
 
   /** Returns the exception for a call that took too long, given what it was doing. */

@@ -60,8 +60,7 @@ final class Waiter extends Expirable {
     return switch (state) {
       case WAITING, SERVED -> given;
       case LATE -> throw timedOut();
-      case REFUSED ->
-          throw new IOException("connection pool for %s is closed".formatted(pool.origin()));
+      case REFUSED -> throw pool.closedException();
     };
   }
 
@@ -70,10 +69,7 @@ final class Waiter extends Expirable {
     String what =
         String.format(
             Locale.ROOT, "waiting for one of %,d connections to %s", pool.limit(), pool.origin());
-    return isPastLimit()
-        ? timeouts.callTimedOut(what)
-        : new HttpTimeoutException(
-            what + " timed out after " + ExchangePhase.text(timeouts.waiting()));
+    return timeouts.waitTimedOut(this, what);
   }
 
   /** Leaves the queue, returning any connection or slot received meanwhile. */

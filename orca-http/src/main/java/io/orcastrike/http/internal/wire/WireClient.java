@@ -3,13 +3,17 @@ package io.orcastrike.http.internal.wire;
 import io.orcastrike.http.internal.socket.AddressChooser;
 import io.orcastrike.http.internal.socket.PollerPool;
 import io.orcastrike.http.internal.socket.TimeoutWatcher;
+import java.io.IOException;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A blocking HTTP/1.1 client for one drone. It owns all open connections, the timeout watcher and
- * the pollers.
+ * A blocking HTTP client for one drone. It owns all open connections, the timeout watcher, the
+ * pollers and the HTTP/2 engine.
  *
  * <p>Safe for use by many threads.
  */
@@ -20,7 +24,20 @@ public final class WireClient implements AutoCloseable {
   private final AddressChooser addresses;
   private final PollerPool pollers = new PollerPool();
   private final Set<Connections> owners = ConcurrentHashMap.newKeySet();
+  private final @Nullable Http2 http2;
+
+  /** The origins that turned out not to speak HTTP/2. */
+  private final Set<Origin> http1Only = ConcurrentHashMap.newKeySet();
+
   private volatile boolean closed;
+
+  /**
+   * How a client uses HTTP/2.
+   *
+   * @param target the origin that must speak it; others may fall back to HTTP/1.1
+   * @param onFallback called when an origin first does
+   */
+  public record Http2(Http2Engine engine, Origin target, Runnable onFallback) {}
 
   /** Creates a client that may connect to any origin. */
   public WireClient(WireSettings settings) {
@@ -33,6 +50,16 @@ public final class WireClient implements AutoCloseable {
    * @param permission throws for a forbidden origin; called before the DNS lookup
    */
   public WireClient(WireSettings settings, Consumer<Origin> permission) {
+    this(settings, permission, null);
+  }
+
+  /**
+   * Creates such a client, which may speak HTTP/2.
+   *
+   * @param http2 null for HTTP/1.1 only
+   */
+  public WireClient(WireSettings settings, Consumer<Origin> permission, @Nullable Http2 http2) {
+    this.http2 = http2;
     this.settings = settings;
     this.permission = permission;
     this.addresses = new AddressChooser(settings.addresses(), System::nanoTime);
@@ -40,15 +67,24 @@ public final class WireClient implements AutoCloseable {
   }
 
   /**
-   * Returns a new pool, for shared use or for one user. The caller closes it.
+   * Returns a new pool for shared use. The caller closes it.
    *
    * @param limit the maximum connections per origin, at least 1
    */
   public Connections connections(int limit) {
+    return connections(limit, true);
+  }
+
+  /** Returns such a pool for one user, whose HTTP/2 requests share a connection while they fit. */
+  public Connections userConnections(int limit) {
+    return connections(limit, false);
+  }
+
+  private Connections connections(int limit, boolean spreads) {
     if (limit < 1) {
       throw new IllegalArgumentException("connection limit must be >= 1, was " + limit);
     }
-    Connections connections = new ConnectionPools(this, limit);
+    Connections connections = new ConnectionPools(this, limit, spreads);
     owners.add(connections);
     if (closed) {
       connections.close();
@@ -56,7 +92,12 @@ public final class WireClient implements AutoCloseable {
     return connections;
   }
 
-  /** Returns how many connections are open, or are being opened. */
+  /** Returns the event loops that serve HTTP/2, if it is used. */
+  public List<Executor> eventLoops() {
+    return http2 == null ? List.of() : http2.engine().eventLoops();
+  }
+
+  /** Returns how many HTTP/1.1 connections are open, or are being opened. */
   public int openConnections() {
     return (int) watcher.all().filter(HttpConnection.class::isInstance).count();
   }
@@ -68,14 +109,77 @@ public final class WireClient implements AutoCloseable {
     owners.forEach(Connections::close);
     watcher.close();
     pollers.close();
+    if (http2 != null) {
+      http2.engine().close();
+    }
   }
 
-  ConnectionPool pool(Origin origin, int limit) {
+  Timeouts timeouts() {
+    return settings.timeouts();
+  }
+
+  Connections.Pool pool(Origin origin, int limit, boolean spreads) {
     permission.accept(origin);
+    ConnectionPool plain = http1Pool(origin, limit);
+    if (http2 == null) {
+      return plain;
+    }
+    if (http2.target().secure() && !origin.secure()) { // nothing suggests that it speaks h2c
+      fallBack(origin);
+      return plain;
+    }
+    Connections.Pool multiplexed = http2.engine().pool(new Http2Connector(plain, watcher, spreads));
+    return origin.equals(http2.target())
+        ? multiplexed
+        : new FallbackPool(origin, multiplexed, http1Pool(origin, limit));
+  }
+
+  private void fallBack(Origin origin) {
+    if (http2 != null && http1Only.add(origin)) {
+      http2.onFallback().run();
+    }
+  }
+
+  private ConnectionPool http1Pool(Origin origin, int limit) {
     return new ConnectionPool(origin, limit, settings, watcher, pollers, addresses);
   }
 
   void forget(Connections connections) {
     owners.remove(connections);
+  }
+
+  /** Uses HTTP/2 unless the origin turns out not to speak it. */
+  private final class FallbackPool implements Connections.Pool {
+    private final Origin origin;
+    private final Connections.Pool multiplexed;
+    private final Connections.Pool plain;
+
+    FallbackPool(Origin origin, Connections.Pool multiplexed, Connections.Pool plain) {
+      this.origin = origin;
+      this.multiplexed = multiplexed;
+      this.plain = plain;
+    }
+
+    @Override
+    public WireResponse exchange(WireRequest request, PhaseTimings timings)
+        throws IOException, InterruptedException {
+      try {
+        return (http1Only.contains(origin) ? plain : multiplexed).exchange(request, timings);
+      } catch (Http2Connector.NotOfferedException e) {
+        fallBack(origin);
+        RequestBody body = request.body();
+        if (!origin.secure() && body != null && !body.isRepeatable()) {
+          throw e; // it was written before the server answered
+        }
+        timings.http2(false);
+        return plain.exchange(request, timings);
+      }
+    }
+
+    @Override
+    public void close() {
+      multiplexed.close();
+      plain.close();
+    }
   }
 }

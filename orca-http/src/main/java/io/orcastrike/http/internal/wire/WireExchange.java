@@ -125,7 +125,7 @@ final class WireExchange {
     Framing framing = Framing.of(request.method(), parser.status(), parser.minor(), head);
     ResponseBody body = ResponseBody.of(framing, connection, timings);
     return new WireResponse(
-        parser.status(), head, framing.isPersistent() && !stopped, body, connection);
+        parser.status(), head, framing.isPersistent() && !stopped, body, connection.origin());
   }
 
   /** Tells whether the final head has arrived, skipping interim responses. */

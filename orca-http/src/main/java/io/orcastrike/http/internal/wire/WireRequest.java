@@ -95,6 +95,16 @@ public final class WireRequest {
     }
   }
 
+  /** Returns the HTTP/2 head as text, laid out like that of HTTP/1.1. */
+  public String http2Text(Origin origin) {
+    StringBuilder text =
+        new StringBuilder("%s %s HTTP/2\nhost: %s\n".formatted(method, target, authority(origin)));
+    forEachHttp2Field(
+        origin,
+        (name, value) -> text.append(name.startsWith(":") ? "" : name + ": " + value + "\n"));
+    return text.append('\n').toString();
+  }
+
   private String authority(Origin origin) {
     for (int i = 0; i < fields.size(); i += 2) {
       if (fields.get(i).equalsIgnoreCase("Host")) {

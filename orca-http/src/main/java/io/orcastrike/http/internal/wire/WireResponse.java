@@ -19,21 +19,16 @@ public final class WireResponse implements AutoCloseable {
   private final int status;
   private final ResponseHead head;
   private boolean persistent;
-  private final ResponseBody body;
-  private final HttpConnection connection;
+  private final Body body;
+  private final Origin origin;
   private boolean closed;
 
-  WireResponse(
-      int status,
-      ResponseHead head,
-      boolean persistent,
-      ResponseBody body,
-      HttpConnection connection) {
+  public WireResponse(int status, ResponseHead head, boolean persistent, Body body, Origin origin) {
     this.status = status;
     this.head = head;
     this.persistent = persistent;
     this.body = body;
-    this.connection = connection;
+    this.origin = origin;
   }
 
   /** Returns the status, 200 to 999. */
@@ -71,7 +66,7 @@ public final class WireResponse implements AutoCloseable {
     byte[] all = new byte[left < 0 ? FIRST_BYTES : (int) Math.min(left, TRUSTED_LENGTH)];
     int size = 0;
     while (!body.isEnded()) {
-      if (size == all.length) {
+      if (size == all.length) { // also when only the end of the stream is still to come
         all = Arrays.copyOf(all, longer(all.length, max));
       }
       int count = body.read(all, size, all.length - size);
@@ -85,12 +80,7 @@ public final class WireResponse implements AutoCloseable {
 
   /** Discards the rest of the body and returns the number of bytes discarded. */
   public long discard() throws IOException {
-    byte[] some = new byte[Math.clamp(body.left(), FIRST_BYTES, 16 * FIRST_BYTES)];
-    long sum = 0;
-    while (!body.isEnded()) {
-      sum += Math.max(body.read(some, 0, some.length), 0);
-    }
-    return sum;
+    return body.discard();
   }
 
   @Override
@@ -99,26 +89,12 @@ public final class WireResponse implements AutoCloseable {
       return;
     }
     closed = true;
-    connection.done(persistent && isFullyRead());
-  }
-
-  /** Drains the buffered bytes without blocking, and tells whether the body ended. */
-  private boolean isFullyRead() {
-    if (body.isEnded() || body.isBroken()) {
-      return body.isEnded();
-    }
-    connection.input().useBufferedOnly();
-    try {
-      discard();
-      return true;
-    } catch (IOException e) {
-      return false;
-    }
+    body.release(persistent);
   }
 
   /** Doubles the length, up to one byte over the limit to detect an oversized body. */
   private static int longer(int length, long maxBytes) {
-    return (int) Math.min(2L * length, maxBytes + 1);
+    return (int) Math.min(Math.max(2L * length, 1), maxBytes + 1);
   }
 
   private ResponseTooLargeException tooLarge(long maxBytes, String was) {
@@ -126,8 +102,42 @@ public final class WireResponse implements AutoCloseable {
         String.format(
             Locale.ROOT,
             "response body from %s exceeds %,d bytes (was %s)",
-            connection.origin(),
+            origin,
             maxBytes,
             was));
+  }
+
+  /** The body of a response while a protocol reads it. */
+  public abstract static class Body extends InputStream {
+    /** Returns how many bytes are left; -1 if unknown. */
+    protected abstract long left();
+
+    /** Tells whether the last byte was read. */
+    protected abstract boolean isEnded();
+
+    /**
+     * Ends the exchange.
+     *
+     * @param keepsConnection false if no further request may use its connection
+     */
+    protected abstract void release(boolean keepsConnection);
+
+    @Override
+    public abstract int read(byte[] into, int at, int length) throws IOException;
+
+    @Override
+    public final int read() throws IOException {
+      byte[] one = new byte[1];
+      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+    }
+
+    final long discard() throws IOException {
+      byte[] some = new byte[Math.clamp(left(), FIRST_BYTES, 16 * FIRST_BYTES)];
+      long sum = 0;
+      while (!isEnded()) {
+        sum += Math.max(read(some, 0, some.length), 0);
+      }
+      return sum;
+    }
   }
 }

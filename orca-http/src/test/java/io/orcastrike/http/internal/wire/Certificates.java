@@ -65,7 +65,7 @@ public final class Certificates {
   }
 
   /** Writes the key and the certificate into one file, as most servers take them. */
-  void writePem(Path file) throws Exception {
+  public void writePem(Path file) throws Exception {
     KeyStore keys = keys();
     Files.writeString(
         file,
