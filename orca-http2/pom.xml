@@ -139,6 +139,15 @@
       <build>
         <plugins>
           <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <!-- There is no API, but Maven Central requires javadoc. -->
+              <legacyMode>true</legacyMode>
+              <excludePackageNames combine.self="override"/>
+              <sourceFileIncludes>io/orcastrike/http2/internal/NettyEngine.java</sourceFileIncludes>
+            </configuration>
+          </plugin>
+          <plugin>
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>

@@ -17,7 +17,9 @@ final class AuthorCode {
           "com.sun.",
           "io.orcastrike.api.",
           "io.orcastrike.core.",
-          "io.orcastrike.http.");
+          "io.orcastrike.http.",
+          "io.orcastrike.http2.",
+          "io.orcastrike.shaded.");
 
   /** The prefix of the author's class names; empty for the default package. */
   private final String begin;
