@@ -44,7 +44,9 @@ const PARTS = Object.keys(scenarios());
 
 export const options = {
   scenarios: scenarios(),
-  discardResponseBodies: true,
+  discardResponseBodies: WORK !== 'json',
+  insecureSkipTLSVerify: true,
+  noConnectionReuse: WORK === 'handshake',
   summaryTrendStats: ['count', 'p(50)', 'p(95)', 'p(99)', 'max'],
   // A part has figures of its own only where a threshold asks for them.
   thresholds: Object.fromEntries(
@@ -56,7 +58,12 @@ export const options = {
 };
 
 export default function () {
-  http.get(URL);
+  const response = http.get(URL);
+  if (WORK === 'json') {
+    for (const path of ['items.100.id', 'total', 'next']) {
+      if (response.json(path) === undefined) throw new Error(`no ${path} in the response`);
+    }
+  }
 }
 
 export function handleSummary({ metrics }) {

@@ -6,6 +6,7 @@ import io.gatling.javaapi.core.PopulationBuilder;
 import io.gatling.javaapi.core.ScenarioBuilder;
 import io.gatling.javaapi.core.Simulation;
 import io.gatling.javaapi.http.HttpProtocolBuilder;
+import io.gatling.javaapi.http.HttpRequestActionBuilder;
 import java.time.Duration;
 import java.util.List;
 
@@ -20,6 +21,9 @@ public class PeerSimulation extends Simulation {
   public PeerSimulation() {
     // The warm-up is one request to Gatling's own site.
     HttpProtocolBuilder protocol = http.baseUrl(System.getenv("PEER_URL")).disableWarmUp();
+    // nginx sends an ETag, with which Gatling would get 304 and no body.
+    protocol = protocol.disableCaching();
+    protocol = WORK.equals("h2-tls") ? protocol.enableHttp2() : protocol;
     boolean arrivals = WORK.equals("constant") || WORK.equals("stall");
     setUp(works())
         .protocols(arrivals ? protocol.shareConnections() : protocol)
@@ -28,7 +32,8 @@ public class PeerSimulation extends Simulation {
 
   private List<PopulationBuilder> works() {
     return switch (WORK) {
-      case "highest" -> List.of(loop().injectOpen(atOnceUsers(CONNECTIONS)));
+      case "highest", "plain", "tls", "large", "json", "handshake", "h2-tls" ->
+          List.of(loop().injectOpen(atOnceUsers(CONNECTIONS)));
       // Two names, since a report has no warm-up to leave out.
       case "constant" ->
           List.of(
@@ -53,7 +58,13 @@ public class PeerSimulation extends Simulation {
   }
 
   private static ChainBuilder get(String name) {
-    return exec(http(name).get("/").check(status().is(200)));
+    HttpRequestActionBuilder get = http(name).get("/").check(status().is(200));
+    return exec(
+        switch (WORK) {
+          case "json" -> get.check(jmesPath("items[100].id"), jmesPath("total"), jmesPath("next"));
+          case "handshake" -> get.header("Connection", "close");
+          default -> get;
+        });
   }
 
   private static int number(String variable) {

@@ -3,22 +3,32 @@ package io.orcastrike.benchmarks.peers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * What is to be compared.
  *
  * @param rounds how often everybody is asked; empty: as often as each case says
+ * @param warmUp the longest warm-up of the cost cases, in seconds
  * @param peers the names of those who are asked; empty: all
  * @param cases the names of cases, or what they begin with; empty: all
  */
-record Options(OptionalInt rounds, int seconds, int users, List<String> peers, List<String> cases) {
+record Options(
+    OptionalInt rounds,
+    int seconds,
+    int warmUp,
+    int users,
+    List<String> peers,
+    List<String> cases) {
   static final String USAGE =
       """
       benchmarks/peers/run [OPTIONS] [CASE...]
 
-      Cases: highest, constant (constant-1000, constant-5000), stall, users, start, size; all by default.
+      Cases: highest, constant (constant-1000, constant-5000), stall, users, start, size, cost (cost-plain,
+      cost-tls, cost-large, cost-json, cost-handshake, cost-h2c, cost-h2-tls); all by default.
         --rounds N     ask everybody N times, in turn; by default 1 to 3, as the case needs
         --seconds N    how long each measurement takes, 10 by default, at least 4
+        --warm-up N    the longest warm-up of the cost cases in seconds, 20 by default
         --users N      how many users, 10000 by default
         --peers A,B    those only; names of folders beside the script\
       """;
@@ -31,6 +41,7 @@ record Options(OptionalInt rounds, int seconds, int users, List<String> peers, L
   static Options of(String... arguments) {
     OptionalInt rounds = OptionalInt.empty();
     int seconds = 10;
+    int warmUp = 20;
     int users = 10_000;
     List<String> peers = List.of();
     List<String> cases = new ArrayList<>();
@@ -39,17 +50,18 @@ record Options(OptionalInt rounds, int seconds, int users, List<String> peers, L
         case "--help", "-h" -> throw new IllegalArgumentException(USAGE);
         case "--rounds" -> rounds = OptionalInt.of(number(1, 20, arguments, i++));
         case "--seconds" -> seconds = number(4, 300, arguments, i++);
+        case "--warm-up" -> warmUp = number(0, 300, arguments, i++);
         case "--users" -> users = number(1, 20_000, arguments, i++);
         case "--peers" -> peers = List.of(value(arguments, i++).split(",", -1));
         default -> cases.add(named(arguments[i]));
       }
     }
-    return new Options(rounds, seconds, users, peers, List.copyOf(cases));
+    return new Options(rounds, seconds, warmUp, users, peers, List.copyOf(cases));
   }
 
   /** Returns the cases that were chosen. */
   List<Case> chosen() {
-    List<Case> all =
+    List<Case> general =
         List.of(
             new HighestRate(seconds),
             new ConstantRate(1_000, seconds),
@@ -58,8 +70,10 @@ record Options(OptionalInt rounds, int seconds, int users, List<String> peers, L
             new SlowUsers(users, seconds),
             new FirstRequest(),
             new InstallSize());
+    Stream<Case> costs =
+        Stream.of(Exchange.values()).map(one -> new RequestCost(one, warmUp, seconds));
     List<Case> chosen =
-        all.stream()
+        Stream.concat(general.stream(), costs)
             .filter(one -> cases.isEmpty() || cases.stream().anyMatch(one.name()::startsWith))
             .toList();
     if (chosen.isEmpty()) {

@@ -41,13 +41,32 @@ final class ProcessTree implements AutoCloseable {
   double cpuSeconds() {
     double ticks = 0;
     for (ProcessHandle one : all()) {
-      String stat = read(one, "stat");
-      String[] fields = stat.substring(stat.lastIndexOf(')') + 1).trim().split(" ", -1);
-      for (int i = USER_TIME; i < USER_TIME + 4 && i < fields.length; i++) {
-        ticks += Double.parseDouble(fields[i]);
+      ticks += ticks(read(one, "stat"), 4);
+    }
+    return ticks / TICKS_A_SECOND;
+  }
+
+  /** Returns the processor time so far of the JIT compilers of its JVMs. */
+  double jitSeconds() {
+    double ticks = 0;
+    for (ProcessHandle one : all()) {
+      String[] threads = Path.of("/proc", Long.toString(one.pid()), "task").toFile().list();
+      for (String thread : threads == null ? new String[0] : threads) {
+        String stat = read(one, "task/" + thread + "/stat");
+        ticks += stat.contains(" CompilerThre)") ? ticks(stat, 2) : 0; // Linux cuts the name
       }
     }
     return ticks / TICKS_A_SECOND;
+  }
+
+  /** Adds up so many of: user time, system time, and the same of children that have ended. */
+  private static double ticks(String stat, int times) {
+    String[] fields = stat.substring(stat.lastIndexOf(')') + 1).trim().split(" ", -1);
+    double ticks = 0;
+    for (int i = USER_TIME; i < USER_TIME + times && i < fields.length; i++) {
+      ticks += Double.parseDouble(fields[i]);
+    }
+    return ticks;
   }
 
   /** Returns the memory that is in use now. */

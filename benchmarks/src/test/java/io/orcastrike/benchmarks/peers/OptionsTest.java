@@ -13,7 +13,20 @@ class OptionsTest {
     assertThat(Options.of().chosen())
         .extracting(Case::name)
         .containsExactly(
-            "highest", "constant-1000", "constant-5000", "stall", "users", "start", "size");
+            "highest",
+            "constant-1000",
+            "constant-5000",
+            "stall",
+            "users",
+            "start",
+            "size",
+            "cost-plain",
+            "cost-tls",
+            "cost-large",
+            "cost-json",
+            "cost-handshake",
+            "cost-h2c",
+            "cost-h2-tls");
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.http.Http;
 import io.orcastrike.http.HttpBuilder;
+import io.orcastrike.http.Response;
 
 /**
  * The work of a peer, with orca-http.
@@ -19,22 +20,43 @@ public final class OrcaHttpLoad implements LoadTest {
 
   @Override
   public Plan plan(Parameters parameters) {
-    return Works.plan(parameters, this::get);
+    return Works.plan(
+        parameters,
+        switch (parameters.text("work")) {
+          case "large" -> this::discard;
+          case "json" -> this::readJson;
+          default -> this::get;
+        });
   }
 
   @Override
   public void prepare(DroneContext context) {
     Parameters parameters = context.parameters();
     HttpBuilder target = Http.to(parameters.text("url"));
-    http =
-        (parameters.text("work").equals("users")
-                ? target.connectionsPerUser(1)
-                : target.sharedConnections(parameters.integer("connections", 1)))
-            .open(context);
+    int connections = parameters.integer("connections", 1);
+    HttpBuilder builder =
+        switch (parameters.text("work")) {
+          case "users", "plain" -> target.connectionsPerUser(1);
+          case "tls", "large", "json" -> target.connectionsPerUser(1).trustAll();
+          case "handshake" -> target.connectionsPerUser(1).trustAll().withoutKeepAlive();
+          default -> target.sharedConnections(connections);
+        };
+    http = builder.open(context);
   }
 
   private void get(Iteration iteration) throws Exception {
     http.user(iteration).get("/");
+  }
+
+  private void discard(Iteration iteration) throws Exception {
+    http.user(iteration).request().discardBody().get("/");
+  }
+
+  private void readJson(Iteration iteration) throws Exception {
+    Response response = http.user(iteration).get("/");
+    response.json("/items/100/id").orElseThrow();
+    response.json("/total").orElseThrow();
+    response.json("/next").orElseThrow();
   }
 
   @Override

@@ -13,6 +13,8 @@ import java.time.Duration;
 
 /** The works of the comparison as plans of Orca. */
 final class Works {
+  private static final int STREAMS = 10;
+
   private Works() {}
 
   /** Returns the plan of the work that the parameters name, of iterations with that body. */
@@ -27,7 +29,9 @@ final class Works {
     Duration cold = Duration.ofSeconds(parameters.integer("cold", 0));
     Duration length = Duration.ofSeconds(parameters.integer("seconds", 1));
     return switch (work) {
-      case "highest" -> users(connections).hold(length);
+      case "highest", "plain", "tls", "large", "json", "handshake", "h2-tls" ->
+          users(connections).hold(length);
+      case "h2c" -> users(connections * STREAMS).hold(length);
       case "constant" -> arrivalRate(perSecond(rate)).hold(length).warmUp(cold);
       case "stall" -> arrivalRate(perSecond(rate)).hold(length);
       case "users" -> users(0).rampTo(connections, cold).hold(length.minus(cold));

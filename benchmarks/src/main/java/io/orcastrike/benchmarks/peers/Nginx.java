@@ -1,0 +1,77 @@
+package io.orcastrike.benchmarks.peers;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * An nginx on the second processor that serves one exchange; see {@code benchmarks/peers/nginx}.
+ *
+ * <p>Used by one thread.
+ */
+record Nginx(ProcessTree tree, Exchange exchange, Path folder, int port) implements AutoCloseable {
+  private static final Duration LOOK = Duration.ofMillis(20);
+  private static final Duration START = Duration.ofMinutes(2); // it may have to be installed
+  private static final Duration FLUSH = Duration.ofMillis(500); // well above the script's 100 ms
+
+  /** Starts one and waits until it listens. */
+  static Nginx start(Site site, Exchange exchange) throws IOException, InterruptedException {
+    Site own = site.below("nginx");
+    Path folder = own.out();
+    Files.writeString(folder.resolve("body"), exchange.body());
+    Files.deleteIfExists(folder.resolve("pid"));
+    int port = freePort();
+    String listen =
+        port
+            + (exchange.scheme().equals("https") ? " ssl" : "")
+            + (exchange.http2() ? " http2" : "");
+    List<String> command =
+        List.of("taskset", "-c", "1", site.peers().resolve("nginx").toString(), listen);
+    Path log = folder.resolve("start.log");
+    ProcessTree tree = own.free(command, Map.of(), log);
+    long end = System.nanoTime() + START.toNanos();
+    while (!Files.exists(folder.resolve("pid"))) {
+      if (tree.await(LOOK) || System.nanoTime() > end) {
+        tree.close();
+        throw new IOException("nginx did not start; see " + log);
+      }
+    }
+    return new Nginx(tree, exchange, folder, port);
+  }
+
+  boolean hasRequests() throws IOException {
+    return Files.size(log()) > 0;
+  }
+
+  /** Stops it, and returns what it served in a period that has ended. */
+  Served stop(Instant begin, Instant end) throws IOException, InterruptedException {
+    Thread.sleep(FLUSH);
+    tree.close();
+    try (BufferedReader log = Files.newBufferedReader(log())) {
+      return Served.of(log, exchange, begin, end);
+    }
+  }
+
+  /** Stops it and deletes its log, which has millions of lines. */
+  @Override
+  public void close() throws IOException {
+    tree.close();
+    Files.deleteIfExists(log());
+  }
+
+  private Path log() {
+    return folder.resolve("access.log");
+  }
+
+  private static int freePort() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0)) {
+      return socket.getLocalPort();
+    }
+  }
+}
