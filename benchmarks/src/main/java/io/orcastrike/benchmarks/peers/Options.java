@@ -28,7 +28,7 @@ record Options(
       cost-tls, cost-large, cost-json, cost-handshake, cost-h2c, cost-h2-tls); all by default.
         --rounds N     ask everybody N times, in turn; by default 1 to 3, as the case needs
         --seconds N    how long each measurement takes, 10 by default, at least 4
-        --warm-up N    the longest warm-up of the cost cases in seconds, 20 by default
+        --warm-up N    the longest warm-up of the cost cases in seconds, 30 by default
         --users N      how many users, 10000 by default
         --peers A,B    those only; names of folders beside the script\
       """;
@@ -41,7 +41,7 @@ record Options(
   static Options of(String... arguments) {
     OptionalInt rounds = OptionalInt.empty();
     int seconds = 10;
-    int warmUp = 20;
+    int warmUp = 30;
     int users = 10_000;
     List<String> peers = List.of();
     List<String> cases = new ArrayList<>();
