@@ -14,10 +14,6 @@ enum Exchange {
   H2C("h2c, 10 connections × 10 streams"),
   H2_TLS("h2 over TLS, a connection per user");
 
-  private static final String ITEM =
-      "{\"id\":%s,\"name\":\"item number"
-          + " %s\",\"price\":%s,\"tags\":[\"new\",\"red\"],\"stock\":true}";
-
   private final String title;
 
   Exchange(String title) {
@@ -51,9 +47,16 @@ enum Exchange {
       case LARGE -> "x".repeat(100_000);
       case JSON ->
           IntStream.range(0, 200)
-              .mapToObj(id -> ITEM.formatted(id, id, id * 1.25))
+              .mapToObj(Exchange::item)
               .collect(Collectors.joining(",", "{\"items\":[", "],\"total\":200,\"next\":\"/2\"}"));
       default -> "x".repeat(100);
     };
+  }
+
+  private static String item(int id) {
+    return """
+    {"id":%s,"name":"item number %s","price":%s,"tags":["new","red"],"stock":true}\
+    """
+        .formatted(id, id, id * 1.25);
   }
 }
