@@ -8,6 +8,7 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.http.Http;
 import io.orcastrike.http.HttpBuilder;
 import io.orcastrike.http.Response;
+import java.util.List;
 
 /**
  * The work of a peer, with orca-http.
@@ -15,6 +16,8 @@ import io.orcastrike.http.Response;
  * <p>Used as the drone uses a test.
  */
 public final class OrcaHttpLoad implements LoadTest {
+  private static final List<String> JSON_PATHS = List.of("/items/100/id", "/total", "/next");
+
   @SuppressWarnings("NullAway.Init") // set in prepare
   private Http http;
 
@@ -54,9 +57,11 @@ public final class OrcaHttpLoad implements LoadTest {
 
   private void readJson(Iteration iteration) throws Exception {
     Response response = http.user(iteration).get("/");
-    response.json("/items/100/id").orElseThrow();
-    response.json("/total").orElseThrow();
-    response.json("/next").orElseThrow();
+    for (String path : JSON_PATHS) {
+      if (response.json(path).isEmpty()) {
+        throw new IllegalStateException("no " + path + " in the response");
+      }
+    }
   }
 
   @Override
