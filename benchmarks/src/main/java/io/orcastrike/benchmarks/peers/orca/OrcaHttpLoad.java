@@ -42,6 +42,8 @@ public final class OrcaHttpLoad implements LoadTest {
           case "users", "plain" -> target.connectionsPerUser(1);
           case "tls", "large", "json" -> target.connectionsPerUser(1).trustAll();
           case "handshake" -> target.connectionsPerUser(1).trustAll().withoutKeepAlive();
+          case "h2c" -> target.sharedConnections(connections).http2();
+          case "h2-tls" -> target.connectionsPerUser(1).trustAll().http2();
           default -> target.sharedConnections(connections);
         };
     http = builder.open(context);
