@@ -9,10 +9,14 @@ import io.orcastrike.http.internal.wire.WireRequest;
 import io.orcastrike.http.internal.wire.WireResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -28,6 +32,9 @@ final class HttpWarmUp {
    * deoptimizes code.
    */
   private static final Duration PIECE = Duration.ofMillis(1_500);
+
+  /** How much longer than planned a warm-up may take. A leader waits 60 s for its drones. */
+  private static final Duration SPARE_TIME = Duration.ofSeconds(20);
 
   /** By whether the client speaks HTTP/2. */
   private static final Map<Boolean, Duration> WARMED = new HashMap<>();
@@ -46,18 +53,45 @@ final class HttpWarmUp {
     WARMING.lock();
     try {
       if (settings.http2() && !WARMED.containsKey(true)) {
-        loadHttp2(settings);
+        runWithin(SPARE_TIME, () -> loadHttp2(settings));
         WARMED.put(true, Duration.ZERO);
       }
       Duration warmed = WARMED.getOrDefault(settings.http2(), Duration.ZERO);
       if (length.compareTo(warmed) <= 0) {
         return false;
       }
-      run(settings, drone, length.minus(warmed));
+      Duration left = length.minus(warmed);
+      runWithin(left.plus(SPARE_TIME), () -> run(settings, drone, left));
       WARMED.put(settings.http2(), length);
       return true;
     } finally {
       WARMING.unlock();
+    }
+  }
+
+  /**
+   * Runs a part of the warm-up on its own thread, and abandons it if it does not end in time. The
+   * run can do without it, and some JDKs can lose a virtual thread (JDK-8373120, before 25.0.4).
+   */
+  static void runWithin(Duration limit, Runnable part) {
+    FutureTask<?> task = new FutureTask<>(part, null);
+    Thread thread = Thread.ofPlatform().daemon().name("orca-http warm-up").start(task);
+    try {
+      if (!thread.join(limit)) {
+        System.getLogger(HttpWarmUp.class.getName())
+            .log(
+                Level.WARNING,
+                "continuing without the HTTP client's warm-up, which is stuck at "
+                    + List.of(thread.getStackTrace()));
+        return;
+      }
+      task.get();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("HTTP client warm-up failed: " + e.getCause(), e.getCause());
+    } finally {
+      thread.interrupt();
     }
   }
 

@@ -10,6 +10,7 @@ import java.net.ConnectException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
@@ -91,6 +92,24 @@ class HttpWarmUpTest {
       assertThat(HttpWarmUp.once(http.settings(), drone(length))).isFalse();
       assertThat(HttpWarmUp.once(http.settings(), drone(Duration.ZERO))).isFalse();
     }
+  }
+
+  @Test
+  void abandonsWarmUpThatDoesNotEnd() {
+    Semaphore stuck = new Semaphore(0);
+    try {
+      HttpWarmUp.runWithin(Duration.ofMillis(10), stuck::acquireUninterruptibly);
+      assertThat(Thread.currentThread().isInterrupted()).isFalse();
+    } finally {
+      stuck.release();
+    }
+  }
+
+  @Test
+  void reportsWarmUpThatFails() {
+    Assertions.assertThatThrownBy(
+            () -> HttpWarmUp.runWithin(Duration.ofMinutes(1), () -> Integer.parseInt("x")))
+        .hasCauseInstanceOf(NumberFormatException.class);
   }
 
   /** Returns more than this process was warmed up for. */
