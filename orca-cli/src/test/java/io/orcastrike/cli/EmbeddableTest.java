@@ -58,8 +58,9 @@ class EmbeddableTest {
   /**
    * How long the code of the client was warmed up, and a lock: code is compiled for the whole JVM,
    * so this is no state of a run. Rows of files, which never change, for as long as a run holds
-   * them: its leader and drones read them each by itself, and millions would not fit many times.
-   * The others hold nothing: a way to set fields, a sink's nothing.
+   * them: its leader and drones read them each by itself, and millions would not fit many times. A
+   * counter that keeps TLS sessions apart, also in a context that clients share. The others hold
+   * nothing: a way to set fields, a sink's nothing.
    */
   private static final List<String> KNOWN =
       List.of(
