@@ -1,6 +1,5 @@
 package io.orcastrike.benchmarks;
 
-
 import io.orcastrike.api.Iteration;
 import io.orcastrike.http.Http;
 import io.orcastrike.http.HttpCheck;

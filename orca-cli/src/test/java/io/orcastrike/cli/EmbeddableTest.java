@@ -66,6 +66,7 @@ class EmbeddableTest {
       List.of(
           "io.orcastrike.http.HttpWarmUp.WARMED",
           "io.orcastrike.http.HttpWarmUp.WARMING",
+          "io.orcastrike.http.internal.socket.TlsSessions.KEYS",
           "io.orcastrike.core.internal.load.FeederFiles.READ",
           "io.orcastrike.http.internal.socket.Expirable.DUE",
           "io.orcastrike.core.internal.leader.SinkRunner$PeriodicTask.NOTHING");
