@@ -25,7 +25,7 @@ final class EventLoops {
   void roundTrip() throws InterruptedException {
     Semaphore done = new Semaphore(0);
     int accepted = 0;
-    for (Executor loop : loops) {
+    for (Executor loop : List.copyOf(loops)) {
       try {
         loop.execute(done::release);
         accepted++;
