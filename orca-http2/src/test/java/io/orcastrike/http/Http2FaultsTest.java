@@ -103,7 +103,7 @@ class Http2FaultsTest {
             (peer, stream) -> peer.send(HEADERS, 0, stream, new byte[MAX_FRAME + 1])),
         fault(
             "always going away",
-            ".* closed the connection \\(GOAWAY, NO_ERROR\\)",
+            ".* closed the connection \\(GOAWAY, NO_ERROR\\); the request was not processed, .*",
             (peer, stream) -> peer.goAway(0)));
   }
 
@@ -159,6 +159,26 @@ class Http2FaultsTest {
         Http http = server.client().sharedConnections(1).open()) {
       HttpCall call = http.user(it).request().status(status).body(endless(new AtomicLong()), "a/b");
       assertThat(call.post("/").status()).isEqualTo(status);
+    }
+  }
+
+  @Test
+  void acceptsMoreThanAWindowOfTheResponseDuringAnUpload() throws Exception {
+    int frames = 1024 * 1024 / MAX_FRAME;
+    Answer echoing =
+        (peer, stream) -> {
+          peer.headers(stream, 0, ":status", "200");
+          for (int i = 0; i < frames; i++) {
+            peer.data(stream, 0, "x".repeat(MAX_FRAME));
+          }
+          while (peer.next(FrameServer.WINDOW_UPDATE).stream() != stream) {}
+          peer.data(stream, END_STREAM, "y");
+          peer.reset(stream, 0);
+        };
+    try (FrameServer server = serving(echoing);
+        Http http = server.client().sharedConnections(1).open()) {
+      HttpCall call = http.user(it).request().body(endless(new AtomicLong()), "a/b");
+      assertThat(call.post("/").body()).hasSize(frames * MAX_FRAME + 1);
     }
   }
 

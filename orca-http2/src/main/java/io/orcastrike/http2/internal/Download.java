@@ -30,6 +30,7 @@ final class Download extends WireResponse.Body {
     this.inbox = exchange.inbox();
     this.timings = timings;
     this.length = length;
+    this.unreported = -exchange.consumedEarly();
     endIfDrained();
   }
 

@@ -25,6 +25,9 @@ final class Http2Exchange extends Blocked {
   /** The most bytes of a request that wait for the server's window or for the socket. */
   private static final int MAX_UNSENT = 256 * 1024;
 
+  /** The most bytes of a response that are accepted beyond the window during an upload. */
+  private static final int MAX_READ_AHEAD = 16 * 1024 * 1024;
+
   private final Http2Pool pool;
   private final Http2Connector connector;
   private final Http2Connection connection;
@@ -37,6 +40,7 @@ final class Http2Exchange extends Blocked {
   private ExchangePhase part = ExchangePhase.SENDING;
   private @Nullable Upload upload;
   private boolean begun;
+  private int readAhead;
 
   Http2Exchange(
       Http2Pool pool, Http2Connection connection, WireRequest request, PhaseTimings timings) {
@@ -81,7 +85,7 @@ final class Http2Exchange extends Blocked {
     upload = new Upload(this, body);
     try {
       upload.run();
-      await(part, () -> unsent.get() == 0 || isUploadStopped());
+      awaitUnsentBelow(1);
     } catch (IOException e) {
       if (!isUploadStopped() || isAborted()) {
         throw e;
@@ -103,13 +107,36 @@ final class Http2Exchange extends Blocked {
 
   /** Sends a piece of the body, and the head before the first. Waits while too much is unsent. */
   void send(byte[] piece, boolean isLast) throws IOException {
-    await(part, () -> unsent.get() < MAX_UNSENT || isUploadStopped());
+    awaitUnsentBelow(MAX_UNSENT);
     if (isUploadStopped()) {
       throw new IOException("the target rejected the request before it was fully sent");
     }
     unsent.addAndGet(piece.length);
     connection.send(stream, begun ? null : headers(), piece, isLast);
     begun = true;
+  }
+
+  private void awaitUnsentBelow(int limit) throws IOException {
+    await(
+        part,
+        () -> {
+          readAhead();
+          return unsent.get() < limit || isUploadStopped();
+        });
+  }
+
+  /** Keeps the response's window open, since a server that echoes stops reading otherwise. */
+  private void readAhead() {
+    int more = Math.min(inbox.buffered(), MAX_READ_AHEAD) - readAhead;
+    if (more > 0) {
+      readAhead += more;
+      consumed(more);
+    }
+  }
+
+  /** Returns how many bytes of the response were reported as consumed during the upload. */
+  int consumedEarly() {
+    return readAhead;
   }
 
   /** Called by the event loop when a piece has left, or never will. */

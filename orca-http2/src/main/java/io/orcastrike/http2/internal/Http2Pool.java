@@ -74,6 +74,10 @@ final class Http2Pool implements Connections.Pool {
               case MISSED -> ++misses <= MAX_MISSES;
               case IF_IDEMPOTENT -> request.isRepeatable() && refusals++ == 0;
             };
+        if (refusals > MAX_REFUSALS || misses > MAX_MISSES) {
+          throw new IOException(
+              e.getMessage() + "; the request was not processed, even after several retries", e);
+        }
         if (!mayResend) {
           throw e;
         }
