@@ -3,7 +3,10 @@ package io.orcastrike.http;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestHead;
 import io.orcastrike.http.internal.wire.Origin;
+import java.lang.module.ModuleDescriptor;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +19,31 @@ final class DefaultHeaders {
 
   DefaultHeaders(List<HeaderField> fields) {
     this.fields = List.copyOf(fields);
+  }
+
+  /** Returns the configured headers, plus the built-in ones that they do not override. */
+  static DefaultHeaders of(List<HeaderField> configured, boolean gzip, boolean keepAlive) {
+    List<HeaderField> sent = new ArrayList<>();
+    if (!isAmong(configured, "User-Agent")) {
+      sent.add(
+          new HeaderField("User-Agent", "orca/" + Objects.requireNonNullElse(version(), "dev")));
+    }
+    if (gzip && !isAmong(configured, "Accept-Encoding")) {
+      sent.add(new HeaderField("Accept-Encoding", "gzip"));
+    }
+    if (!keepAlive) {
+      sent.add(new HeaderField("Connection", "close"));
+    }
+    sent.addAll(configured);
+    return new DefaultHeaders(sent);
+  }
+
+  /** Returns Orca's version. In a named module, the module holds it, not the package. */
+  private static @Nullable String version() {
+    ModuleDescriptor module = DefaultHeaders.class.getModule().getDescriptor();
+    return module == null
+        ? DefaultHeaders.class.getPackage().getImplementationVersion()
+        : module.rawVersion().orElse(null);
   }
 
   /**

@@ -17,7 +17,6 @@ import io.orcastrike.http.internal.wire.HttpProxy;
 import io.orcastrike.http.internal.wire.Origin;
 import io.orcastrike.http.internal.wire.Timeouts;
 import io.orcastrike.http.internal.wire.WireSettings;
-import java.lang.module.ModuleDescriptor;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -407,7 +406,7 @@ public final class HttpBuilder {
         .basePath(checked.target().replaceFirst("/$", ""))
         .owner(Objects.requireNonNull(owner))
         .limit(limit)
-        .headers(new DefaultHeaders(sent()))
+        .headers(DefaultHeaders.of(headers, gzip, keepAlive))
         .wire(
             new WireSettings(
                 Objects.requireNonNull(timeouts),
@@ -455,22 +454,6 @@ public final class HttpBuilder {
             + why);
   }
 
-  /** Returns the configured headers, plus the built-in ones that they do not override. */
-  private List<HeaderField> sent() {
-    List<HeaderField> sent = new ArrayList<>();
-    if (!DefaultHeaders.isAmong(headers, "User-Agent")) {
-      sent.add(new HeaderField("User-Agent", UserAgent.text()));
-    }
-    if (gzip && !DefaultHeaders.isAmong(headers, "Accept-Encoding")) {
-      sent.add(new HeaderField("Accept-Encoding", "gzip"));
-    }
-    if (!keepAlive) {
-      sent.add(new HeaderField("Connection", "close"));
-    }
-    sent.addAll(headers);
-    return sent;
-  }
-
   private <T> @Nullable T tried(Supplier<T> part) {
     try {
       return part.get();
@@ -501,24 +484,6 @@ public final class HttpBuilder {
         mapping = known;
       }
       return known;
-    }
-  }
-
-  /** The default {@code User-Agent} header. */
-  private static final class UserAgent {
-    private UserAgent() {}
-
-    static String text() {
-      @Nullable String version = version();
-      return "orca/" + (version == null ? "dev" : version);
-    }
-
-    /** Returns Orca's version. In a named module, the module holds it, not the package. */
-    private static @Nullable String version() {
-      ModuleDescriptor module = UserAgent.class.getModule().getDescriptor();
-      return module == null
-          ? UserAgent.class.getPackage().getImplementationVersion()
-          : module.rawVersion().orElse(null);
     }
   }
 }

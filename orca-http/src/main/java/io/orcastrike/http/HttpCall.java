@@ -62,7 +62,7 @@ public final class HttpCall {
         || field.is("Transfer-Encoding")
         || (field.is("Connection") && !value.equalsIgnoreCase("close"))) {
       throw new IllegalArgumentException(
-          "header %s is derived from the body and cannot be set".formatted(name));
+          "header %s is managed by the client and cannot be set".formatted(name));
     }
     headers = plus(headers, field);
     return this;

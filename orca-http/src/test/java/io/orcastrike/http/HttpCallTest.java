@@ -59,11 +59,11 @@ class HttpCallTest {
   }
 
   @Test
-  void rejectsHeadersDerivedFromBody() {
+  void rejectsHeadersThatTheClientManages() {
     for (String name : new String[] {"content-length", "Transfer-Encoding", "Connection"}) {
       assertThatThrownBy(() -> user.request().header(name, "5"))
           .isInstanceOf(IllegalArgumentException.class)
-          .hasMessage("header %s is derived from the body and cannot be set".formatted(name));
+          .hasMessage("header %s is managed by the client and cannot be set".formatted(name));
     }
   }
 

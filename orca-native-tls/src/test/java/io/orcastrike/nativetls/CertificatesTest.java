@@ -21,6 +21,7 @@ class CertificatesTest extends BothProviders {
   @CsvSource({
     "server, localhost, [localhost]",
     "server, www.shop.test, [www.shop.test]",
+    "server, www.shop.test., [www.shop.test]",
     "server, shop, [shop]",
     "server, 127.0.0.1, []",
     "server-rsa, localhost, [localhost]",

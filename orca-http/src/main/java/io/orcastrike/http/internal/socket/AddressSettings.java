@@ -37,7 +37,7 @@ public record AddressSettings(Map<String, List<InetAddress>> overrides, List<Ine
     Stream<InetAddress> added =
         Arrays.stream(addresses.split(",", -1)).map(each -> parse("address of " + host, each));
     Map<String, List<InetAddress>> all = new HashMap<>(overrides);
-    all.put(key(host), Stream.concat(overridesOf(host).stream(), added).distinct().toList());
+    all.put(withoutDot(host), Stream.concat(overridesOf(host).stream(), added).distinct().toList());
     return new AddressSettings(Map.copyOf(all), local);
   }
 
@@ -58,12 +58,12 @@ public record AddressSettings(Map<String, List<InetAddress>> overrides, List<Ine
 
   /** Returns the addresses that replace the lookup of a host; empty if there are none. */
   public List<InetAddress> overridesOf(String host) {
-    return overrides.getOrDefault(key(host), List.of());
+    return overrides.getOrDefault(withoutDot(host), List.of());
   }
 
   /** Tells whether a host other than the given one has an override. */
   public boolean overridesOtherThan(String host) {
-    return !overrides.keySet().stream().allMatch(key(host)::equals);
+    return !overrides.keySet().stream().allMatch(withoutDot(host)::equals);
   }
 
   /** Returns the local addresses of the same family as a remote one. */
@@ -71,7 +71,7 @@ public record AddressSettings(Map<String, List<InetAddress>> overrides, List<Ine
     return local.stream().filter(each -> each.getClass() == remote.getClass()).toList();
   }
 
-  private static String key(String host) {
+  static String withoutDot(String host) {
     return host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
   }
 

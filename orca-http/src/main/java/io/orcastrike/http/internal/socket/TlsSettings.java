@@ -43,12 +43,13 @@ public record TlsSettings(TlsEngines engines, boolean verifyHosts, TlsSessions.S
    * @param protocols to offer by ALPN, the preferred one first
    */
   public SSLEngine engine(Peer peer, List<String> protocols) throws IOException {
-    SSLEngine engine = engines.create(peer.host(), peer.port(), peer.isNamed());
+    String host = AddressSettings.withoutDot(peer.host()); // RFC 6066, section 3
+    SSLEngine engine = engines.create(host, peer.port(), peer.isNamed());
     engine.setUseClientMode(true);
     SSLParameters parameters = engine.getSSLParameters();
     parameters.setApplicationProtocols(protocols.toArray(String[]::new));
     if (peer.isNamed()) {
-      parameters.setServerNames(List.of(new SNIHostName(peer.host().getBytes(US_ASCII))));
+      parameters.setServerNames(List.of(new SNIHostName(host.getBytes(US_ASCII))));
     }
     if (verifyHosts) {
       parameters.setEndpointIdentificationAlgorithm("HTTPS");
