@@ -72,7 +72,7 @@ class ManyRunsTest {
             .start()
             .await();
     assertThat(report.totals().succeeded()).as("%s", report.reasons()).isEqualTo(1);
-    assertThat(report.setup()).isEqualTo(Map.of("TLS", "BoringSSL, JDK"));
+    assertThat(report.setup()).isEqualTo(Map.of("TLS", "BoringSSL, JDK", "protocol", "HTTP/1.1"));
   }
 
   /** Returns a loader of jars that remembers the class loaders. */
