@@ -436,7 +436,10 @@ class TestFromRecordingTest {
     TestConsole console = new TestConsole().in(folder).with("ORCA_SECRET_PASSWORD", "sesame");
     assertThat(console.run("import", "visit.har")).as(console.err()).isZero();
     String source = Files.readString(folder.resolve("VisitTest.java"));
-    assertThat(source).doesNotContain("0ldSession", "417", "hunter");
+    assertThat(source).doesNotContain("0ldSession", "hunter");
+    // A comment may name a recorded request, but the code must not use its ids.
+    assertThat(source.lines().filter(line -> !line.strip().startsWith("//")))
+        .noneMatch(line -> line.contains("417"));
 
     List<Message> expected = messages(dialogue, "newSession9876543", "5", "sesame");
     List<Message> seen = new CopyOnWriteArrayList<>();
