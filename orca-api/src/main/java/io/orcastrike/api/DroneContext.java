@@ -14,6 +14,15 @@ public interface DroneContext {
   /** Returns the drone's display name, which need not be unique. */
   String drone();
 
+  /**
+   * Returns the id of this drone within the run: 16 random hexadecimal digits. Use it where each
+   * drone needs something of its own, such as a consumer group or a reply queue.
+   */
+  String droneId();
+
+  /** Returns the id of the run, which is the same on every drone: letters, digits and hyphens. */
+  String runId();
+
   /** Returns the run's parameters. */
   Parameters parameters();
 
@@ -48,6 +57,25 @@ public interface DroneContext {
    * task is no longer watched.
    */
   default void watchEventLoop(Executor loop) {}
+
+  /**
+   * Adds to a custom counter from outside an iteration, such as from a listener's thread. Calls
+   * count from the end of the plan's shortest warm-up until {@link LoadTest#cleanup()} returns, and
+   * are ignored at other times.
+   *
+   * @throws IllegalArgumentException if the name is blank
+   * @see Iteration#count
+   */
+  void count(String counter, long amount);
+
+  /**
+   * Records a value in a custom distribution from outside an iteration, in the same period as
+   * {@link #count}.
+   *
+   * @throws IllegalArgumentException if the name is blank or the value is negative
+   * @see Iteration#record
+   */
+  void record(String distribution, long value);
 
   /**
    * Reports a free-form result, which appears under this drone's name in the run's result. The last

@@ -101,6 +101,19 @@ public interface Iteration {
   void timed(String name, Duration took);
 
   /**
+   * Records a step that began and ended at the given instants, for work that does not fit into one
+   * call of {@link #step}. A message that waited in a buffer is thus timed until it arrived. A
+   * failure is reported as an error of the step, and fails the iteration only if it is also thrown.
+   * Does nothing once the iteration has ended.
+   *
+   * @param beginNanos when the step began, by {@link System#nanoTime()}
+   * @param endNanos when it ended, by the same clock
+   * @param failure why the step failed, or null if it succeeded
+   * @throws IllegalArgumentException if the end is before the beginning
+   */
+  void timed(String name, long beginNanos, long endNanos, @Nullable Throwable failure);
+
+  /**
    * Dates back the end of the calling thread's current step, for a client whose responses arrive on
    * another thread. If the step succeeds, it is recorded as having ended then. The times of outer
    * steps and of the scenario do not change. Outside of a step, it does nothing.

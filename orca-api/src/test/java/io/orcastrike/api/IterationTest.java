@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class IterationTest {
@@ -129,6 +130,11 @@ class IterationTest {
     @Override
     public void timed(String name, Duration took) {
       events.add(name + " ok");
+    }
+
+    @Override
+    public void timed(String name, long beginNanos, long endNanos, @Nullable Throwable failure) {
+      events.add(name + (failure == null ? " ok" : " failed"));
     }
 
     @Override

@@ -22,6 +22,7 @@ import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestNotFoundException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -121,7 +122,7 @@ public record DebugRun(
       throws Preparation.RefusedException, InterruptedException {
     try (LocalDrones noDrones = LocalDrones.none()) {
       DroneSettings drone = noDrones.settings(asked, 1, DroneWarmUp.none(asked.clock));
-      Preparation preparation = new Preparation(drone, "", announce);
+      Preparation preparation = new Preparation(drone, RunIds.at(Instant.now()), announce);
       try {
         return preparation.result();
       } catch (InterruptedException e) {

@@ -25,9 +25,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -206,18 +203,5 @@ final class StartedRun implements Run {
 
   private static IllegalStateException failed(Throwable cause) {
     return new IllegalStateException("the leader failed: " + cause, cause);
-  }
-
-  /** Generates run ids from a sortable timestamp and random digits. */
-  private static final class RunIds {
-    private static final DateTimeFormatter TIME =
-        DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
-
-    private RunIds() {}
-
-    static String at(Instant time) {
-      return String.format(
-          Locale.ROOT, "%s-%04x", TIME.format(time), ThreadLocalRandom.current().nextInt(1 << 16));
-    }
   }
 }

@@ -125,6 +125,22 @@ class HttpWarmUpTest {
       }
 
       @Override
+      public String droneId() {
+        return "0123456789abcdef";
+      }
+
+      @Override
+      public String runId() {
+        return "run-1";
+      }
+
+      @Override
+      public void count(String counter, long amount) {}
+
+      @Override
+      public void record(String distribution, long value) {}
+
+      @Override
       public Parameters parameters() {
         return Parameters.of(Map.of());
       }

@@ -6,14 +6,19 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Target;
 import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fake drone for preparing a test without a swarm. It records results.
+ * A fake drone for preparing a test without a swarm. It records results and custom metrics.
  *
  * <p>Safe for use by many threads.
  */
@@ -22,6 +27,9 @@ public final class FakeDrone implements DroneContext {
   private final Map<String, String> values;
   private volatile @Nullable Set<Target> permitted;
   private final Map<String, String> results = new ConcurrentHashMap<>();
+  private final Map<String, Long> counters = new ConcurrentHashMap<>();
+  private final Map<String, Queue<Long>> recorded = new ConcurrentHashMap<>();
+  private final String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
 
   /** Creates a drone with no parameters and no {@code setUp} values. */
   public FakeDrone() {
@@ -41,6 +49,16 @@ public final class FakeDrone implements DroneContext {
   @Override
   public String drone() {
     return "drone-1";
+  }
+
+  @Override
+  public String droneId() {
+    return id;
+  }
+
+  @Override
+  public String runId() {
+    return "run-1";
   }
 
   @Override
@@ -75,6 +93,27 @@ public final class FakeDrone implements DroneContext {
       throw new NotPermittedException(
           "target must be one of %s, was %s".formatted(permitted, target));
     }
+  }
+
+  @Override
+  public void count(String counter, long amount) {
+    counters.merge(counter, amount, Long::sum);
+  }
+
+  /** Returns the totals of the counters, sorted by name. */
+  public Map<String, Long> counters() {
+    return new TreeMap<>(counters);
+  }
+
+  @Override
+  public void record(String distribution, long value) {
+    recorded.computeIfAbsent(distribution, name -> new ConcurrentLinkedQueue<>()).add(value);
+  }
+
+  /** Returns the values recorded of a distribution, in order. */
+  public List<Long> recorded(String distribution) {
+    Queue<Long> all = recorded.get(distribution);
+    return all == null ? List.of() : List.copyOf(all);
   }
 
   @Override

@@ -155,6 +155,11 @@ public final class FakeIteration implements Iteration, AutoCloseable {
   }
 
   @Override
+  public void timed(String name, long beginNanos, long endNanos, @Nullable Throwable failure) {
+    debugRun.timed(name, beginNanos, endNanos, failure);
+  }
+
+  @Override
   public void trace(String id) {
     debugRun.trace(id);
   }

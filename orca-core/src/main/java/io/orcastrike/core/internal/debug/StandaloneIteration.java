@@ -153,6 +153,13 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
   }
 
   @Override
+  public void timed(String name, long beginNanos, long endNanos, @Nullable Throwable failure) {
+    real.timed(name, beginNanos, endNanos, failure);
+    Duration took = Duration.ofNanos(endNanos - beginNanos);
+    events.add(new IterationEvent.Step(name, took, Optional.ofNullable(failure), "", false));
+  }
+
+  @Override
   public void trace(String id) {
     real.trace(id);
     events.add(new IterationEvent.Trace(id));

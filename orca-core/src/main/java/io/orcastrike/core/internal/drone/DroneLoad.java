@@ -30,6 +30,7 @@ public final class DroneLoad {
   private final Partition partition;
   private final AssignmentTable assignments;
   private final TimerProbe probe;
+  private final long measuredFrom;
   private SteeredTime time = SteeredTime.UNSTEERED;
   private boolean stoppedEarly;
   private boolean aborted;
@@ -72,7 +73,13 @@ public final class DroneLoad {
       }
       warmUp = Math.min(warmUp, schedule.profile().bounds().warmUp().toNanos());
     }
-    this.probe = new TimerProbe(clock, recorder, t0 + warmUp, WindowsTimer.TICK_NANOS);
+    this.measuredFrom = t0 + warmUp;
+    this.probe = new TimerProbe(clock, recorder, measuredFrom, WindowsTimer.TICK_NANOS);
+  }
+
+  /** Returns when the shortest warm-up ends, in nanoseconds of the clock. */
+  long measuredFrom() {
+    return measuredFrom;
   }
 
   /** Counts the delay of these loops as lag. */

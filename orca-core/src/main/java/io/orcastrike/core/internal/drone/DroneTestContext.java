@@ -9,9 +9,12 @@ import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.recorder.BackgroundRecorder;
 import io.orcastrike.core.internal.recorder.ErrorReader;
 import io.orcastrike.spi.LoadedBundle;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +35,8 @@ public final class DroneTestContext implements DroneContext {
   private static final int MAX_RESULT_CHARACTERS = 32 * 1024;
 
   private final String drone;
+  private final String droneId = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
+  private final String runId;
   private final LoadedBundle loaded;
   private final Parameters parameters;
   private final Map<String, String> values;
@@ -41,19 +46,20 @@ public final class DroneTestContext implements DroneContext {
   private final Map<String, String> results = new ConcurrentHashMap<>();
   private final Map<String, Set<String>> setup = new TreeMap<>();
   private final EventLoops eventLoops = new EventLoops();
+  private final BackgroundRecorder background = new BackgroundRecorder();
   private final AtomicBoolean cleanedUp = new AtomicBoolean();
 
   /** Plans the test; runs the author's {@code plan}. */
   DroneTestContext(
-      String drone,
+      DroneSettings settings,
+      String runId,
       LoadedBundle loaded,
       Message.Announcement announce,
-      Parameters parameters,
-      DroneWarmUp engine,
-      DroneLimits limits) {
-    this.drone = drone;
-    this.engine = engine;
-    this.limits = limits;
+      Parameters parameters) {
+    this.drone = settings.name();
+    this.engine = settings.warmUp();
+    this.limits = settings.limits();
+    this.runId = runId;
     this.loaded = loaded;
     this.parameters = parameters;
     this.values = announce.values();
@@ -78,6 +84,10 @@ public final class DroneTestContext implements DroneContext {
 
   EventLoops eventLoops() {
     return eventLoops;
+  }
+
+  BackgroundRecorder background() {
+    return background;
   }
 
   SecretMask mask() {
@@ -112,6 +122,16 @@ public final class DroneTestContext implements DroneContext {
   }
 
   @Override
+  public String droneId() {
+    return droneId;
+  }
+
+  @Override
+  public String runId() {
+    return runId;
+  }
+
+  @Override
   public Parameters parameters() {
     return parameters;
   }
@@ -134,6 +154,16 @@ public final class DroneTestContext implements DroneContext {
   @Override
   public void watchEventLoop(Executor loop) {
     eventLoops.add(loop);
+  }
+
+  @Override
+  public void count(String counter, long amount) {
+    background.count(counter, amount);
+  }
+
+  @Override
+  public void record(String distribution, long value) {
+    background.record(distribution, value);
   }
 
   @Override

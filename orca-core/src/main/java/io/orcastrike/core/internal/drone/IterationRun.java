@@ -1,5 +1,9 @@
 package io.orcastrike.core.internal.drone;
 
+import static io.orcastrike.core.internal.recorder.Arguments.checkName;
+import static io.orcastrike.core.internal.recorder.Arguments.checkStep;
+import static io.orcastrike.core.internal.recorder.Arguments.checkValue;
+
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Scenario;
@@ -296,15 +300,27 @@ public final class IterationRun implements Iteration {
 
   @Override
   public void timed(String name, Duration took) {
-    checkName("step", name);
-    if (took.isNegative()) {
-      throw new IllegalArgumentException(
-          "step duration must be >= 0, was %s (step \"%s\")".formatted(took, name));
+    recordTimed(name, 0, took.toNanos(), null);
+  }
+
+  @Override
+  public void timed(String name, long beginNanos, long endNanos, @Nullable Throwable failure) {
+    requireCurrent(name);
+    recordTimed(name, Math.max(0, System.nanoTime() - endNanos), endNanos - beginNanos, failure);
+  }
+
+  private void recordTimed(String name, long ago, long took, @Nullable Throwable failure) {
+    checkStep(name, took);
+    if (ended.get()) {
+      return;
     }
-    if (!ended.get()) {
-      long end = workload.clock().nanos();
-      recorder.step(name, IterationOutcome.SUCCEEDED, isWarmUp(), end, took.toNanos());
-      trail.timed(name, end, took.toNanos());
+    long end = workload.clock().nanos() - ago;
+    IterationOutcome outcome =
+        failure == null ? IterationOutcome.SUCCEEDED : outcomeOf(Shortage.of(failure));
+    recorder.step(name, outcome, isWarmUp(), end, took);
+    trail.timed(name, outcome, end, took);
+    if (failure != null && counted.isNew(failure)) {
+      recorder.error(name, failure, trail.trace());
     }
   }
 
@@ -382,20 +398,9 @@ public final class IterationRun implements Iteration {
 
   @Override
   public void record(String distribution, long value) {
-    checkName("distribution", distribution);
-    if (value < 0) {
-      throw new IllegalArgumentException(
-          "value must be >= 0, was %s (distribution \"%s\")".formatted(value, distribution));
-    }
+    checkValue(distribution, value);
     if (!ended.get() && !isWarmUp()) {
       workload.value(distribution, value);
-    }
-  }
-
-  private static void checkName(String what, String name) {
-    if (name.isBlank()) {
-      throw new IllegalArgumentException(
-          "%s name must not be blank, was \"%s\"".formatted(what, name));
     }
   }
 

@@ -186,9 +186,7 @@ public final class Preparation {
     SecretMask mask = new SecretMask(parameters);
     DroneTestContext test;
     try {
-      test =
-          new DroneTestContext(
-              settings.name(), loaded, announce, parameters, settings.warmUp(), settings.limits());
+      test = new DroneTestContext(settings, run, loaded, announce, parameters);
     } catch (Exception | Error e) {
       throw new RefusedException(TestCodeRunner.text(e, mask), false);
     }

@@ -75,13 +75,6 @@ public final class StepRecorder {
     public long endOr(long now) {
       return Math.min(arrived, now);
     }
-
-    private static Mark timed(String name, long endNanos, long tookNanos) {
-      Mark mark = new Mark(name, null, endNanos - tookNanos);
-      mark.tookNanos = tookNanos;
-      mark.outcome = IterationOutcome.SUCCEEDED;
-      return mark;
-    }
   }
 
   /** Keeps the longest steps. */
@@ -184,8 +177,11 @@ public final class StepRecorder {
   }
 
   /** Notes a step that was timed elsewhere. */
-  public void timed(String name, long endNanos, long tookNanos) {
-    add(Mark.timed(name, endNanos, tookNanos));
+  public void timed(String name, IterationOutcome outcome, long endNanos, long tookNanos) {
+    Mark mark = new Mark(name, null, endNanos - tookNanos);
+    mark.tookNanos = tookNanos;
+    mark.outcome = outcome;
+    add(mark);
   }
 
   private @Nullable Mark open() {

@@ -22,7 +22,7 @@ class StepRecorderTest {
     StepRecorder.Mark outer = trail.begin("outer", 10 * MILLI);
     StepRecorder.Mark inner = trail.begin("inner", 12 * MILLI);
     trail.end(inner, IterationOutcome.FAILED, 15 * MILLI);
-    trail.timed("outer > first byte", 16 * MILLI, MILLI);
+    trail.timed("outer > first byte", IterationOutcome.SUCCEEDED, 16 * MILLI, MILLI);
     trail.end(outer, IterationOutcome.SUCCEEDED, 20 * MILLI);
 
     assertThat(recorded().steps())
@@ -93,7 +93,7 @@ class StepRecorderTest {
                         .start(() -> IntStream.range(0, 100).forEach(j -> beside(100 * i + j))))
             .toList();
     for (long i = 0; i < 200; i++) {
-      trail.timed("own", 5 * MILLI, 1_000 * i);
+      trail.timed("own", IterationOutcome.SUCCEEDED, 5 * MILLI, 1_000 * i);
     }
     for (Thread other : others) {
       other.join();

@@ -1,0 +1,41 @@
+package io.orcastrike.core.internal.recorder;
+
+import io.orcastrike.spi.Clock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records the custom metrics that a test reports outside its iterations, once measuring has begun.
+ *
+ * <p>Safe for use by many threads.
+ */
+public final class BackgroundRecorder {
+  private volatile @Nullable Run run;
+
+  private record Run(MetricsRecorder recorder, Clock clock, long from) {}
+
+  /** Starts recording at the given instant, in nanoseconds of the clock. */
+  public void start(MetricsRecorder recorder, Clock clock, long from) {
+    run = new Run(recorder, clock, from);
+  }
+
+  /** Adds to a custom counter. */
+  public void count(String counter, long amount) {
+    Arguments.checkName("counter", counter);
+    Run current = run;
+    if (current != null && current.clock.nanos() >= current.from) {
+      current.recorder.count(counter, amount);
+    }
+  }
+
+  /** Records a value in a custom distribution. */
+  public void record(String distribution, long value) {
+    Arguments.checkValue(distribution, value);
+    Run current = run;
+    if (current != null) {
+      long now = current.clock.nanos();
+      if (now >= current.from) {
+        current.recorder.value(distribution, now, value);
+      }
+    }
+  }
+}
