@@ -235,7 +235,8 @@ class ArchitectureTest {
       textBlock =
           """
           http | AccessToken BodyReader BodyWriter Form Http HttpBuilder HttpCall HttpCheck \
-          HttpStatusException HttpUser InvalidJsonException JsonCodec OAuth Page Part Response
+          HttpStatusException HttpUser InvalidJsonException JsonCodec OAuth Page Part Response \
+          EventStream Event
           importer | TestFromRecording
           elasticsearch | ElasticsearchSink Builder ElasticsearchSetup Result ElasticsearchAddress \
           TrustedCertificates

@@ -7,6 +7,7 @@ import io.orcastrike.http.internal.wire.WireResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The body of a response, taken off the wire and decoded. */
@@ -60,6 +61,18 @@ final class DecodedBody {
       // the status matters more than a truncated body
     }
     return new KeptBody(beginning.toByteArray(), null, max, call);
+  }
+
+  /** Reads what arrives first of a body that may never end, ignoring read errors. */
+  KeptBody firstPiece() {
+    byte[] some = new byte[PIECE];
+    int count;
+    try (InputStream decoded = decoded()) {
+      count = Math.max(decoded.read(some), 0);
+    } catch (IOException e) {
+      count = 0; // the head matters more
+    }
+    return new KeptBody(Arrays.copyOf(some, count), null, PIECE, call);
   }
 
   private InputStream decoded() throws IOException {

@@ -4,6 +4,7 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.http.HttpSettings.Owner;
 import io.orcastrike.http.StepTimings.PartNames;
 import io.orcastrike.http.internal.encoding.BoundedCache;
+import io.orcastrike.http.internal.sse.OpenStreams;
 import io.orcastrike.http.internal.wire.Connections;
 import io.orcastrike.http.internal.wire.Http2Engine;
 import io.orcastrike.http.internal.wire.Origin;
@@ -28,6 +29,7 @@ import java.util.function.Consumer;
 public final class Http implements AutoCloseable {
   private final HttpSettings settings;
   private final WireClient wire;
+  private final OpenStreams streams = new OpenStreams();
 
   /** The pool for users that have no connections of their own. */
   private final Connections shared;
@@ -74,6 +76,7 @@ public final class Http implements AutoCloseable {
 
   /** Returns the HTTP session of the iteration's user. */
   public HttpUser user(Iteration iteration) {
+    streams.closeEarlier(iteration);
     return new HttpUser(this, iteration);
   }
 
@@ -105,6 +108,10 @@ public final class Http implements AutoCloseable {
 
   HttpSettings settings() {
     return settings;
+  }
+
+  OpenStreams streams() {
+    return streams;
   }
 
   Route route(String method, String path) {

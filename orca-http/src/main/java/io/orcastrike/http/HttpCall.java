@@ -1,5 +1,6 @@
 package io.orcastrike.http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.http.internal.encoding.FormEncoding;
@@ -38,6 +39,7 @@ public final class HttpCall {
   private List<HttpCheck> checks = List.of();
   private List<HttpCheck> requirements = List.of();
   private @Nullable BodyReader reader;
+  private @Nullable EventStream eventStream;
   private boolean resources;
   private boolean discards;
   private int redirects;
@@ -316,6 +318,29 @@ public final class HttpCall {
   }
 
   /**
+   * Sends the call, as {@link #send}, and returns its server-sent events. The step ends with the
+   * response headers, so checks see no body. The stream must be closed.
+   *
+   * @throws IOException also if the response is not {@code text/event-stream}
+   */
+  public EventStream events(String method, String path, Object... values)
+      throws IOException, InterruptedException {
+    headerIfAbsent("Accept", "text/event-stream");
+    headerIfAbsent("Cache-Control", "no-cache");
+    Route route = user.http().route(method, path);
+    eventStream = new EventStream(this, route, withQuery(route.target(values)));
+    eventStream.connect();
+    return eventStream;
+  }
+
+  /** Sets the id after which an event stream resumes; an empty one is not sent. */
+  void resumeAfter(String id) {
+    headers.removeIf(field -> field.is("Last-Event-ID"));
+    headerIfAbsent(
+        "Last-Event-ID", id.isEmpty() ? null : new String(id.getBytes(UTF_8), ISO_8859_1));
+  }
+
+  /**
    * Sends a form of a page, as {@link #send}. Without a name of its own the step is named by method
    * and path, without the query and {@code ;jsessionid=…}, which may differ for each session.
    *
@@ -406,6 +431,10 @@ public final class HttpCall {
 
   @Nullable BodyReader reader() {
     return reader;
+  }
+
+  @Nullable EventStream eventStream() {
+    return eventStream;
   }
 
   boolean loadsResources() {

@@ -48,6 +48,9 @@ final class HttpStep {
     if (!call.accepts(received.status())) {
       throw new HttpStatusException(received);
     }
+    if (call.eventStream() != null) {
+      call.eventStream().require(received);
+    }
     if (!call.requirements().isEmpty() || received.hasSuspectBody()) {
       received.decode();
     }

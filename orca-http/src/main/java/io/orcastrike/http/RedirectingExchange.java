@@ -82,7 +82,7 @@ final class RedirectingExchange {
         hop = next;
       } catch (IOException e) {
         user.iteration().exchange(() -> Transcript.of(request, origin, timings) + e);
-        throw e;
+        throw user.http().streams().explained(e);
       } finally {
         parts.add(timings);
       }
@@ -225,6 +225,9 @@ final class RedirectingExchange {
     DecodedBody body = new DecodedBody(reply, route.call());
     if (!call.accepts(reply.status())) {
       return body.ofFailed(settings.maxBody());
+    }
+    if (call.eventStream() != null) {
+      return call.eventStream().takeOver(reply, body);
     }
     if (call.reader() != null) {
       body.stream(call.reader());

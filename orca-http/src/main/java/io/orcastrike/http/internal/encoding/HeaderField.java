@@ -12,6 +12,7 @@ public record HeaderField(String name, String value) {
           "Accept-Encoding",
           "Accept-Language",
           "Connection",
+          "Last-Event-ID",
           "User-Agent",
           "traceparent");
 

@@ -85,7 +85,7 @@ public enum ExchangePhase {
   }
 
   /** Formats a duration for messages. */
-  static String text(Duration time) {
+  public static String text(Duration time) {
     return time.toMillis() % 1000 == 0 ? time.toSeconds() + " s" : time.toMillis() + " ms";
   }
 }

@@ -10,7 +10,19 @@ import java.io.IOException;
 public final class HttpTimeoutException extends IOException {
   private static final long serialVersionUID = 1;
 
-  HttpTimeoutException(String message) {
+  private final boolean poolWait;
+
+  public HttpTimeoutException(String message) {
+    this(message, false);
+  }
+
+  HttpTimeoutException(String message, boolean poolWait) {
     super(message);
+    this.poolWait = poolWait;
+  }
+
+  /** Tells whether the wait for a free connection timed out. */
+  public boolean isPoolWait() {
+    return poolWait;
   }
 }

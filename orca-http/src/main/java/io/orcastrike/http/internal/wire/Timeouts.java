@@ -78,7 +78,8 @@ public record Timeouts(
   public HttpTimeoutException waitTimedOut(Expirable wait, String activity) {
     return wait.isPastLimit()
         ? callTimedOut(activity)
-        : new HttpTimeoutException(activity + " timed out after " + ExchangePhase.text(waiting));
+        : new HttpTimeoutException(
+            activity + " timed out after " + ExchangePhase.text(waiting), /* poolWait= */ true);
   }
 
   /** Returns the exception for a call that took too long, given what it was doing. */

@@ -78,6 +78,12 @@ public final class WireResponse implements AutoCloseable {
     return size == all.length ? all : Arrays.copyOf(all, size);
   }
 
+  /** Hands the body to a new owner, who must close the result. Closing this one does nothing. */
+  public WireResponse detach() {
+    closed = true;
+    return new WireResponse(status, head, persistent, body, origin);
+  }
+
   /** Discards the rest of the body and returns the number of bytes discarded. */
   public long discard() throws IOException {
     return body.discard();

@@ -1,0 +1,194 @@
+package io.orcastrike.http;
+
+import static java.time.Duration.ofMillis;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.orcastrike.api.LoadTest;
+import io.orcastrike.core.Orca;
+import io.orcastrike.core.Run;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.testkit.FakeIteration;
+import io.orcastrike.testkit.FreePort;
+import io.orcastrike.testkit.OrcaAssertions;
+import io.orcastrike.testkit.RunReportAssert;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the recipe of docs/sse.md through nginx against a Node.js server with known timings. */
+@Tag("machine")
+@Timeout(120)
+class ChatRecipeTest {
+  private static final String NGINX =
+      """
+      daemon off;
+      master_process off;
+      pid nginx.pid;
+      error_log stderr;
+      events {}
+      http {
+        access_log off;
+        client_body_temp_path body;
+        proxy_temp_path proxy;
+        fastcgi_temp_path fastcgi;
+        uwsgi_temp_path uwsgi;
+        scgi_temp_path scgi;
+        gzip on;
+        gzip_types text/event-stream;
+        proxy_http_version 1.1;
+        server {
+          listen 127.0.0.1:%s;
+          location / { proxy_pass %s; }
+        }
+      }
+      """;
+
+  @TempDir static Path folder;
+  private static Process node;
+  private static Process nginx;
+  private static URLClassLoader loader;
+  private static String direct;
+  private static String proxied;
+
+  @BeforeAll
+  @Timeout(120)
+  static void start() throws Exception {
+    node = new ProcessBuilder("node", "src/test/resources/sse/model.js").start();
+    direct = "http://127.0.0.1:" + node.inputReader().readLine();
+    int port = FreePort.find();
+    proxied = "http://127.0.0.1:" + port;
+    Files.writeString(folder.resolve("nginx.conf"), NGINX.formatted(port, direct));
+    nginx =
+        new ProcessBuilder("nginx", "-p", folder.toString(), "-c", "nginx.conf")
+            .redirectErrorStream(true)
+            .redirectOutput(folder.resolve("nginx.log").toFile())
+            .start();
+    String page = Files.readString(Path.of("../docs/sse.md"));
+    String recipe = page.substring(page.lastIndexOf("```java") + 7, page.lastIndexOf("```"));
+    Path source = Files.writeString(folder.resolve("ChatTest.java"), recipe);
+    assertThat(
+            ToolProvider.getSystemJavaCompiler()
+                .run(null, null, null, "-proc:none", source.toString()))
+        .isZero();
+    loader = new URLClassLoader(new URL[] {folder.toUri().toURL()});
+    while (!isListening(port)) {
+      assertThat(nginx.isAlive()).as(Files.readString(folder.resolve("nginx.log"))).isTrue();
+    }
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    for (Process each : new Process[] {node, nginx}) {
+      if (each != null) {
+        each.destroy();
+        assertThat(each.waitFor(10, TimeUnit.SECONDS)).isTrue();
+      }
+    }
+    loader.close();
+  }
+
+  @Test
+  void measuresTheServersTimingsAndTotals() throws Exception {
+    totals();
+    RunReport report = run("good");
+    Response totals = totals();
+    long calls = report.totals().succeeded();
+    RunReportAssert result = OrcaAssertions.assertThat(report).hasNoErrors();
+    result.counter("sse events").isEqualTo(totals.json("/events", Long.class));
+    result.counter("output tokens").isEqualTo(totals.json("/tokens", Long.class));
+    result.step("chat > ITL").count().isEqualTo(4 * calls);
+    // A busy machine makes the server late, never early.
+    result.step("chat > TTFT").p50().isGreaterThan(ofMillis(195));
+    result.step("chat > ITL").p50().isGreaterThan(ofMillis(25));
+    assertThat(mean(report, "chat > TPOT") * 9 / 4)
+        .isCloseTo(mean(report, "chat > ITL"), withinPercentage(5));
+    assertThat(report.distributions().get("tokens per second").max()).isBetween(1L, 26L);
+    assertThat(report.thresholds())
+        .filteredOn(each -> each.expression().matches(".*(TTFT|TPOT|ITL|tokens).*"))
+        .hasSize(4)
+        .extracting(ThresholdResult::observed)
+        .allMatch(observed -> observed.orElse(0) > 0);
+  }
+
+  @Test
+  void failsAResponseWithoutAToken() throws Exception {
+    RunReport report = run("mute");
+    OrcaAssertions.assertThat(report).doesNotHaveVerdict(Verdict.PASSED).hasError("has a token");
+    assertThat(report.totals().succeeded()).isZero();
+    assertThat(report.series()).noneMatch(each -> each.key().step().endsWith("TTFT"));
+  }
+
+  @Test
+  void failsAStreamThatIsCutOff() throws Exception {
+    for (String url : new String[] {direct, proxied}) {
+      try (Http http = Http.to(url).connectionsPerUser(1).open();
+          FakeIteration it = new FakeIteration()) {
+        EventStream stream =
+            http.user(it).step("s").json("{\"model\": \"cut\"}").events("POST", "/");
+        assertThatIOException()
+            .isThrownBy(() -> EventStreamTest.all(stream))
+            .withMessageContainingAll("POST / broke (events: 3)", "connection closed");
+        assertThat(it.failedSteps()).containsExactly("s > stream");
+      }
+    }
+  }
+
+  private static double mean(RunReport report, String step) {
+    return report.series().stream()
+        .filter(each -> each.key().step().equals(step))
+        .findFirst()
+        .orElseThrow()
+        .judged()
+        .mean();
+  }
+
+  private static RunReport run(String model) throws Exception {
+    try (Run run =
+        Orca.test(ChatRecipeTest::recipe)
+            .parameter("target", proxied)
+            .parameter("model", model)
+            .parameter("duration", "1s")
+            .start()) {
+      return run.await();
+    }
+  }
+
+  private static LoadTest recipe() {
+    try {
+      return loader.loadClass("ChatTest").asSubclass(LoadTest.class).getConstructor().newInstance();
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Returns and resets the server's counts. */
+  private static Response totals() throws Exception {
+    try (Http http = Http.to(direct).sharedConnections(1).open();
+        FakeIteration it = new FakeIteration()) {
+      return http.user(it).get("/totals");
+    }
+  }
+
+  private static boolean isListening(int port) {
+    try (Socket socket = new Socket("127.0.0.1", port)) {
+      return socket.isConnected();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+}

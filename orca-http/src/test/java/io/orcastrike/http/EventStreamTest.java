@@ -1,0 +1,279 @@
+package io.orcastrike.http;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpExchange;
+import io.orcastrike.http.EventStream.Event;
+import io.orcastrike.http.internal.wire.Certificates;
+import io.orcastrike.testkit.FakeIteration;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.zip.GZIPOutputStream;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(60)
+class EventStreamTest {
+  private static final String TYPE = "text/event-stream; charset=utf-8";
+
+  private final FakeIteration it = new FakeIteration();
+  private final BlockingQueue<String> live = new LinkedBlockingQueue<>();
+  private volatile boolean over;
+  private Target target;
+  private Http http;
+  private HttpUser user;
+
+  @BeforeEach
+  void start() throws IOException {
+    target = new Target().on("/live", exchange -> relay(begin(exchange)));
+    open(Protocol.to(target.url()).connectionsPerUser(2));
+  }
+
+  @AfterEach
+  void stop() {
+    over = true;
+    it.close();
+    http.close();
+    target.close();
+  }
+
+  @Test
+  void beginsWithAnyMethodBodyCookieAndRedirect() throws Exception {
+    serve("/new", "data: 1\n\n");
+    target.on(
+        "/old", each -> Target.answer(each, 307, "", "Location", "/new", "Set-Cookie", "a=b"));
+    HttpCall call = user.step("s").json("{}").bearer("t").require(HttpCheck.status(200));
+    assertThat(all(call.events("PUT", "/old"))).containsExactly("1");
+    Target.Asked asked = target.last();
+    assertThat(
+            List.of(asked.method(), asked.body(), asked.header("Cookie"), asked.header("Accept")))
+        .containsExactly("PUT", "{}", "a=b", "text/event-stream");
+    assertThat(asked.header("Authorization")).isEqualTo("Bearer t");
+  }
+
+  @Test
+  void joinsDataLinesAndEndsNormallyWithoutReconnecting() throws Exception {
+    serve("/s", "retry: 1\ndata: a\ndata: b\n\n: ping\n\ndata: c\n\ndata: d");
+    assertThat(all(events("/s"))).containsExactly("a\nb", "c");
+    assertThat(it.steps()).endsWith("s > first event", "s > event gap", "s > stream");
+    assertThat(it.failedSteps()).isEmpty();
+    assertThat(it.counters())
+        .containsEntry("sse events", 2L)
+        .containsEntry("sse incomplete events", 1L);
+    user.get("/");
+    assertThat(target.asked()).hasSize(2).allMatch(each -> each.from() == target.last().from());
+  }
+
+  @Test
+  void heartbeatsDoNotExtendTheDeadline() throws Exception {
+    EventStream stream = events("/live").timeout(ofMillis(200));
+    assertThatIOException()
+        .isThrownBy(() -> all(stream))
+        .withMessageStartingWith("event stream of GET /live did not end within 200 ms");
+    assertThat(it.failedSteps()).containsExactly("s > stream");
+    assertThat(all(events("/live").endAfter(ofMillis(50)).allowEmpty())).isEmpty();
+  }
+
+  @Test
+  void allowsOtherCallsWhileOpen() throws Exception {
+    try (EventStream stream = events("/live")) {
+      assertThatIOException()
+          .isThrownBy(() -> stream.await("early", ofMillis(20), event -> true))
+          .withMessageContaining("no matching event within 20 ms");
+      assertThat(user.get("/").text()).isEqualTo("hello");
+      live.add("data: other\n\nevent: order\ndata: {\"id\": 7}\n\n");
+      Event order = stream.await("told", ofSeconds(30), event -> event.type().equals("order"));
+      assertThat(order.json("/id")).contains("7");
+    }
+    assertThat(it.failedSteps()).containsExactly("early");
+  }
+
+  @Test
+  void timesAnEventWhenItArrived() throws Exception {
+    serve("/s", "data: 1\n\n");
+    try (EventStream stream = events("/s")) {
+      awaitNoReader();
+      long later = System.nanoTime();
+      assertThat(stream.next().arrivalNanos() - later).isNegative();
+    }
+  }
+
+  @Test
+  void reconnectsWhenAskedWithLastEventId() throws Exception {
+    target.on(
+        "/s",
+        exchange -> {
+          int number = target.asked().size();
+          String body = "retry: 1\nid: …%s\ndata: %1$s\n\nid: lost\n".formatted(number);
+          Target.answer(
+              exchange, number < 3 ? 200 : 204, number < 3 ? body : "", "Content-Type", TYPE);
+        });
+    assertThat(all(events("/s").reconnects(1))).containsExactly("1", "2");
+    assertThat(target.last().header("Last-Event-ID").getBytes(ISO_8859_1))
+        .asString(UTF_8)
+        .isEqualTo("…1");
+    assertThat(it.counters()).containsEntry("sse reconnects", 1L);
+    assertThatIOException().isThrownBy(() -> events("/s")).withMessageContaining("http 204");
+  }
+
+  @Test
+  void stopsReconnectingAtNoContent() throws Exception {
+    serve("/s", "retry: 1\ndata: 1\n\n");
+    EventStream stream = events("/s").reconnects(5);
+    target.on("/s", exchange -> Target.answer(exchange, 204, ""));
+    assertThat(all(stream)).containsExactly("1");
+    assertThat(target.asked()).hasSize(2);
+  }
+
+  @Test
+  void failsWithoutAnyEventEvenIfNobodyReads() throws Exception {
+    serve("/s", ": ping\n\n");
+    assertThatIOException().isThrownBy(() -> all(events("/s"))).withMessageContaining("no event");
+    assertThatIOException().isThrownBy(events("/live")::close).withMessageContaining("no event");
+  }
+
+  @Test
+  void rejectsOtherContentUnlessItsStatusIsAccepted() throws Exception {
+    assertThatIOException()
+        .isThrownBy(() -> events("/"))
+        .withMessageStartingWith("expected text/event-stream, got http 200 from GET /");
+    target.on("/busy", exchange -> Target.answer(exchange, 429, "later"));
+    assertThatThrownBy(() -> events("/busy")).isInstanceOf(HttpStatusException.class);
+    EventStream refused = user.step("s").status(429).events("GET", "/busy");
+    assertThat(all(refused)).isEmpty();
+    assertThat(refused.response().text()).isEqualTo("later");
+    assertThat(it.failedSteps()).containsExactly("s", "s");
+  }
+
+  @Test
+  void closeThrowsWhenUnreadEventsOverflowed() throws Exception {
+    serve("/s", "data\n\n".repeat(100_000));
+    EventStream stream = events("/s");
+    awaitNoReader();
+    assertThatIOException().isThrownBy(stream::close).withMessageContaining("unread events exceed");
+  }
+
+  @Test
+  void freesTheOnlyConnectionWhenClosedOrLeftOpen() throws Exception {
+    http.close();
+    open(Protocol.to(target.url()).sharedConnections(1).waitTimeout(ofSeconds(20)));
+    live.add("data: 1\n\n");
+    try (EventStream stream = events("/live")) {
+      stream.next();
+    }
+    assertThatThrownBy(() -> user.request().require(HttpCheck.status(201)).events("GET", "/live"))
+        .hasMessageContaining("required");
+    events("/live");
+    it.close();
+    try (FakeIteration other = new FakeIteration(1)) {
+      assertThat(http.user(other).get("/").text()).isEqualTo("hello");
+    }
+    awaitNoReader();
+  }
+
+  @Test
+  void explainsAPoolThatStreamsExhaust() throws Exception {
+    http.close();
+    open(
+        Protocol.to(target.url())
+            .connectionsPerUser(1)
+            .waitTimeout(ofMillis(Protocol.HTTP2 ? 20_000 : 50)));
+    events("/live");
+    if (Protocol.HTTP2) {
+      assertThat(user.get("/").status()).isEqualTo(200);
+    } else {
+      assertThatIOException()
+          .isThrownBy(() -> user.get("/"))
+          .withMessageContaining("each open event stream (now 1) holds a connection");
+    }
+  }
+
+  @Test
+  void decodesGzipOverTlsAsItArrives(@TempDir Path folder) throws Exception {
+    SSLContext tls = new Certificates(folder, "dns:localhost").context();
+    stop();
+    over = false;
+    target = Target.secure(tls);
+    target.on(
+        "/live",
+        exchange -> {
+          exchange.getResponseHeaders().add("Content-Encoding", "gzip");
+          relay(new GZIPOutputStream(begin(exchange), /* syncFlush= */ true));
+        });
+    http = Protocol.to(target.url()).tls(tls).connectionsPerUser(1).open();
+    try (FakeIteration other = new FakeIteration();
+        EventStream stream = http.user(other).request().events("GET", "/live")) {
+      for (String data : List.of("one", "two")) {
+        live.add("data: " + data + "\n\n");
+        assertThat(stream.next().data()).isEqualTo(data);
+      }
+    }
+  }
+
+  private void open(HttpBuilder builder) {
+    http = builder.open();
+    user = http.user(it);
+  }
+
+  private EventStream events(String path) throws Exception {
+    return user.step("s").events("GET", path);
+  }
+
+  private void serve(String path, String body) {
+    target.on(path, exchange -> Target.answer(exchange, 200, body, "Content-Type", TYPE));
+  }
+
+  private static OutputStream begin(HttpExchange exchange) throws IOException {
+    exchange.getResponseHeaders().add("Content-Type", TYPE);
+    exchange.sendResponseHeaders(200, 0);
+    return exchange.getResponseBody();
+  }
+
+  /** Sends what the test hands in, and heartbeats in between. */
+  private void relay(OutputStream body) throws IOException {
+    try {
+      while (!over) {
+        String text = live.poll(10, TimeUnit.MILLISECONDS);
+        body.write((text == null ? ": ping\n\n" : text).getBytes(UTF_8));
+        body.flush();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void awaitNoReader() throws InterruptedException {
+    while (http.streams().count() > 0) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      Thread.onSpinWait();
+    }
+  }
+
+  static List<String> all(EventStream stream) throws Exception {
+    List<String> data = new ArrayList<>();
+    try (stream) {
+      while (stream.hasNext()) {
+        data.add(stream.next().data());
+      }
+    }
+    return data;
+  }
+}
