@@ -9,11 +9,14 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.orcastrike.api.Iteration;
 import io.orcastrike.http.EventStream.Event;
 import io.orcastrike.http.internal.wire.Certificates;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -223,6 +226,64 @@ class EventStreamTest {
         live.add("data: " + data + "\n\n");
         assertThat(stream.next().data()).isEqualTo(data);
       }
+    }
+  }
+
+  @Test
+  void countsABreakAsAnErrorAndResumesIfAsked() throws Exception {
+    BlockingQueue<String> read = new LinkedBlockingQueue<>();
+    target.on(
+        "/s",
+        exchange -> {
+          exchange.getResponseHeaders().add("Content-Type", TYPE);
+          exchange.sendResponseHeaders(200, 1_000);
+          exchange.getResponseBody().write("retry: 1\nid: 1\ndata: 1\n\n".getBytes(UTF_8));
+          exchange.getResponseBody().flush();
+          take(read); // a reset may overtake data
+        });
+    try (EventStream stream = events("/s").reconnects(1)) {
+      for (int i = 0; i < 2; i++) {
+        read.add(stream.next().data());
+      }
+      assertThatIOException()
+          .isThrownBy(stream::hasNext)
+          .withMessageContaining("broke (events: 2)");
+    }
+    assertThat(target.last().header("Last-Event-ID")).isEqualTo("1");
+    assertThat(it.failedSteps()).containsExactly("s > stream", "s > stream");
+  }
+
+  @Test
+  void closesAStreamLeftOpenInTheNextIteration() throws Exception {
+    events("/live");
+    http.user(it);
+    assertThat(http.streams().count()).isOne();
+    InvocationHandler sameUser =
+        (proxy, method, given) -> method.getName().equals("number") ? 1L : method.invoke(it, given);
+    http.user(
+        (Iteration)
+            Proxy.newProxyInstance(
+                Iteration.class.getClassLoader(), new Class<?>[] {Iteration.class}, sameUser));
+    assertThat(http.streams().count()).isZero();
+  }
+
+  @Test
+  void endsWhenInterruptedOrTheClientCloses() throws Exception {
+    try (EventStream stream = events("/live").allowEmpty()) {
+      Thread.currentThread().interrupt();
+      assertThatThrownBy(stream::hasNext).isInstanceOf(InterruptedException.class);
+    }
+    EventStream stream = events("/live");
+    http.close();
+    assertThatIOException().isThrownBy(stream::hasNext).withMessageContaining("broke");
+    assertThat(http.streams().count()).isZero();
+  }
+
+  private static void take(BlockingQueue<String> queue) throws IOException {
+    try {
+      assertThat(queue.poll(30, TimeUnit.SECONDS)).isNotNull();
+    } catch (InterruptedException e) {
+      throw new IOException(e);
     }
   }
 
