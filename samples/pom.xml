@@ -21,6 +21,7 @@
     <module>custom-transport</module>
     <module>echo</module>
     <module>embedded-leader</module>
+    <module>messaging</module>
     <module>shop</module>
   </modules>
 

@@ -1,0 +1,374 @@
+package io.orcastrike.api;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Matches replies that arrive on a listener's thread with the iterations that wait for them, for
+ * request and reply over any broker. Create one in {@link LoadTest#prepare}.
+ *
+ * <pre>{@code
+ * replies.deliver(record.key(), record.value()); // in the listener
+ * String reply = replies.await(it, "order", key, ofSeconds(5), () -> producer.send(order));
+ * }</pre>
+ *
+ * <p>Replies that no iteration takes are added to three counters: {@code <name> late} if the wait
+ * had failed, {@code <name> duplicate} if there was a reply before, and otherwise {@code <name>
+ * unknown}. Only the last 10,000 keys of failed waits, answered keys and early replies are kept.
+ *
+ * <p>Safe for use by many threads.
+ *
+ * @param <K> the type of the keys, which are compared by {@code equals}; an array will not do
+ * @param <V> the type of the replies
+ */
+public final class Replies<K, V> implements AutoCloseable {
+  private static final int MAX_KEPT = 10_000;
+
+  private final DroneContext drone;
+  private final String name;
+  private final Executor sender;
+
+  /** Guards all that follows, and the waiters. No thread waits while holding it. */
+  private final Object lock = new Object();
+
+  private final Map<K, Waiter> waiting = new HashMap<>();
+
+  /** Waiters whose sending has not yet returned a key, oldest first. */
+  private final SequencedSet<Waiter> keyless = new LinkedHashSet<>();
+
+  /** Replies that one of the keyless waiters may still claim, oldest first. */
+  private final SequencedMap<K, Arrival<V>> early = new LinkedHashMap<>();
+
+  private final SequencedSet<K> abandoned = new LinkedHashSet<>();
+  private final SequencedSet<K> answered = new LinkedHashSet<>();
+  private @Nullable Throwable stopped;
+
+  /**
+   * Creates an instance that sends each request on a new virtual thread.
+   *
+   * @param name what errors and counters call the replies, such as {@code confirmations}
+   * @throws IllegalArgumentException if the name is blank
+   */
+  public Replies(DroneContext drone, String name) {
+    this(drone, name, Thread::startVirtualThread);
+  }
+
+  /**
+   * Creates an instance for a client that must be used by one thread, or that blocks in {@code
+   * synchronized} code, which stalls other virtual threads before Java 24.
+   *
+   * @param sender runs the sending, on another thread than the caller's; the caller shuts it down
+   * @throws IllegalArgumentException if the name is blank
+   */
+  public Replies(DroneContext drone, String name, Executor sender) {
+    if (name.isBlank()) {
+      throw new IllegalArgumentException("name must not be blank, was \"%s\"".formatted(name));
+    }
+    this.drone = drone;
+    this.name = name;
+    this.sender = sender;
+  }
+
+  /**
+   * Registers a key, sends a request and waits for its reply, as one step. The step begins before
+   * the sending and ends when the reply was {@linkplain #deliver delivered}.
+   *
+   * @param key should be new for each request, or a reply to an earlier one is taken for its reply
+   * @param timeout for sending and waiting together
+   * @param send runs on another thread, which is interrupted if the wait fails
+   * @throws TimeoutException if the sending did not finish or no reply arrived in time
+   * @throws IOException with the cause given to {@link #fail} or {@link #failAll}, or if closed
+   * @throws IllegalStateException if another iteration is waiting for the same key
+   * @throws IllegalArgumentException if the timeout is not positive or the key is an array
+   * @throws InterruptedException if the run is stopped early, or the grace period ends
+   * @throws Exception what {@code send} threw
+   */
+  public V await(Iteration it, String step, K key, Duration timeout, Iteration.Action send)
+      throws Exception {
+    Callable<K> sending =
+        () -> {
+          send.run();
+          return key;
+        };
+    return it.step(step, () -> exchange(it, register(checked(key), timeout), sending));
+  }
+
+  /**
+   * Sends a request whose key is known only afterwards, such as a JMS message id, and waits for its
+   * reply. A reply that overtakes the key is kept for it. Otherwise as the other {@code await}.
+   *
+   * @param send sends the request and returns its key
+   */
+  public V await(Iteration it, String step, Duration timeout, Callable<K> send) throws Exception {
+    return it.step(step, () -> exchange(it, register(null, timeout), send));
+  }
+
+  /**
+   * Hands in a reply that has just arrived. Never waits for an iteration.
+   *
+   * @param key null if the reply has none, which counts it as unknown
+   */
+  public void deliver(@Nullable K key, V reply) {
+    synchronized (lock) {
+      if (key == null) {
+        count("unknown");
+      } else {
+        match(key, new Arrival<>(reply, System.nanoTime()));
+      }
+    }
+  }
+
+  /**
+   * Fails the wait for a key, if there is one. Call it when a client reports in a callback that a
+   * request could not be sent. A key that the sending has yet to return has no wait.
+   */
+  public void fail(K key, Throwable cause) {
+    synchronized (lock) {
+      Waiter waiter = waiting.get(key);
+      if (waiter != null && waiter.arrival == null) {
+        waiter.fail(new IOException("cannot send the request with key " + key, cause));
+      }
+    }
+  }
+
+  /**
+   * Fails all present and future waits, except those that have their reply. Call it when the
+   * listener has died. The first cause is kept.
+   */
+  public void failAll(Throwable cause) {
+    synchronized (lock) {
+      if (stopped == null) {
+        stopped = cause;
+        waiting.values().stream()
+            .filter(waiter -> waiter.arrival == null)
+            .forEach(waiter -> waiter.fail(cannotReceive()));
+        keyless.forEach(waiter -> waiter.fail(cannotReceive()));
+      }
+    }
+  }
+
+  /** Fails all present and future waits, as {@link #failAll} does. */
+  @Override
+  public void close() {
+    failAll(new IllegalStateException("the replies were closed"));
+  }
+
+  private IOException cannotReceive() {
+    return new IOException("cannot receive " + name, stopped);
+  }
+
+  private K checked(@Nullable K key) {
+    if (key == null || key.getClass().isArray()) {
+      throw new IllegalArgumentException(
+          "key must be a value such as a string, was " + (key == null ? "null" : "an array"));
+    }
+    return key;
+  }
+
+  private Waiter register(@Nullable K key, Duration timeout) throws IOException {
+    if (!timeout.isPositive()) {
+      throw new IllegalArgumentException("timeout must be positive, was " + timeout);
+    }
+    synchronized (lock) {
+      if (stopped != null) {
+        throw cannotReceive();
+      }
+      Waiter waiter = new Waiter(timeout);
+      if (key == null) {
+        keyless.add(waiter);
+      } else {
+        assign(waiter, key);
+      }
+      return waiter;
+    }
+  }
+
+  private void assign(Waiter waiter, K key) {
+    if (waiting.putIfAbsent(key, waiter) != null) {
+      throw new IllegalStateException(
+          "another iteration is waiting for key %s of %s; give each request its own key"
+              .formatted(key, name));
+    }
+    waiter.key = key;
+    abandoned.remove(key);
+  }
+
+  private V exchange(Iteration it, Waiter waiter, Callable<K> send) throws Exception {
+    FutureTask<Boolean> sending = new FutureTask<>(() -> send(waiter, send), true);
+    try {
+      sender.execute(sending);
+      if (!waiter.done.await(waiter.timeoutNanos, TimeUnit.NANOSECONDS)) {
+        waiter.timeOut();
+      }
+    } finally {
+      if (!release(waiter)) {
+        sending.cancel(true);
+      }
+    }
+    Arrival<V> arrival = waiter.outcome();
+    it.stepEnded(Duration.ofNanos(System.nanoTime() - arrival.nanos()));
+    it.note(() -> "reply with key " + waiter.key);
+    it.exchange(() -> "> request with key %s\n< %s".formatted(waiter.key, arrival.reply()));
+    return arrival.reply();
+  }
+
+  private void send(Waiter waiter, Callable<K> send) {
+    try {
+      sent(waiter, checked(send.call()));
+    } catch (Throwable e) { // the waiter throws it
+      waiter.fail(e);
+    }
+  }
+
+  private void sent(Waiter waiter, K key) {
+    synchronized (lock) {
+      waiter.isSent = true;
+      if (waiter.key == null) {
+        if (keyless.contains(waiter)) {
+          assign(waiter, key);
+          keyless.remove(waiter);
+        } else {
+          remember(abandoned, key);
+        }
+        Arrival<V> arrival = early.remove(key);
+        if (arrival != null) {
+          match(key, arrival);
+        }
+        dropUnclaimed();
+      }
+      waiter.wakeIfComplete();
+    }
+  }
+
+  /** Ends a wait, and tells whether its sending has finished. */
+  private boolean release(Waiter waiter) {
+    synchronized (lock) {
+      K key = waiter.key;
+      if (key == null) {
+        keyless.remove(waiter);
+        dropUnclaimed();
+      } else {
+        waiting.remove(key);
+        remember(waiter.arrival == null && !waiter.hadLateReply ? abandoned : answered, key);
+      }
+      return waiter.isSent;
+    }
+  }
+
+  private void match(K key, Arrival<V> arrival) {
+    Waiter waiter = waiting.get(key);
+    if (waiter != null) {
+      waiter.offer(arrival);
+    } else if (abandoned.remove(key)) {
+      remember(answered, key);
+      count("late");
+    } else if (answered.contains(key) || early.putIfAbsent(key, arrival) != null) {
+      count("duplicate");
+    } else {
+      dropUnclaimed();
+    }
+  }
+
+  /** Drops early replies that arrived before every sending that is still without a key. */
+  private void dropUnclaimed() {
+    while (!early.isEmpty()
+        && (keyless.isEmpty()
+            || early.size() > MAX_KEPT
+            || early.firstEntry().getValue().nanos() - keyless.getFirst().begin < 0)) {
+      early.pollFirstEntry();
+      count("unknown");
+    }
+  }
+
+  private void remember(SequencedSet<K> keys, K key) {
+    keys.addLast(key);
+    if (keys.size() > MAX_KEPT) {
+      keys.removeFirst();
+    }
+  }
+
+  private void count(String kind) {
+    drone.count(name + " " + kind, 1);
+  }
+
+  private record Arrival<V>(V reply, long nanos) {}
+
+  /** One wait. Its outcome is fixed once {@code done} is open. */
+  private final class Waiter {
+    final long begin = System.nanoTime();
+    final CountDownLatch done = new CountDownLatch(1);
+    final long timeoutNanos;
+    @Nullable K key;
+    @Nullable Arrival<V> arrival;
+    @Nullable Throwable failure;
+    boolean isSent;
+    boolean hadLateReply;
+
+    Waiter(Duration timeout) {
+      timeoutNanos = TimeUnit.NANOSECONDS.convert(timeout);
+    }
+
+    void offer(Arrival<V> reply) {
+      if (arrival != null || hadLateReply) {
+        count("duplicate");
+      } else if (failure != null || reply.nanos() - begin > timeoutNanos) {
+        hadLateReply = true;
+        count("late");
+      } else {
+        arrival = reply;
+        wakeIfComplete();
+      }
+    }
+
+    void wakeIfComplete() {
+      if (isSent && arrival != null) {
+        done.countDown();
+      }
+    }
+
+    void fail(Throwable cause) {
+      synchronized (lock) {
+        if (done.getCount() > 0) {
+          failure = cause;
+          done.countDown();
+        }
+      }
+    }
+
+    void timeOut() {
+      String time = ValueFormat.text(Duration.ofNanos(timeoutNanos));
+      synchronized (lock) {
+        String message =
+            isSent
+                ? "no reply with key %s in %s within %s; check that the service is running and returns the key"
+                    .formatted(key, name, time)
+                : "sending the request for %s did not finish within %s; check that the broker is reachable and not full"
+                    .formatted(name, time);
+        fail(new TimeoutException(message));
+      }
+    }
+
+    Arrival<V> outcome() throws Exception {
+      return switch (failure) {
+        case null -> Objects.requireNonNull(arrival);
+        case Error error -> throw error;
+        case Exception exception -> throw exception;
+        default -> throw new IOException("cannot send the request", failure);
+      };
+    }
+  }
+}

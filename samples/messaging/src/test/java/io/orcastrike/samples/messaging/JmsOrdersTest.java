@@ -1,0 +1,87 @@
+package io.orcastrike.samples.messaging;
+
+import static io.orcastrike.testkit.OrcaAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.orcastrike.api.NotPermittedException;
+import io.orcastrike.api.Parameters;
+import io.orcastrike.api.Target;
+import io.orcastrike.core.Orca;
+import io.orcastrike.core.Run;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.testkit.FakeDrone;
+import io.orcastrike.testkit.FreePort;
+import io.orcastrike.testkit.ProgressWatch;
+import io.orcastrike.testkit.TestSwarm;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+
+/** One real broker for all cases; the last one stops it. */
+@Tag("machine")
+@Timeout(120)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class JmsOrdersTest {
+  private static final JmsShop SHOP = new JmsShop();
+  private static String broker;
+
+  @BeforeAll
+  static void start() throws Exception {
+    broker = SHOP.start();
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    SHOP.stop();
+  }
+
+  @Test
+  void countsAsManyOrdersOnTwoDronesAsBroker() throws Exception {
+    try (TestSwarm swarm = TestSwarm.of(2, JmsOrders::new)) {
+      var parameters = Map.of("broker", broker, "duration", "1s", "timeout", "30s");
+      RunReport report = swarm.test().parameters(parameters).start().await();
+
+      assertThat(report).isComplete().isBalanced().hasNoErrors();
+      assertThat(report).step("order").count().isEqualTo(50).isEqualTo(SHOP.orders());
+    }
+  }
+
+  @Test
+  void reportsForbiddenAndUnreachableBroker() throws Exception {
+    String closed = "127.0.0.1:" + FreePort.find();
+    FakeDrone drone = new FakeDrone(Parameters.of(Map.of()), Map.of("broker", closed));
+    JmsOrders test = new JmsOrders();
+
+    assertThatThrownBy(() -> test.prepare(drone)).hasMessageContainingAll(closed, "refused");
+    assertThatThrownBy(() -> test.prepare(drone.permitting(Target.of(broker))))
+        .isInstanceOf(NotPermittedException.class);
+    test.cleanup();
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void failsRunWithCauseWhenBrokerStops() throws Exception {
+    ProgressWatch watch = new ProgressWatch();
+    Run run =
+        Orca.test(JmsOrders::new)
+            .parameters(Map.of("broker", broker, "duration", "10m"))
+            .maxLag(Duration.ofHours(1))
+            .sink(watch)
+            .start();
+    watch.await(progress -> progress.totals().succeeded() > 0);
+    SHOP.stop();
+    watch.await(progress -> progress.totals().failed() > 20);
+    run.stop(Verdict.INTERRUPTED, "the test has seen enough");
+
+    assertThat(run.await()).isBalanced().hasError("cannot receive confirmations, caused by");
+  }
+}
