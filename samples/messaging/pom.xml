@@ -69,16 +69,30 @@
       <artifactId>activemq-broker</artifactId>
       <version>${activemq.version}</version>
     </dependency>
-    <dependency>
-      <groupId>io.orcastrike</groupId>
-      <artifactId>orca-maven-loader</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.orcastrike</groupId>
-      <artifactId>orca-maven-loader</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- orca run only compiles the main sources, so the test jar does not exist then. -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.orcastrike</groupId>
+          <artifactId>orca-maven-loader</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.orcastrike</groupId>
+          <artifactId>orca-maven-loader</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

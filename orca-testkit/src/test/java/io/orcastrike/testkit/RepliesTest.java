@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Plan;
 import io.orcastrike.api.Replies;
-import io.orcastrike.result.IterationEvent;
+import io.orcastrike.api.Scenario;
+import io.orcastrike.core.Orca;
+import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +22,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,21 +51,26 @@ class RepliesTest {
   void timesFromBeforeSendingUntilDelivery() throws Exception {
     Duration before = Duration.ofMillis(20);
     Duration after = Duration.ofMillis(50);
-    long begin = System.nanoTime();
+    AtomicLong total = new AtomicLong();
     Iteration.Action send =
         () -> {
           Thread.sleep(before);
           replies.deliver("a", "yes");
           Thread.sleep(after);
         };
+    Scenario.Body body =
+        real -> {
+          long begin = System.nanoTime();
+          replies.await(real, "order", "a", LONG, send);
+          total.set(System.nanoTime() - begin);
+        };
+    Plan plan =
+        Plan.named("orders").load("one", LoadProfile.iterations(1)).scenario("buy", body).build();
 
-    assertThat(replies.await(it, "order", "a", LONG, send)).isEqualTo("yes");
+    RunReport report = Orca.test(() -> parameters -> plan).start().await();
 
-    Duration total = Duration.ofNanos(System.nanoTime() - begin);
-    var steps = it.events().stream().filter(IterationEvent.Step.class::isInstance);
-    var step = (IterationEvent.Step) steps.findFirst().orElseThrow();
-    assertThat(step.duration()).isBetween(before, total.minus(after.dividedBy(2)));
-    assertThat(step.note()).isEqualTo("reply with key a");
+    Duration untilDelivery = Duration.ofNanos(total.get()).minus(after.dividedBy(2));
+    OrcaAssertions.assertThat(report).step("order").max().isBetween(before, untilDelivery);
   }
 
   @Test

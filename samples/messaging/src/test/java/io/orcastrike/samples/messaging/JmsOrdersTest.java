@@ -12,11 +12,15 @@ import io.orcastrike.core.Run;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.FakeDrone;
+import io.orcastrike.testkit.FakeIteration;
 import io.orcastrike.testkit.FreePort;
 import io.orcastrike.testkit.ProgressWatch;
-import io.orcastrike.testkit.TestSwarm;
+import jakarta.jms.Connection;
+import jakarta.jms.Message;
+import jakarta.jms.Session;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -46,12 +50,43 @@ class JmsOrdersTest {
 
   @Test
   void countsAsManyOrdersOnTwoDronesAsBroker() throws Exception {
-    try (TestSwarm swarm = TestSwarm.of(2, JmsOrders::new)) {
-      var parameters = Map.of("broker", broker, "duration", "1s", "timeout", "30s");
-      RunReport report = swarm.test().parameters(parameters).start().await();
+    long before = SHOP.orders();
+    RunReport report =
+        Orca.test(JmsOrders::new)
+            .drones(2)
+            .parameters(Map.of("broker", broker, "duration", "1s", "timeout", "30s"))
+            .maxLag(Duration.ofHours(1))
+            .start()
+            .await();
 
-      assertThat(report).isComplete().isBalanced().hasNoErrors();
-      assertThat(report).step("order").count().isEqualTo(50).isEqualTo(SHOP.orders());
+    assertThat(report).isComplete().isBalanced().hasNoErrors();
+    assertThat(report).step("order").count().isEqualTo(50).isEqualTo(SHOP.orders() - before);
+  }
+
+  @Test
+  void failsIterationWithWrongReply() throws Exception {
+    JmsOrders test = new JmsOrders();
+    try (Connection rival = JmsOrders.connect(Target.of(broker))) {
+      Session session = rival.createSession();
+      var orders = session.createConsumer(session.createQueue("orders?consumer.priority=9"));
+      rival.start();
+      test.prepare(
+          new FakeDrone(Parameters.of(Map.of("timeout", "30s")), Map.of("broker", broker)));
+      var buying =
+          new FutureTask<>(
+              () -> {
+                test.buy(new FakeIteration());
+                return true;
+              });
+      Thread.startVirtualThread(buying);
+      Message order = orders.receive();
+      Message reply = session.createTextMessage("sold out");
+      reply.setJMSCorrelationID(order.getJMSMessageID());
+      session.createProducer(order.getJMSReplyTo()).send(reply);
+
+      assertThatThrownBy(buying::get).hasRootCauseMessage("required: the order is confirmed");
+    } finally {
+      test.cleanup();
     }
   }
 

@@ -7,14 +7,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orcastrike.api.NotPermittedException;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Target;
+import io.orcastrike.core.Orca;
+import io.orcastrike.core.config.ProtocolTiming;
+import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.maven.Artifact;
 import io.orcastrike.maven.Machine;
+import io.orcastrike.maven.MavenLoader;
 import io.orcastrike.maven.RepositoryFolder;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.FakeDrone;
 import io.orcastrike.testkit.FakeIteration;
-import io.orcastrike.testkit.TestSwarm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,18 +65,29 @@ class KafkaOrdersTest {
 
   @Test
   void runsOnTwoDronesByCoordinates(@TempDir Path folder) throws Exception {
-    var loader = Machine.in(folder).loader().repository("acme", publish(folder).url()).build();
+    String repository = publish(folder).url();
+    Swarm swarm = Swarm.on(new InProcessTransport()).timing(ProtocolTiming.SWARM.scaled(0.5));
     String test = "com.acme:orders:1#" + KafkaOrders.class.getName();
-    var transport = new InProcessTransport();
     long before = ordersInBroker();
-    try (TestSwarm swarm = TestSwarm.of(2, loader, test, () -> transport)) {
-      var parameters = Map.of("broker", broker, "duration", "1s", "timeout", "30s");
-      RunReport report = swarm.test().parameters(parameters).start().await();
+    try (var a = Orca.drone(loader(folder.resolve("a"), repository), swarm).start();
+        var b = Orca.drone(loader(folder.resolve("b"), repository), swarm).start()) {
+      RunReport report =
+          Orca.test(loader(folder.resolve("leader"), repository), test)
+              .on(swarm)
+              .drones(2)
+              .parameters(Map.of("broker", broker, "duration", "1s", "timeout", "30s"))
+              .maxLag(Duration.ofHours(1))
+              .start()
+              .await();
 
       assertThat(report).isComplete().isBalanced().hasNoErrors();
       assertThat(report).step("order").count().isEqualTo(50).isEqualTo(ordersInBroker() - before);
       assertThat(report.drones()).hasSize(2);
     }
+  }
+
+  private static MavenLoader loader(Path machine, String repository) throws Exception {
+    return Machine.in(machine).loader().repository("acme", repository).build();
   }
 
   /** Publishes the sample with Kafka's client as its only dependency. */
