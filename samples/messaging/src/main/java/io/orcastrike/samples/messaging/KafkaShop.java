@@ -63,7 +63,7 @@ final class KafkaShop {
   }
 
   private Properties settings() throws IOException {
-    InetAddress loopback = InetAddress.getByName("127.0.0.1");
+    InetAddress loopback = InetAddress.getLoopbackAddress();
     try (var forClients = new ServerSocket(0, 1, loopback);
         var forController = new ServerSocket(0, 1, loopback)) {
       String broker = "127.0.0.1:" + forClients.getLocalPort();
