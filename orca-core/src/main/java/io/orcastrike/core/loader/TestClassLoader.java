@@ -184,9 +184,16 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
     }
   }
 
-  /** Closes all files; classes that were not loaded before are not found any more. */
+  /**
+   * Closes all files, after which classes that were not loaded before are not found any more. If
+   * the test still has threads, this happens in the background, within 12 s.
+   */
   @Override
   public void close() {
+    LingeringThreads.afterEnd(this, this::closeFiles);
+  }
+
+  private void closeFiles() {
     try {
       classPath.close();
     } catch (IOException e) {
