@@ -167,6 +167,13 @@ public interface Iteration {
       throws E;
 
   /**
+   * Runs an action when the scenario's body has returned or thrown, so that a client can finish
+   * what the body left open. Actions run on the iteration's thread, newest first, and count towards
+   * its time. They can still record steps, and an exception fails the iteration.
+   */
+  default void onEnd(Action action) {}
+
+  /**
    * Counts an assertion, which does not fail the iteration.
    *
    * @return {@code passed}

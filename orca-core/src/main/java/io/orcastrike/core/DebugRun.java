@@ -150,7 +150,7 @@ public record DebugRun(
       long begin = System.nanoTime();
       Optional<Throwable> failure =
           TestCodeRunner.call(
-              "orca-iteration", tests, MAX_TIME, () -> false, () -> scenario.body().run(iteration));
+              "orca-iteration", tests, MAX_TIME, () -> false, () -> iteration.run(scenario.body()));
       Duration duration = Duration.ofNanos(System.nanoTime() - begin);
       return new ScenarioResult(
           schedule.workload().name(),

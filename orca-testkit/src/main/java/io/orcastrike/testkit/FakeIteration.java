@@ -170,10 +170,19 @@ public final class FakeIteration implements Iteration, AutoCloseable {
     return debugRun.userState(key, factory);
   }
 
-  /** Ends the user: closes what it kept with {@link #userState}. */
+  /**
+   * Runs the actions of {@link #onEnd}, then closes what the user kept with {@link #userState}.
+   *
+   * @throws IllegalStateException if an action failed
+   */
   @Override
   public void close() {
     debugRun.close();
+  }
+
+  @Override
+  public void onEnd(Action action) {
+    debugRun.onEnd(action);
   }
 
   @Override

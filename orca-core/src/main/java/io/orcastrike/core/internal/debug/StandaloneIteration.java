@@ -2,6 +2,8 @@ package io.orcastrike.core.internal.debug;
 
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Scenario;
+import io.orcastrike.core.internal.drone.EndActions;
 import io.orcastrike.core.internal.drone.LoneIteration;
 import io.orcastrike.core.internal.drone.Polling;
 import io.orcastrike.core.internal.load.FeederFiles;
@@ -38,6 +40,7 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
   private final Iteration real;
   private final Optional<ClassLoader> tests;
   private final List<IterationEvent> events = Collections.synchronizedList(new ArrayList<>());
+  private final EndActions endActions = new EndActions();
   private final AtomicInteger skipped = new AtomicInteger();
 
   /** The note of each thread's innermost open step. */
@@ -176,10 +179,36 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
     return real.userState(key, factory);
   }
 
-  /** Ends the user and closes its resources. */
+  @Override
+  public void onEnd(Action action) {
+    endActions.add(action);
+  }
+
+  /** Runs a scenario's body and the actions of {@link #onEnd}, and throws the first failure. */
+  public void run(Scenario.Body body) throws Exception {
+    try {
+      body.run(this);
+    } catch (Throwable e) {
+      endActions.run(e);
+      throw e;
+    }
+    Throwable failure = endActions.run(null);
+    if (failure instanceof Error error) {
+      throw error;
+    }
+    if (failure != null) {
+      throw (Exception) failure;
+    }
+  }
+
+  /** Runs any remaining actions of {@link #onEnd}, ends the user and closes its resources. */
   @Override
   public void close() {
+    Throwable failure = endActions.run(null);
     lone.close();
+    if (failure != null) {
+      throw new IllegalStateException("the iteration failed at its end", failure);
+    }
   }
 
   @Override

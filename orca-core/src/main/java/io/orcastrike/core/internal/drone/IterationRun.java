@@ -44,6 +44,7 @@ public final class IterationRun implements Iteration {
   private final ScenarioRecorder recorder;
   private final StepRecorder trail = new StepRecorder();
   private final CountedErrors counted = new CountedErrors();
+  private final EndActions endActions = new EndActions();
   private final AtomicBoolean ended = new AtomicBoolean();
   private final AtomicLong pausedNanos = new AtomicLong();
   private volatile @Nullable Thread thread;
@@ -99,6 +100,7 @@ public final class IterationRun implements Iteration {
       // Anything test code throws is the iteration's result.
       failure = e;
     }
+    failure = endActions.run(failure);
     if (ended.compareAndSet(false, true)) {
       Optional<Shortage> shortage = Shortage.of(failure);
       shortage.ifPresent(workload::recordShortage);
@@ -343,6 +345,11 @@ public final class IterationRun implements Iteration {
   public <T extends @Nullable Object, E extends Exception> T userState(
       Object key, Factory<T, E> factory) throws E {
     return user.keep(key, factory);
+  }
+
+  @Override
+  public void onEnd(Action action) {
+    endActions.add(action);
   }
 
   @Override
