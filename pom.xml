@@ -48,6 +48,7 @@
     <module>orca-native-tls</module>
     <module>orca-http2</module>
     <module>orca-micrometer</module>
+    <module>orca-grpc</module>
     <module>orca-import</module>
     <module>orca-maven-plugin</module>
   </modules>
@@ -97,6 +98,7 @@
     <errorprone.version>2.50.0</errorprone.version>
     <!-- Spotless 3.12.0 fails with 1.37.0. -->
     <google-java-format.version>1.35.0</google-java-format.version>
+    <grpc.version>1.85.1</grpc.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <!-- The Elasticsearch client's dependencies conflict on this. -->
     <jakarta-json.version>2.1.3</jakarta-json.version>
@@ -211,6 +213,11 @@
       </dependency>
       <dependency>
         <groupId>io.orcastrike</groupId>
+        <artifactId>orca-grpc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.orcastrike</groupId>
         <artifactId>orca-import</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -286,6 +293,26 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-api</artifactId>
+        <version>${grpc.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-netty-shaded</artifactId>
+        <version>${grpc.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-services</artifactId>
+        <version>${grpc.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-stub</artifactId>
+        <version>${grpc.version}</version>
       </dependency>
       <dependency>
         <groupId>io.lettuce</groupId>

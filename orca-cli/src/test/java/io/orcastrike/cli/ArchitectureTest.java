@@ -40,6 +40,7 @@ class ArchitectureTest {
     CORE("core", "result", "spi"),
     HTTP("http"),
     HTTP2("http2"),
+    GRPC("grpc"),
     REPORT("report"),
     IMPORT("importer"),
     ES_SINK("elasticsearch"),
@@ -210,6 +211,7 @@ class ArchitectureTest {
         "nativetls http.internal.tls",
         "javax.net.ssl",
         "org.conscrypt");
+    usesOnly(Module.GRPC.classes(), "grpc", "io.grpc");
     usesOnly(Module.MICROMETER.classes(), "micrometer result spi", "io.micrometer.core.instrument");
     usesOnly(
         in("report.html"),
@@ -237,6 +239,7 @@ class ArchitectureTest {
           http | AccessToken BodyReader BodyWriter Form Http HttpBuilder HttpCall HttpCheck \
           HttpStatusException HttpUser InvalidJsonException JsonCodec OAuth Page Part Response \
           EventStream Event
+          grpc | GrpcBuilder GrpcChannel GrpcClient
           importer | TestFromRecording
           elasticsearch | ElasticsearchSink Builder ElasticsearchSetup Result ElasticsearchAddress \
           TrustedCertificates
@@ -259,6 +262,7 @@ class ArchitectureTest {
   void publicSignaturesHaveNoInternalOrLibraryTypes(Module module) {
     String wrapped =
         switch (module) {
+          case GRPC -> "io\\.grpc\\..*";
           case MICROMETER -> "io\\.micrometer\\..*";
           case TESTKIT, JUNIT -> "org\\.(junit|assertj)\\..*";
           default -> "";

@@ -1,0 +1,126 @@
+package io.orcastrike.grpc;
+
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.orcastrike.api.Iteration;
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records the measurements of one call in its iteration.
+ *
+ * <p>One thread at a time sends, and one at a time receives.
+ */
+final class CallRecorder {
+  private static final String IN_FLIGHT = "gRPC calls in flight per channel";
+
+  final CallSettings settings;
+  private final Iteration iteration;
+  private final MethodDescriptor<?, ?> method;
+  private final String name;
+  private @Nullable String trace;
+  private long begin;
+  private long firstArrival;
+  private long lastArrival;
+  private long received;
+  private volatile @Nullable Object request;
+  private @Nullable Object response;
+
+  CallRecorder(Iteration iteration, MethodDescriptor<?, ?> method, CallSettings settings) {
+    this.iteration = iteration;
+    this.method = method;
+    this.settings = settings;
+    this.name = Objects.requireNonNullElse(settings.step(), method.getFullMethodName());
+  }
+
+  void started(Metadata headers, int inFlight) {
+    trace = settings.addTo(headers);
+    iteration.record(IN_FLIGHT, inFlight);
+    begin = System.nanoTime();
+  }
+
+  void sent(Object message) {
+    request = message;
+    if (!method.getType().clientSendsOneMessage()) {
+      iteration.count(name + " messages sent", 1);
+    }
+  }
+
+  void received(Object message) {
+    response = message;
+    received++;
+    if (method.getType().serverSendsOneMessage()) {
+      return;
+    }
+    long now = System.nanoTime();
+    if (received == 1) {
+      firstArrival = now;
+      iteration.timed(name + Iteration.PART + "first message", begin, now, null);
+    } else {
+      iteration.timed(name + Iteration.PART + "message gap", lastArrival, now, null);
+    }
+    lastArrival = now;
+    iteration.count(name + " messages received", 1);
+  }
+
+  /** Returns the status, or an error if it is OK although the one response is missing. */
+  Status checked(Status status) {
+    return status.isOk() && method.getType().serverSendsOneMessage() && received != 1
+        ? Status.INTERNAL.withDescription("expected one response, got " + received)
+        : status;
+  }
+
+  boolean isSuccess(Status status) {
+    return status.isOk() || settings.expected().contains(status.getCode());
+  }
+
+  CallFailure failure(Status status, Throwable origin) {
+    return new CallFailure(status, method.getFullMethodName(), settings.target(), origin);
+  }
+
+  /** Runs a wait as the call's step, so that it shows as stuck if the run ends meanwhile. */
+  void step(Iteration.Action wait) throws Exception {
+    iteration.step(name, wait);
+  }
+
+  /** Describes the outcome from within {@link #step}. */
+  void stepEnded(Status status, long end) {
+    iteration.stepEnded(Duration.ofNanos(System.nanoTime() - end));
+    iteration.note(() -> status.getCode().name());
+    describe(status);
+  }
+
+  /** Records a call that did not run in {@link #step}. */
+  void ended(Status status, long end, @Nullable CallFailure failure) {
+    describe(status);
+    iteration.timed(name, begin, end, failure);
+    if (lastArrival - firstArrival > 0) {
+      long rate = Math.round((received - 1) * 1e9 / (lastArrival - firstArrival));
+      iteration.record(name + " messages per second", rate);
+    }
+  }
+
+  private void describe(Status status) {
+    if (trace != null) {
+      iteration.trace(trace);
+    }
+    iteration.exchange(
+        () ->
+            "> %s at %s\n%s< %s\n%s"
+                .formatted(
+                    method.getFullMethodName(),
+                    settings.target(),
+                    lines("> ", request),
+                    CallFailure.text(status) + (received > 1 ? ", last of " + received + ":" : ""),
+                    lines("< ", response))
+                .stripTrailing());
+  }
+
+  private static String lines(String prefix, @Nullable Object message) {
+    StringBuilder text = new StringBuilder();
+    Objects.toString(message, "").lines().forEach(line -> text.append(prefix + line + "\n"));
+    return text.toString();
+  }
+}

@@ -1,0 +1,73 @@
+package io.orcastrike.grpc;
+
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.orcastrike.api.Target;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What applies to a call. Immutable, since the headers are only read.
+ *
+ * @param step the step's name; null to name it by the method
+ * @param expected the codes besides OK that count as success
+ */
+record CallSettings(
+    Target target,
+    Duration deadline,
+    boolean traced,
+    Metadata headers,
+    @Nullable String step,
+    Set<Status.Code> expected) {
+  private static final Metadata.Key<String> TRACEPARENT =
+      Metadata.Key.of("traceparent", Metadata.ASCII_STRING_MARSHALLER);
+
+  /** Returns a copy of the headers in which one is set. */
+  static Metadata with(Metadata headers, String name, String value) {
+    // gRPC would drop or alter such a value. The message omits it, as it may be a secret.
+    if (value.chars().anyMatch(c -> c < ' ' || c > '~')) {
+      throw new IllegalArgumentException("header %s must be printable ASCII".formatted(name));
+    }
+    Metadata.Key<String> key = Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
+    Metadata copy = new Metadata();
+    copy.merge(headers);
+    copy.discardAll(key);
+    copy.put(key, value);
+    return copy;
+  }
+
+  CallSettings withHeader(String name, String value) {
+    return new CallSettings(target, deadline, traced, with(headers, name, value), step, expected);
+  }
+
+  CallSettings withStep(String name) {
+    return new CallSettings(target, deadline, traced, headers, name, expected);
+  }
+
+  CallSettings withExpected(Set<Status.Code> codes) {
+    return new CallSettings(target, deadline, traced, headers, step, codes);
+  }
+
+  /** Adds the headers to those of a call, and returns its trace id, if any. */
+  @Nullable String addTo(Metadata sent) {
+    sent.merge(headers);
+    if (!traced) {
+      return null;
+    }
+    String own = sent.get(TRACEPARENT);
+    if (own != null) {
+      String[] fields = own.split("-", -1);
+      return fields.length > 1 ? fields[1] : null;
+    }
+    String id = randomHex() + randomHex();
+    sent.put(TRACEPARENT, "00-" + id + "-" + randomHex() + "-01");
+    return id;
+  }
+
+  private static String randomHex() {
+    return HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
+  }
+}

@@ -1,0 +1,134 @@
+package io.orcastrike.grpc;
+
+import io.grpc.ChannelCredentials;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
+import io.grpc.Metadata;
+import io.grpc.TlsChannelCredentials;
+import io.orcastrike.api.DroneContext;
+import io.orcastrike.api.Target;
+import java.time.Duration;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Configures a {@link GrpcClient}.
+ *
+ * <p>Used by one thread.
+ */
+public final class GrpcBuilder {
+  private static final int MAX_CHANNELS = 1_000;
+
+  private final Target target;
+  private ChannelCredentials credentials = TlsChannelCredentials.create();
+  private Consumer<ManagedChannelBuilder<?>> customizer = builder -> {};
+  private Metadata headers = new Metadata();
+  private Duration deadline = Duration.ofSeconds(30);
+  private boolean traced;
+
+  /** The number of shared channels; 0 for one per user. */
+  private int channels = 1;
+
+  GrpcBuilder(String target) {
+    String address = target.replaceFirst("^dns:(///)?(?!\\d+$)", "");
+    if (!address.matches("[^/@]+:\\d+")) {
+      throw new IllegalArgumentException(
+          "gRPC target must be host:port or dns:///host:port, was \"%s\"".formatted(target));
+    }
+    this.target = Target.of(address);
+  }
+
+  /** Connects without TLS. By default the client uses TLS and trusts what the JVM trusts. */
+  public GrpcBuilder plaintext() {
+    return credentials(InsecureChannelCredentials.create());
+  }
+
+  /** Sets how to connect, such as {@link TlsChannelCredentials} with a CA or client certificate. */
+  public GrpcBuilder credentials(ChannelCredentials value) {
+    credentials = value;
+    return this;
+  }
+
+  /**
+   * Sets how many channels the users of a drone share; 1 by default. Calls use them in turn. Each
+   * has its own connection, so a load balancer can spread them over servers.
+   *
+   * @throws IllegalArgumentException unless the count is 1 to 1,000
+   */
+  public GrpcBuilder channels(int count) {
+    if (count < 1 || count > MAX_CHANNELS) {
+      throw new IllegalArgumentException("channels must be 1 to 1,000, was " + count);
+    }
+    channels = count;
+    return this;
+  }
+
+  /** Gives each user a channel of its own. In the open model, each arrival is a new user. */
+  public GrpcBuilder channelPerUser() {
+    channels = 0;
+    return this;
+  }
+
+  /**
+   * Sets the deadline of calls and whole streams whose stub has none; 30 s by default.
+   *
+   * @throws IllegalArgumentException if it is not positive
+   */
+  public GrpcBuilder deadline(Duration value) {
+    if (!value.isPositive()) {
+      throw new IllegalArgumentException("deadline must be positive, was " + value);
+    }
+    deadline = value;
+    return this;
+  }
+
+  /**
+   * Sends a metadata entry with every call, replacing an earlier one of that name.
+   *
+   * @throws IllegalArgumentException if the name is invalid or the value is not printable ASCII
+   */
+  public GrpcBuilder header(String name, String value) {
+    headers = CallSettings.with(headers, name, value);
+    return this;
+  }
+
+  /**
+   * Sends a W3C {@code traceparent} with a new, sampled trace id on each call, and reports the id
+   * to the iteration. If you set that header yourself, it is sent and its id is reported.
+   */
+  public GrpcBuilder traced() {
+    traced = true;
+    return this;
+  }
+
+  /** Adjusts each channel before it is built, for example its message size limit or keep-alive. */
+  public GrpcBuilder configure(Consumer<ManagedChannelBuilder<?>> more) {
+    customizer = customizer.andThen(more);
+    return this;
+  }
+
+  /**
+   * Creates the client. A channel connects on its first call.
+   *
+   * @throws io.orcastrike.api.NotPermittedException if the drone may not send load to the target
+   */
+  public GrpcClient open(DroneContext drone) {
+    drone.requirePermitted(target);
+    drone.reportSetup("gRPC channels", channels == 0 ? "one per user" : Integer.toString(channels));
+    CallSettings settings = new CallSettings(target, deadline, traced, headers, null, Set.of());
+    return new GrpcClient(factory(target, credentials, customizer), channels, settings);
+  }
+
+  private static Supplier<ManagedChannel> factory(
+      Target target, ChannelCredentials credentials, Consumer<ManagedChannelBuilder<?>> more) {
+    return () -> {
+      ManagedChannelBuilder<?> builder =
+          Grpc.newChannelBuilderForAddress(target.host(), target.port(), credentials);
+      more.accept(builder);
+      return builder.build();
+    };
+  }
+}

@@ -1,0 +1,99 @@
+package io.orcastrike.grpc;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.grpc.ManagedChannel;
+import io.orcastrike.api.Iteration;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The channels from one drone to one gRPC target. Open it in {@code prepare} and close it in {@code
+ * cleanup}.
+ *
+ * <pre>{@code
+ * grpc = GrpcClient.to("shop.example:443").channels(4).open(drone);
+ *
+ * ShopGrpc.newBlockingStub(grpc.channel(it)).order(request);
+ * }</pre>
+ *
+ * <p>Safe for use by many threads.
+ */
+public final class GrpcClient implements AutoCloseable {
+  private static final Duration DRAIN = Duration.ofSeconds(5);
+
+  private final Supplier<ManagedChannel> factory;
+  private final CallSettings settings;
+  private final Set<Connection> open = ConcurrentHashMap.newKeySet();
+  private final List<Connection> shared;
+  private final AtomicInteger turn = new AtomicInteger();
+
+  GrpcClient(Supplier<ManagedChannel> factory, int channels, CallSettings settings) {
+    this.factory = factory;
+    this.settings = settings;
+    this.shared = Stream.generate(Connection::new).limit(channels).toList();
+  }
+
+  /**
+   * Begins to configure a client.
+   *
+   * @param target {@code host:port} or {@code dns:///host:port}
+   * @throws IllegalArgumentException if it is neither
+   */
+  public static GrpcBuilder to(String target) {
+    return new GrpcBuilder(target);
+  }
+
+  /** Returns a channel for stubs, whose calls are steps of this iteration. */
+  public GrpcChannel channel(Iteration iteration) {
+    Supplier<Connection> connections = this::next;
+    if (shared.isEmpty()) {
+      Connection own = iteration.userState(this, Connection::new);
+      connections = () -> own;
+    }
+    OpenCalls calls = new OpenCalls();
+    iteration.onEnd(calls::end);
+    return new GrpcChannel(iteration, connections, calls, settings);
+  }
+
+  private Connection next() {
+    return shared.get(Math.floorMod(turn.getAndIncrement(), shared.size()));
+  }
+
+  /** Gives running calls 5 s to finish, then cancels them and closes all channels. */
+  @Override
+  public void close() {
+    open.forEach(each -> each.channel.shutdown());
+    long end = System.nanoTime() + DRAIN.toNanos();
+    try {
+      for (Connection each : open) {
+        each.channel.awaitTermination(end - System.nanoTime(), NANOSECONDS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      open.forEach(Connection::close);
+    }
+  }
+
+  /** One of gRPC's channels, and the number of its calls. */
+  final class Connection implements AutoCloseable {
+    final ManagedChannel channel = factory.get();
+    final AtomicInteger inFlight = new AtomicInteger();
+
+    Connection() {
+      open.add(this);
+    }
+
+    @Override
+    public void close() {
+      channel.shutdownNow();
+      open.remove(this);
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package io.orcastrike.grpc;
+
+import java.time.Duration;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/** The calls of an iteration that are running, and its failed streams. Safe for many threads. */
+final class OpenCalls {
+  /** A stream's status may still be on its way when the test has read the last message. */
+  private static final Duration STATUS_WAIT = Duration.ofSeconds(1);
+
+  private final Queue<TimedCall<?, ?>> calls = new ConcurrentLinkedQueue<>();
+  private volatile boolean ended;
+
+  void requireRunning() {
+    if (ended) {
+      throw new IllegalStateException(
+          "this gRPC channel belongs to an iteration that has ended; create stubs in each"
+              + " iteration, and do not keep them in fields or user state");
+    }
+  }
+
+  void add(TimedCall<?, ?> call) {
+    calls.add(call);
+  }
+
+  void remove(TimedCall<?, ?> call) {
+    calls.remove(call);
+  }
+
+  void cancelStreams() {
+    calls.stream().filter(TimedCall::isStream).forEach(call -> call.cancel("cancelled", null));
+  }
+
+  /** Ends all calls, and throws the first failure. */
+  void end() throws InterruptedException, CallFailure {
+    ended = true;
+    long until = System.nanoTime() + STATUS_WAIT.toNanos();
+    CallFailure first = null;
+    try {
+      for (TimedCall<?, ?> call : calls) {
+        CallFailure failure = call.end(until);
+        first = first == null ? failure : first;
+      }
+    } catch (InterruptedException e) {
+      calls.forEach(call -> call.cancel("the iteration was interrupted", e));
+      throw e;
+    }
+    if (first != null) {
+      throw first;
+    }
+  }
+}

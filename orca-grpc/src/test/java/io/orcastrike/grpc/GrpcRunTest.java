@@ -1,0 +1,129 @@
+package io.orcastrike.grpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.grpc.ServerCall;
+import io.orcastrike.core.Orca;
+import io.orcastrike.core.Run;
+import io.orcastrike.core.transport.InProcessTransport;
+import io.orcastrike.maven.Artifact;
+import io.orcastrike.maven.Machine;
+import io.orcastrike.maven.MavenLoader;
+import io.orcastrike.maven.RepositoryFolder;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.testkit.OrcaAssertions;
+import io.orcastrike.testkit.TestSwarm;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Whole runs against grpc-java's server. */
+@Timeout(120)
+class GrpcRunTest {
+  /** The server answers nobody until all users are waiting, far more than there are carriers. */
+  @Test
+  void slowCallsDoNotStallOtherUsers() throws Exception {
+    try (EchoServer server = new EchoServer();
+        Run run = start(Orca.test(EchoLoad::new), server, "hold")) {
+      List<ServerCall<String, String>> waiting = new ArrayList<>();
+      while (waiting.size() < EchoLoad.USERS) {
+        waiting.add(server.held.take());
+      }
+      waiting.forEach(EchoServer::answer);
+      OrcaAssertions.assertThat(run.await()).hasNoErrors().succeeded().isEqualTo(EchoLoad.USERS);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UNAVAILABLE", "a b UNAVAILABLE"}) // thrown, and never read
+  void countsEachFailureOnce(String words) throws Exception {
+    try (EchoServer server = new EchoServer();
+        Run run = start(Orca.test(EchoLoad::new), server, words)) {
+      RunReport report = run.await();
+      OrcaAssertions.assertThat(report)
+          .doesNotHaveVerdict(Verdict.PASSED)
+          .hasError("UNAVAILABLE: no")
+          .failed()
+          .isEqualTo(EchoLoad.USERS);
+      assertThat(report.errors())
+          .extracting(group -> group.key().status(), ErrorGroup::count)
+          .containsExactly(tuple(14, (long) server.peers.size()));
+    }
+  }
+
+  @Test
+  @Tag("machine")
+  void runsOnSwarmByCoordinatesAndLeavesNoThreads(@TempDir Path folder) throws Exception {
+    RepositoryFolder repository = deploy(new RepositoryFolder(folder.resolve("repository")));
+    MavenLoader loader =
+        Machine.in(folder.resolve("machine")).loader().repository("acme", repository.url()).build();
+    InProcessTransport transport = new InProcessTransport();
+    String test = "com.acme:echo:1:" + EchoLoad.class.getName();
+    try (EchoServer server = new EchoServer();
+        TestSwarm swarm = TestSwarm.of(2, loader, test, () -> transport)) {
+      for (int runs = 1; runs <= 2; runs++) {
+        try (Run run = start(swarm.test(), server, "a OK")) {
+          RunReport report = run.await();
+          OrcaAssertions.assertThat(report).hasNoErrors().succeeded().isEqualTo(EchoLoad.USERS);
+          OrcaAssertions.assertThat(report).step("t.Echo/One").count().isEqualTo(EchoLoad.USERS);
+          assertThat(server.peers).hasSize(runs * EchoLoad.USERS);
+          assertThat(server.peers.stream().distinct()).hasSize(runs * 2);
+        }
+      }
+      for (Thread thread : Thread.getAllStackTraces().keySet()) {
+        ClassLoader owner = thread.getContextClassLoader();
+        if (owner != null && "test".equals(owner.getName())) {
+          assertThat(thread.join(Duration.ofSeconds(30))).as(thread.getName()).isTrue();
+        }
+      }
+    }
+  }
+
+  private static Run start(Orca.Builder test, EchoServer server, String words) throws Exception {
+    return test.parameter("target", server.target()).parameter("words", words).start();
+  }
+
+  /** Deploys the test, with this module and gRPC's jars as its dependencies. */
+  private static RepositoryFolder deploy(RepositoryFolder repository) throws IOException {
+    repository.deploy(Artifact.of("io.orcastrike:orca-grpc:1"), jar(Path.of("target/classes")));
+    Artifact test = Artifact.of("com.acme:echo:1").needing("io.orcastrike:orca-grpc:1");
+    for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+      String name = new File(entry).getName();
+      if (name.matches("(grpc|guava|failureaccess|perfmark|gson)-.*\\.jar")) {
+        repository.deploy(
+            Artifact.of("org.lib:" + name + ":1"), Files.readAllBytes(Path.of(entry)));
+        test = test.needing("org.lib:" + name + ":1");
+      }
+    }
+    return repository.deploy(test, jar(Path.of("target/test-classes")));
+  }
+
+  private static byte[] jar(Path classes) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (JarOutputStream jar = new JarOutputStream(bytes);
+        Stream<Path> files = Files.walk(classes)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        jar.putNextEntry(new JarEntry(classes.relativize(file).toString().replace('\\', '/')));
+        Files.copy(file, jar);
+      }
+    }
+    return bytes.toByteArray();
+  }
+}
