@@ -45,6 +45,11 @@ final class FreshJvm {
     return output(command, MAX_PINNED);
   }
 
+  /** Starts a main class, which the caller must end. */
+  static Process start(Class<?> main) throws IOException {
+    return java(List.of(), List.of(), main).start();
+  }
+
   private static ProcessBuilder java(
       List<String> before, List<String> flags, Class<?> main, String... arguments) {
     List<String> command = new ArrayList<>(before);
