@@ -1,5 +1,6 @@
 package io.orcastrike.core.loader;
 
+import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -29,12 +30,13 @@ final class LingeringThreads {
   }
 
   private static void awaitThenRun(ClassLoader test, Runnable action) {
-    long end = System.nanoTime() + MAX_WAIT.toNanos();
+    Clock clock = Clock.system();
+    long end = clock.nanos() + MAX_WAIT.toNanos();
     try {
       for (Thread each : of(test)) {
-        each.join(Duration.ofNanos(end - System.nanoTime()));
+        each.join(Duration.ofNanos(end - clock.nanos()));
       }
-      Thread.sleep(MARGIN);
+      clock.sleepUntil(clock.nanos() + MARGIN.toNanos());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
