@@ -47,6 +47,7 @@
     <module>orca-http</module>
     <module>orca-native-tls</module>
     <module>orca-http2</module>
+    <module>orca-websocket</module>
     <module>orca-micrometer</module>
     <module>orca-grpc</module>
     <module>orca-import</module>
@@ -204,6 +205,11 @@
       <dependency>
         <groupId>io.orcastrike</groupId>
         <artifactId>orca-http2</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.orcastrike</groupId>
+        <artifactId>orca-websocket</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -489,6 +495,38 @@
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
+        </plugin>
+        <!-- Gives a module a private copy of Netty, in the package netty.package. -->
+        <plugin>
+          <artifactId>maven-shade-plugin</artifactId>
+          <version>3.6.2</version>
+          <executions>
+            <execution>
+              <goals>
+                <goal>shade</goal>
+              </goals>
+              <configuration>
+                <createDependencyReducedPom>false</createDependencyReducedPom>
+                <minimizeJar>true</minimizeJar>
+                <artifactSet>
+                  <includes>io.netty:*</includes>
+                </artifactSet>
+                <filters>
+                  <!-- META-INF/maven stays, for vulnerability scanners. -->
+                  <filter>
+                    <artifact>io.netty:*</artifact>
+                    <excludes>META-INF/*,META-INF/native-image/**,META-INF/services/**,META-INF/versions/**</excludes>
+                  </filter>
+                </filters>
+                <relocations>
+                  <relocation>
+                    <pattern>io.netty</pattern>
+                    <shadedPattern>${netty.package}</shadedPattern>
+                  </relocation>
+                </relocations>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-antrun-plugin</artifactId>

@@ -64,6 +64,11 @@
     </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>
+      <artifactId>orca-websocket</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.orcastrike</groupId>
       <artifactId>orca-micrometer</artifactId>
     </dependency>
     <dependency>

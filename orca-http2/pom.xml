@@ -17,6 +17,7 @@
 
   <properties>
     <module.name>io.orcastrike.http2</module.name>
+    <netty.package>io.orcastrike.shaded.netty</netty.package>
     <!-- Its only API is HttpBuilder.http2(). -->
     <japicmp.skip>true</japicmp.skip>
     <!-- Which tests of orca-http run again. -->
@@ -58,34 +59,6 @@
       </plugin>
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
-        <version>3.6.2</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>shade</goal>
-            </goals>
-            <configuration>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <minimizeJar>true</minimizeJar>
-              <artifactSet>
-                <includes>io.netty:*</includes>
-              </artifactSet>
-              <filters>
-                <!-- META-INF/maven stays, for vulnerability scanners. -->
-                <filter>
-                  <artifact>io.netty:*</artifact>
-                  <excludes>META-INF/*,META-INF/native-image/**,META-INF/services/**,META-INF/versions/**</excludes>
-                </filter>
-              </filters>
-              <relocations>
-                <relocation>
-                  <pattern>io.netty</pattern>
-                  <shadedPattern>io.orcastrike.shaded.netty</shadedPattern>
-                </relocation>
-              </relocations>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <!-- All tests run against the relocated jar, without the original Netty. -->
       <plugin>

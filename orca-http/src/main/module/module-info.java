@@ -19,9 +19,11 @@ module io.orcastrike.http {
   exports io.orcastrike.http.internal.tls to
       io.orcastrike.nativetls;
   exports io.orcastrike.http.internal.socket to
-      io.orcastrike.http2;
+      io.orcastrike.http2,
+      io.orcastrike.http.websocket;
   exports io.orcastrike.http.internal.wire to
-      io.orcastrike.http2;
+      io.orcastrike.http2,
+      io.orcastrike.http.websocket;
 
   uses io.orcastrike.http.internal.tls.TlsProvider;
   uses io.orcastrike.http.internal.wire.Http2Engine;

@@ -41,6 +41,7 @@ class ArchitectureTest {
     HTTP("http"),
     HTTP2("http2"),
     GRPC("grpc"),
+    WEBSOCKET("http.websocket"),
     REPORT("report"),
     IMPORT("importer"),
     ES_SINK("elasticsearch"),
@@ -60,6 +61,9 @@ class ArchitectureTest {
     }
 
     boolean contains(String packageName) {
+      if (this == HTTP && WEBSOCKET.contains(packageName)) {
+        return false;
+      }
       return roots.stream().anyMatch(root -> (packageName + ".").startsWith(ORCA + root + "."));
     }
 
@@ -172,6 +176,7 @@ class ArchitectureTest {
         "com.fasterxml.jackson",
         "org.jsoup");
     usesOnly(Module.HTTP2.classes(), "http2 http.internal shaded", "javax.net.ssl", "io.netty");
+    usesOnly(Module.WEBSOCKET.classes(), "api http shaded", "javax.net.ssl", "io.netty");
     usesOnly(
         Module.IMPORT.classes(),
         "importer",

@@ -117,7 +117,8 @@ public final class HttpUser {
     return http;
   }
 
-  Iteration iteration() {
+  /** Returns the iteration in which the calls are steps. */
+  public Iteration iteration() {
     return iteration;
   }
 

@@ -11,6 +11,7 @@ import io.orcastrike.http.internal.encoding.Traceparent;
 import io.orcastrike.http.internal.wire.Origin;
 import io.orcastrike.http.internal.wire.PhaseTimings;
 import io.orcastrike.http.internal.wire.ResponseHead;
+import io.orcastrike.http.internal.wire.Upgrade;
 import io.orcastrike.http.internal.wire.WireRequest;
 import io.orcastrike.http.internal.wire.WireResponse;
 import java.io.IOException;
@@ -55,7 +56,8 @@ final class RedirectingExchange {
     RedirectStep hop = route.hop(target, call.body() != null);
     for (int followed = 0; ; followed++) {
       requireAllowed(hop);
-      WireRequest request = request(hop, followed == 0);
+      WireRequest asked = request(hop, followed == 0);
+      WireRequest request = call.reader() instanceof Upgrade to ? asked.upgrading(to) : asked;
       PhaseTimings timings = new PhaseTimings(begin);
       Origin origin = hop.origin();
       try (WireResponse reply = user.connections().exchange(origin, request, timings)) {
@@ -228,6 +230,10 @@ final class RedirectingExchange {
     }
     if (call.eventStream() != null) {
       return call.eventStream().takeOver(reply, body);
+    }
+    if (call.reader() instanceof Upgrade upgrade) {
+      upgrade.accept(reply, user.iteration());
+      return null;
     }
     if (call.reader() != null) {
       body.stream(call.reader());

@@ -44,6 +44,7 @@ final class ArtifactResolver {
           new Exclusion("io.orcastrike", "orca-api", "*", "*"),
           new Exclusion("io.orcastrike", "orca-http", "*", "*"),
           new Exclusion("io.orcastrike", "orca-http2", "*", "*"),
+          new Exclusion("io.orcastrike", "orca-websocket", "*", "*"),
           new Exclusion("io.orcastrike", "orca-native-tls", "*", "*"),
           new Exclusion("org.slf4j", "slf4j-api", "*", "*"));
 

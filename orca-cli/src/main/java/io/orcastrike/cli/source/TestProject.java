@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public abstract class TestProject {
   /** What every drone has. */
   private static final Pattern OF_DRONES =
-      Pattern.compile("[/\\\\](orca-api|orca-http2?|slf4j-api)[/\\\\]");
+      Pattern.compile("[/\\\\](orca-api|orca-http2?|orca-websocket|slf4j-api)[/\\\\]");
 
   final Console console;
   final Path folder;

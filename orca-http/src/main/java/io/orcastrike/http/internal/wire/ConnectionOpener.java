@@ -27,6 +27,7 @@ final class ConnectionOpener {
 
   private ExchangePhase part = ExchangePhase.CONNECT;
   private boolean reached;
+  private boolean tunnels;
 
   /** A lack of local ports, which the failure of a later address must not hide. */
   private @Nullable BindException shortage;
@@ -37,6 +38,12 @@ final class ConnectionOpener {
     this.timings = timings;
     this.proxy = pool.settings().proxy();
     this.due = begin + pool.settings().timeouts().connect().toNanos();
+  }
+
+  /** Asks a proxy for a tunnel even without TLS. */
+  ConnectionOpener tunneled() {
+    tunnels = true;
+    return this;
   }
 
   HttpConnection run() throws IOException {
@@ -86,7 +93,7 @@ final class ConnectionOpener {
   }
 
   private void establish(HttpConnection connection) throws IOException {
-    if (proxy != null && (pool.origin().secure() || http2)) {
+    if (proxy != null && (pool.origin().secure() || http2 || tunnels)) {
       connection.tunnel(proxy);
     }
     long connected = System.nanoTime();

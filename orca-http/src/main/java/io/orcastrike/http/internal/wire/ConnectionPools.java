@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** A pool for each origin. */
 final class ConnectionPools implements Connections {
   private final Map<Origin, Pool> pools = new ConcurrentHashMap<>();
+  private final Map<Origin, Pool> upgradePools = new ConcurrentHashMap<>();
   private final WireClient wire;
   private final int limit;
   private final boolean spreads;
@@ -27,7 +28,7 @@ final class ConnectionPools implements Connections {
       throw new InterruptedException("interrupted before a request to " + origin);
     }
     try {
-      Pool pool = pool(origin);
+      Pool pool = request.isUpgrade() ? upgradePool(origin) : pool(origin);
       wire.timeouts().requireTimeLeft(timings, origin);
       return pool.exchange(request, timings);
     } catch (InterruptedIOException e) {
@@ -42,7 +43,16 @@ final class ConnectionPools implements Connections {
   public void close() {
     closed = true;
     pools.values().forEach(Pool::close);
+    upgradePools.values().forEach(Pool::close);
     wire.forget(this);
+  }
+
+  private Pool upgradePool(Origin origin) {
+    Pool pool = upgradePools.computeIfAbsent(origin, wire::upgradePool);
+    if (closed) {
+      pool.close();
+    }
+    return pool;
   }
 
   private Pool pool(Origin origin) {

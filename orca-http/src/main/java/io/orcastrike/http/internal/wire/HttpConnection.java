@@ -114,6 +114,12 @@ final class HttpConnection extends Expirable {
         channel, socket instanceof TlsSocket tls ? tls : null, unread);
   }
 
+  /** Hands the connection over after an upgrade. Its pool and timeouts no longer apply. */
+  Http2Connector.Transport detach() {
+    pool.detach(this);
+    return transport();
+  }
+
   /** Applies the call's timeout until the exchange is done. */
   void beginCall(PhaseTimings timings) {
     settings().timeouts().limit(this, timings);

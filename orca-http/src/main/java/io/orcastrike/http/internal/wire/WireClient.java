@@ -134,6 +134,11 @@ public final class WireClient implements AutoCloseable {
         : new FallbackPool(origin, multiplexed, http1Pool(origin, limit));
   }
 
+  Connections.Pool upgradePool(Origin origin) {
+    permission.accept(origin);
+    return new UpgradePool(http1Pool(origin, 1));
+  }
+
   private void fallBack(Origin origin) {
     if (http2 != null && http1Only.add(origin)) {
       http2.onFallback().run();

@@ -122,6 +122,10 @@ final class WireExchange {
     timings.firstByte(Math.max(input.filledAt() - sent, 0));
     ResponseHead head = parser.head(input.bytes(), input.from());
     input.skip(parser.length());
+    if (parser.status() == 101) {
+      return new WireResponse(
+          101, head, false, new Upgrade.Switched(connection), connection.origin());
+    }
     Framing framing = Framing.of(request.method(), parser.status(), parser.minor(), head);
     ResponseBody body = ResponseBody.of(framing, connection, timings);
     return new WireResponse(
@@ -132,7 +136,7 @@ final class WireExchange {
   private boolean isComplete() throws IOException {
     ReceiveBuffer input = connection.input();
     while (!complete && parser.take(input.bytes(), input.from(), input.to())) {
-      if (parser.status() >= 200) {
+      if (parser.status() >= 200 || (parser.status() == 101 && request.isUpgrade())) {
         complete = true;
         return true;
       }

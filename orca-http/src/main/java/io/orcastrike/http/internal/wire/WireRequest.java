@@ -2,6 +2,7 @@ package io.orcastrike.http.internal.wire;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
@@ -17,6 +18,7 @@ public final class WireRequest {
   private final String target;
   private final List<String> fields;
   private final @Nullable RequestBody body;
+  private final boolean isUpgrade;
 
   /** Encoded on first use, and kept for requests that are sent again and again. */
   private volatile byte @Nullable [] head;
@@ -31,10 +33,37 @@ public final class WireRequest {
    */
   public WireRequest(
       String method, String target, List<String> fields, @Nullable RequestBody body) {
+    this(method, target, fields, body, false);
+  }
+
+  private WireRequest(
+      String method,
+      String target,
+      List<String> fields,
+      @Nullable RequestBody body,
+      boolean isUpgrade) {
+    this.isUpgrade = isUpgrade;
     this.method = method;
     this.target = target;
     this.fields = fields;
     this.body = body;
+  }
+
+  /** Returns this request with the headers that ask for another protocol. */
+  public WireRequest upgrading(Upgrade upgrade) {
+    List<String> all = new ArrayList<>();
+    for (int i = 0; i < fields.size(); i += 2) {
+      if (!fields.get(i).equalsIgnoreCase("Connection")) {
+        all.addAll(fields.subList(i, i + 2));
+      }
+    }
+    all.addAll(List.of("Connection", "Upgrade"));
+    all.addAll(upgrade.fields());
+    return new WireRequest(method, target, all, body, true);
+  }
+
+  boolean isUpgrade() {
+    return isUpgrade;
   }
 
   public String method() {

@@ -31,9 +31,13 @@ public final class WireResponse implements AutoCloseable {
     this.origin = origin;
   }
 
-  /** Returns the status, 200 to 999. */
+  /** Returns the status: 200 to 999, or 101 after an {@link Upgrade}. */
   public int status() {
     return status;
+  }
+
+  public Origin origin() {
+    return origin;
   }
 
   /** Returns the fields of its head, which can be kept. */

@@ -1,0 +1,36 @@
+package io.orcastrike.http.websocket;
+
+import io.orcastrike.api.ResponseDetails;
+import java.io.IOException;
+
+/** Thrown when a socket has ended. Reports group these errors by close code. */
+public final class WebSocketException extends IOException implements ResponseDetails {
+  private static final long serialVersionUID = 1;
+
+  /** The close code. */
+  private final int code;
+
+  /** What the server sent. */
+  private final String received;
+
+  WebSocketException(String message, int code, String received) {
+    super(message);
+    this.code = code;
+    this.received = received;
+  }
+
+  /**
+   * Returns the close code of RFC 6455, such as 1006 for a lost connection, or 0 if the client gave
+   * up for a reason that has none, such as a full buffer.
+   */
+  @Override
+  public int status() {
+    return code;
+  }
+
+  /** Returns the STOMP {@code ERROR} frame that ended the socket, or an empty string. */
+  @Override
+  public String responseText() {
+    return received;
+  }
+}
