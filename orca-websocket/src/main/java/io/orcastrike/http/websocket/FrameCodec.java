@@ -159,7 +159,8 @@ final class FrameCodec {
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise)
         throws IOException {
       ByteBuf buffer = (ByteBuf) message;
-      byte[] bytes = ByteBufUtil.getBytes(buffer, buffer.readerIndex(), buffer.readableBytes(), false);
+      byte[] bytes =
+          ByteBufUtil.getBytes(buffer, buffer.readerIndex(), buffer.readableBytes(), false);
       if (tls == null) {
         append(bytes, 0, bytes.length);
       } else {

@@ -100,7 +100,7 @@ final class Handshake implements BodyReader, Upgrade {
     WebSocketExtension deflate =
         settings.compression() && chosen.size() == 1
             ? new PerMessageDeflateClientExtensionHandshaker(
-                    6, false, 15, true, true, settings.maxMessage())
+                    6, false, 15, true, false, settings.maxMessage())
                 .handshakeExtension(chosen.getFirst())
             : null;
     if (deflate == null) {

@@ -256,11 +256,15 @@ public final class Stomp implements AutoCloseable {
      * Subscribes, and runs a probe every 200 ms until its message arrives on the subscription.
      *
      * @param probe causes a message to the destination
-     * @param isProbe recognizes the probes of all users; the subscription discards them from then on
+     * @param isProbe recognizes the probes of all users; the subscription discards them from then
+     *     on
      * @return the id of the subscription
      */
     public String subscribeAndProbe(
-        String destination, Iteration.Action probe, Predicate<StompFrame> isProbe, String... headers)
+        String destination,
+        Iteration.Action probe,
+        Predicate<StompFrame> isProbe,
+        String... headers)
         throws Exception {
       String id = Stomp.this.subscribe(destination, headers);
       Predicate<StompFrame> arrived =

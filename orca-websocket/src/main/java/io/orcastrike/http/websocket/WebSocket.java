@@ -238,7 +238,8 @@ public final class WebSocket implements AutoCloseable {
           trigger.run();
         }
         long until = repeat == null ? deadline : System.nanoTime() + repeat.toNanos();
-        Inbox.Message match = connection.inbox.take(matches, until - deadline < 0 ? until : deadline);
+        Inbox.Message match =
+            connection.inbox.take(matches, until - deadline < 0 ? until : deadline);
         if (match != null) {
           return match;
         }

@@ -61,7 +61,9 @@ public final class WebSockets implements AutoCloseable {
     return new Builder();
   }
 
-  /** Opens a socket as the step {@code open <path>}; see {@link #open(HttpCall, String, Object...)}. */
+  /**
+   * Opens a socket as the step {@code open <path>}; see {@link #open(HttpCall, String, Object...)}.
+   */
   public WebSocket open(HttpUser user, String path, Object... values)
       throws IOException, InterruptedException {
     return open(user.step("open " + withoutQuery(path)), path, values);
@@ -88,7 +90,8 @@ public final class WebSockets implements AutoCloseable {
       handshake.streaming(upgrade).get(isUrl ? "http" + path.substring(2) : path, values);
       WebSocket socket = upgrade.socket();
       if (socket == null) { // the call accepted an error status
-        throw new IOException("handshake of WebSocket %s was rejected".formatted(withoutQuery(path)));
+        throw new IOException(
+            "handshake of WebSocket %s was rejected".formatted(withoutQuery(path)));
       }
       opened = true;
       return socket;
@@ -116,13 +119,15 @@ public final class WebSockets implements AutoCloseable {
    */
   public WebSocket keep(Iteration iteration, String name, Callable<WebSocket> opener)
       throws Exception {
-    return UserSockets.of(iteration).keep(iteration, new Key(this, name, false), opener, Function.identity());
+    return UserSockets.of(iteration)
+        .keep(iteration, new Key(this, name, false), opener, Function.identity());
   }
 
   /** Returns a STOMP session that the user keeps across iterations, as {@link #keep} does. */
   public Stomp keepStomp(Iteration iteration, String name, Callable<Stomp> opener)
       throws Exception {
-    return UserSockets.of(iteration).keep(iteration, new Key(this, name, true), opener, Stomp::socket);
+    return UserSockets.of(iteration)
+        .keep(iteration, new Key(this, name, true), opener, Stomp::socket);
   }
 
   /** Closes all sockets at once. Waiting or sending threads get an exception. */
@@ -231,7 +236,13 @@ public final class WebSockets implements AutoCloseable {
     public WebSockets open(DroneContext drone) {
       return new WebSockets(
           new Settings(
-              subprotocols, compression, timeout, pingInterval, maxMessage, bufferMessages, bufferBytes),
+              subprotocols,
+              compression,
+              timeout,
+              pingInterval,
+              maxMessage,
+              bufferMessages,
+              bufferBytes),
           Objects.requireNonNull(drone, "drone"));
     }
 

@@ -1,0 +1,164 @@
+package io.orcastrike.http.websocket;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.time.Duration.ofMillis;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.orcastrike.http.Http;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.security.MessageDigest;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * A server that sends given bytes together with its handshake, and then neither reads nor writes.
+ */
+class BrokenServerTest {
+  private final ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+  private final List<Socket> accepted = new CopyOnWriteArrayList<>();
+  private final List<String> requests = new CopyOnWriteArrayList<>();
+
+  BrokenServerTest() throws IOException {}
+
+  @AfterEach
+  void stop() throws IOException {
+    listener.close();
+    for (Socket each : accepted) {
+      each.close();
+    }
+  }
+
+  private String serve(String hex) {
+    Thread.startVirtualThread(new FutureTask<>(() -> answer(hex)));
+    return "http://127.0.0.1:" + listener.getLocalPort();
+  }
+
+  private Socket answer(String hex) throws Exception {
+    Socket socket = listener.accept();
+    accepted.add(socket);
+    String request = head(socket);
+    if (request.startsWith("CONNECT")) {
+      socket.getOutputStream().write("HTTP/1.1 200 OK\r\n\r\n".getBytes(ISO_8859_1));
+      request = head(socket);
+    }
+    String key =
+        request.replaceAll("(?s).*Key: (\\S+).*", "$1") + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
+    byte[] hash = MessageDigest.getInstance("SHA-1").digest(key.getBytes(ISO_8859_1));
+    String reply =
+        "HTTP/1.1 101 OK\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Accept: "
+            + Base64.getEncoder().encodeToString(hash)
+            + "\r\n\r\n"
+            + new String(HexFormat.of().parseHex(hex), ISO_8859_1);
+    socket.getOutputStream().write(reply.getBytes(ISO_8859_1));
+    return socket;
+  }
+
+  private static String text(String payload) {
+    return "\201" + (char) payload.length() + payload;
+  }
+
+  private String head(Socket socket) throws IOException {
+    StringBuilder head = new StringBuilder();
+    for (int next; head.indexOf("\r\n\r\n") < 0 && (next = socket.getInputStream().read()) >= 0; ) {
+      head.append((char) next);
+    }
+    requests.add(head.toString());
+    return head.toString();
+  }
+
+  @Test
+  void joinsFragmentsThatCameWithTheHandshake() throws Exception {
+    // "Hel", a ping and "lo", from RFC 6455, section 5.7
+    try (Client client = new Client(serve("010348656c" + "890548656c6c6f" + "80026c6f"))) {
+      assertThat(client.open("/").step("x").await(text -> true)).isEqualTo("Hello");
+    }
+  }
+
+  @Test
+  void tunnelsThroughProxy() throws Exception {
+    try (Client client = new Client("http://127.0.0.1:9");
+        Http proxied =
+            Http.to("http://chat.example").connectionsPerUser(6).proxy(serve("810161")).withoutKeepAlive().open()) {
+      client.sockets.open(proxied.user(client.iteration), "/x").step("x").await("a"::equals);
+      assertThat(requests.getFirst()).startsWith("CONNECT chat.example:80 ");
+      assertThat(requests.getLast()).startsWith("GET /x ").doesNotContain("close");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "8102c328, invalid frame",
+    "8300, invalid frame",
+    "c10161, invalid frame",
+    "800161, invalid frame",
+    "827f0000000100000000, exceeds",
+    "8800, code 1005"
+  })
+  void rejectsInvalidFrames(String hex, String error) throws Exception {
+    try (Client client = new Client(serve(hex));
+        WebSocket socket = client.open("/")) {
+      assertThatThrownBy(() -> socket.step("x").await(text -> true)).hasMessageContaining(error);
+    }
+  }
+
+  @Test
+  void limitsWriteToServerThatDoesNotRead() throws Exception {
+    try (Client client = new Client(serve(""), WebSockets.builder().timeout(ofMillis(200)));
+        WebSocket socket = client.open("/")) {
+      assertThatThrownBy(() -> socket.send(new byte[32 << 20]))
+          .hasMessageContaining("the server does not read");
+    }
+  }
+
+  @Test
+  void limitsClosingHandshake() throws Exception {
+    try (Client client = new Client(serve(""), WebSockets.builder().timeout(ofMillis(100)))) {
+      assertThatThrownBy(client.open("/")::close)
+          .hasMessageContaining("did not answer the close frame");
+    }
+  }
+
+  @Test
+  void sendsPingsAndNoticesSilence() throws Exception {
+    WebSockets.Builder builder =
+        WebSockets.builder().pingEvery(ofMillis(100)).timeout(ofMillis(300));
+    try (Client client = new Client(serve(""), builder)) {
+      WebSocket socket = client.open("/");
+      Client.awaitEnd(socket);
+      assertThatThrownBy(socket::close).hasMessageContaining("no pong or message for 400 ms");
+    }
+  }
+
+  @Test
+  void noticesMissingStompHeartbeatsAndJoinsSplitFrames() throws Exception {
+    try (Client client = new Client(serve(""))) {
+      WebSocket socket = client.open("/");
+      FutureTask<Stomp> connect =
+          new FutureTask<>(() -> Stomp.connect(socket, "heart-beat", "0,100"));
+      Thread.startVirtualThread(connect);
+      Socket broker = accepted.getFirst();
+      assertThat(broker.getInputStream().read()).isEqualTo(0x81);
+      String frames =
+          text("CONNECTED\r\nheart-beat:100,0\n\n\0\nMESSAGE\na:b\\cc\na:d\ncontent-")
+              + text("length:3\n\nx\0y\0");
+      broker.getOutputStream().write(frames.getBytes(ISO_8859_1));
+      Stomp stomp = connect.get();
+      StompFrame frame = stomp.step("x").await(any -> true);
+      assertThat(frame.header("a")).hasValue("b:c");
+      assertThat(frame.text()).isEqualTo("x\0y");
+      assertThatThrownBy(() -> stomp.step("y").await(any -> true))
+          .hasMessageContaining("no STOMP heartbeat or message for 300 ms");
+    }
+  }
+}

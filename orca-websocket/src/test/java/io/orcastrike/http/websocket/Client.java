@@ -1,0 +1,85 @@
+package io.orcastrike.http.websocket;
+
+import static java.time.Duration.ofSeconds;
+
+import io.orcastrike.http.Http;
+import io.orcastrike.http.HttpUser;
+import io.orcastrike.result.IterationEvent;
+import io.orcastrike.testkit.FakeDrone;
+import io.orcastrike.testkit.FakeIteration;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.orcastrike.api.Iteration;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** One user with its clients. */
+final class Client implements AutoCloseable {
+  final FakeDrone drone = new FakeDrone();
+  final FakeIteration iteration = new FakeIteration();
+  final Http http;
+  final HttpUser user;
+  final WebSockets sockets;
+  private final List<Supplier<?>> exchanges = new CopyOnWriteArrayList<>();
+
+  Client(String url, WebSockets.Builder builder) {
+    http = Http.to(url).connectionsPerUser(6).trustAll().withoutPhases().open(drone);
+    user = http.user(recording());
+    sockets = builder.open(drone);
+  }
+
+  Client(String url) {
+    this(url, WebSockets.builder());
+  }
+
+  WebSocket open(String path) throws Exception {
+    return sockets.open(user, path);
+  }
+
+  Duration took(String step) {
+    return iteration.events().stream()
+        .flatMap(each -> each instanceof IterationEvent.Step ended ? Stream.of(ended) : null)
+        .filter(ended -> ended.name().equals(step))
+        .findFirst()
+        .orElseThrow()
+        .duration();
+  }
+
+  List<String> transcript() {
+    assertThat(exchanges).isNotEmpty();
+    return exchanges.stream().map(each -> (String) each.get()).toList();
+  }
+
+  /** Returns the iteration with a log of its exchanges, which the fake does not keep. */
+  private Iteration recording() {
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("exchange")) {
+            exchanges.add((Supplier<?>) arguments[0]);
+          }
+          try {
+            return method.invoke(iteration, arguments);
+          } catch (InvocationTargetException e) {
+            throw e.getCause();
+          }
+        };
+    return (Iteration) Proxy.newProxyInstance(Iteration.class.getClassLoader(), new Class<?>[] {Iteration.class}, handler);
+  }
+
+  /** Waits until a socket has ended, without telling the test why. */
+  static void awaitEnd(WebSocket socket) throws InterruptedException {
+    socket.connection().inbox.take(message -> false, System.nanoTime() + ofSeconds(30).toNanos());
+  }
+
+  @Override
+  public void close() {
+    sockets.close();
+    iteration.close();
+    http.close();
+  }
+}

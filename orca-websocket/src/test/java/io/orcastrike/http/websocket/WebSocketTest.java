@@ -1,0 +1,221 @@
+package io.orcastrike.http.websocket;
+
+import static java.time.Duration.ofMillis;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.orcastrike.api.NotPermittedException;
+import io.orcastrike.http.HttpStatusException;
+import io.orcastrike.testkit.FreePort;
+import java.nio.ByteBuffer;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class WebSocketTest {
+  private static JettyChat server;
+
+  @BeforeAll
+  static void start() throws Exception {
+    server = new JettyChat();
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    server.stop();
+  }
+
+  @Test
+  void buffersEarlyMessagesAndLetsEachWaitTakeOne() throws Exception {
+    try (Client client = new Client(server.url());
+        WebSocket chat = client.open("/chat")) {
+      chat.step("last").request("three", "a2"::equals);
+      assertThat(chat.step("a").await(text -> text.startsWith("a"))).isEqualTo("a1");
+      assertThat(chat.step("early").await(text -> true)).isEqualTo("welcome");
+      assertThat(chat.step("rest").await(text -> true)).isEqualTo("b");
+      assertThat(client.took("early").isNegative()).isFalse();
+      assertThat(client.iteration.steps())
+          .containsExactly("open /chat", "last", "a", "early", "rest");
+      assertThat(client.transcript())
+          .anyMatch(text -> text.contains("Upgrade: websocket") && text.contains("101"))
+          .anyMatch(text -> text.startsWith("sent to") && text.endsWith("three"))
+          .anyMatch(text -> text.startsWith("received from") && text.endsWith("a2"));
+    }
+  }
+
+  @Test
+  void timesFromTheTriggerAndIgnoresEarlierMessages() throws Exception {
+    try (Client client = new Client(server.url());
+        WebSocket chat = client.open("/chat")) {
+      chat.send("order old");
+      chat.step("sync").request("sync", "sync"::equals);
+      String order =
+          chat.step("notified")
+              .after(() -> client.user.post("/orders"))
+              .await(text -> text.startsWith("order"));
+      assertThat(order).isEqualTo("order new");
+      assertThat(client.took("notified")).isPositive();
+      assertThatThrownBy(
+              () -> chat.step("late").timeout(ofMillis(50)).request("x", "order old"::equals))
+          .isInstanceOf(TimeoutException.class)
+          .hasMessageContainingAll("WebSocket /chat on 127.0.0.1", "timed out after 50 ms");
+      assertThat(client.iteration.failedSteps()).containsExactly("late");
+    }
+  }
+
+  @Test
+  void answersPingsInTheBackground() throws Exception {
+    try (Client client = new Client(server.url());
+        WebSocket chat = client.open("/chat")) {
+      chat.send("ping");
+      assertThat(server.pongs.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
+    }
+  }
+
+  @Test
+  void deliversWhatArrivedAndThenFailsWithTheCloseCode() throws Exception {
+    try (Client client = new Client(server.url());
+        WebSocket chat = client.open("/chat")) {
+      chat.send("fail");
+      Client.awaitEnd(chat);
+      chat.step("words").await("last words"::equals);
+      assertThatThrownBy(() -> chat.step("more").await("more"::equals))
+          .isInstanceOfSatisfying(
+              WebSocketException.class, e -> assertThat(e.status()).isEqualTo(4001))
+          .hasMessageEndingWith("closed by the server with code 4001: kicked");
+    }
+  }
+
+  @Test
+  void sendsCookiesTokenAndSubprotocol() throws Exception {
+    try (Client client = new Client(server.url(), WebSockets.builder().subprotocols("x", "chat"))) {
+      client.user.get("/login");
+      String url = server.url("ws") + "/chat";
+      try (WebSocket chat = client.sockets.open(client.user.step("join").bearer("t0ken"), url)) {
+        assertThat(chat.subprotocol()).isEqualTo("chat");
+        assertThat(client.transcript()).noneMatch(text -> text.contains("t0ken"));
+        assertThat(chat.step("headers").request("headers", text -> text.contains("Host")))
+            .contains("Cookie: session=ann", "Authorization: Bearer t0ken");
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"http,false", "http,true", "https,false", "https,true"})
+  void echoesLargeMessagesWithoutDeadlock(String scheme, boolean compressed) throws Exception {
+    WebSockets.Builder builder = WebSockets.builder().buffer(100, 64 << 20);
+    byte[] bytes = new byte[compressed ? 200_000 : 2 << 20];
+    new Random(1).nextBytes(bytes);
+    try (Client client =
+            new Client(server.url(scheme), compressed ? builder.compression() : builder);
+        WebSocket chat = client.open("/chat")) {
+      for (int i = 0; i < 6; i++) {
+        chat.send(bytes);
+      }
+      for (int i = 0; i < 6; i++) {
+        assertThat(ByteBuffer.wrap(chat.step("echo").awaitBinary(any -> true)))
+            .isEqualTo(ByteBuffer.wrap(bytes));
+      }
+      String text = "Köln €".repeat(30_000);
+      chat.step("text").request(text, text::equals);
+      chat.step("empty").request("", String::isEmpty);
+      assertThat(client.transcript().getFirst().contains("permessage-deflate"))
+          .isEqualTo(compressed);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void limitsTheSizeOfMessages(boolean compressed) throws Exception {
+    WebSockets.Builder builder = WebSockets.builder().maxMessage(100_000);
+    try (Client client = new Client(server.url(), compressed ? builder.compression() : builder);
+        WebSocket chat = client.open("/chat")) {
+      chat.step("fits").request(new byte[90_000], any -> true);
+      assertThatThrownBy(() -> chat.step("big").request(new byte[1 << 20], any -> true))
+          .hasMessageContaining("exceeds 100,000 bytes; raise maxMessage");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"three,buffer is full", "drop,code 1006", "fail,code 4001"})
+  void reportsFailureToTestThatOnlySends(String command, String error) throws Exception {
+    try (Client client = new Client(server.url(), WebSockets.builder().buffer(3, 1_000))) {
+      WebSocket chat = client.open("/chat");
+      chat.send(command);
+      Client.awaitEnd(chat);
+      assertThatThrownBy(chat::close).hasMessageContaining(error);
+      assertThatThrownBy(() -> chat.send("more")).hasMessageContaining(error);
+      assertThat(client.drone.counters()).containsEntry("websocket connections failed", 1L);
+    }
+  }
+
+  @Test
+  void reopensKeptSocketAfterReportingItsFailure() throws Exception {
+    try (Client client = new Client(server.url())) {
+      Callable<WebSocket> kept =
+          () -> client.sockets.keep(client.iteration, "chat", () -> client.open("/chat"));
+      WebSocket first = kept.call();
+      assertThat(kept.call()).isSameAs(first);
+      first.send("drop");
+      Client.awaitEnd(first);
+      assertThatThrownBy(kept::call).hasMessageContaining("code 1006");
+      kept.call().step("echo").request("x", "x"::equals);
+      assertThat(client.iteration.counters()).containsEntry("websocket reconnects", 1L);
+    }
+  }
+
+  @Test
+  void failsTheSocketIfListenerThrows() throws Exception {
+    try (Client client = new Client(server.url());
+        WebSocket chat = client.open("/chat")) {
+      chat.onText("b"::equals, Integer::parseInt);
+      assertThatThrownBy(() -> chat.step("x").request("three", "a2"::equals))
+          .hasMessageContaining("a listener failed: java.lang.NumberFormatException");
+    }
+  }
+
+  @Test
+  void explainsFailedHandshakes() throws Exception {
+    try (Client client = new Client(server.url(), WebSockets.builder().subprotocols("other"))) {
+      assertThatThrownBy(() -> client.open("/private")).isInstanceOf(HttpStatusException.class);
+      assertThatThrownBy(() -> client.open("/page"))
+          .hasMessageContaining("expected status 101, was 200");
+      assertThatThrownBy(() -> client.open("/chat")).hasMessageContaining("chose no subprotocol");
+      assertThatThrownBy(() -> client.open("ws://127.0.0.1:" + FreePort.find() + "/chat"))
+          .hasMessageContaining("refused");
+      client.drone.permitting();
+      assertThatThrownBy(() -> client.open("ws://127.0.0.2:9/chat"))
+          .isInstanceOf(NotPermittedException.class);
+      assertThat(client.iteration.failedSteps()).hasSize(5);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void endsWaitWhenRunIsStopped(boolean interrupts) throws Exception {
+    try (Client client = new Client(server.url())) {
+      WebSocket chat = client.open("/chat");
+      CountDownLatch waiting = new CountDownLatch(1);
+      FutureTask<String> wait =
+          new FutureTask<>(() -> chat.step("never").after(waiting::countDown).await(text -> false));
+      Thread user = Thread.startVirtualThread(wait);
+      waiting.await();
+      if (interrupts) {
+        user.interrupt();
+      } else {
+        client.sockets.close();
+      }
+      assertThatThrownBy(() -> wait.get(10, TimeUnit.SECONDS))
+          .hasCauseInstanceOf(interrupts ? InterruptedException.class : WebSocketException.class);
+    }
+  }
+}
