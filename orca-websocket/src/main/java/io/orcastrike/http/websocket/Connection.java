@@ -318,8 +318,13 @@ final class Connection {
   }
 
   void tooBig() {
-    String text = "closed because a message exceeds %,d bytes; raise maxMessage(...)";
-    end(TOO_BIG, String.format(Locale.ROOT, text, settings.maxMessage()), "");
+    end(
+        TOO_BIG,
+        String.format(
+            Locale.ROOT,
+            "closed because a message exceeds %,d bytes; raise maxMessage(...)",
+            settings.maxMessage()),
+        "");
   }
 
   void listenerFailed(Throwable cause) {

@@ -89,7 +89,11 @@ class BrokenServerTest {
   void tunnelsThroughProxy() throws Exception {
     try (Client client = new Client("http://127.0.0.1:9");
         Http proxied =
-            Http.to("http://chat.example").connectionsPerUser(6).proxy(serve("810161")).withoutKeepAlive().open()) {
+            Http.to("http://chat.example")
+                .connectionsPerUser(6)
+                .proxy(serve("810161"))
+                .withoutKeepAlive()
+                .open()) {
       client.sockets.open(proxied.user(client.iteration), "/x").step("x").await("a"::equals);
       assertThat(requests.getFirst()).startsWith("CONNECT chat.example:80 ");
       assertThat(requests.getLast()).startsWith("GET /x ").doesNotContain("close");

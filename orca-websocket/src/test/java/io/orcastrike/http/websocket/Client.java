@@ -1,21 +1,21 @@
 package io.orcastrike.http.websocket;
 
 import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.Iteration;
 import io.orcastrike.http.Http;
 import io.orcastrike.http.HttpUser;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.testkit.FakeDrone;
 import io.orcastrike.testkit.FakeIteration;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.orcastrike.api.Iteration;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** One user with its clients. */
@@ -68,7 +68,9 @@ final class Client implements AutoCloseable {
             throw e.getCause();
           }
         };
-    return (Iteration) Proxy.newProxyInstance(Iteration.class.getClassLoader(), new Class<?>[] {Iteration.class}, handler);
+    return (Iteration)
+        Proxy.newProxyInstance(
+            Iteration.class.getClassLoader(), new Class<?>[] {Iteration.class}, handler);
   }
 
   /** Waits until a socket has ended, without telling the test why. */

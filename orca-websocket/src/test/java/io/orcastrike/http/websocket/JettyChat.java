@@ -1,6 +1,5 @@
 package io.orcastrike.http.websocket;
 
-
 import io.orcastrike.http.internal.tls.SelfSigned;
 import java.nio.ByteBuffer;
 import java.util.List;

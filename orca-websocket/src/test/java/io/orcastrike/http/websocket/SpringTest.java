@@ -35,6 +35,8 @@ import org.springframework.web.socket.config.annotation.StompEndpointRegistry;
 import org.springframework.web.socket.config.annotation.WebSocketConfigurer;
 import org.springframework.web.socket.config.annotation.WebSocketHandlerRegistry;
 import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerConfigurer;
+import org.springframework.web.socket.server.HandshakeInterceptor;
+import org.springframework.web.socket.server.support.DefaultHandshakeHandler;
 import reactor.core.publisher.Flux;
 
 /** Spring's simple broker and Spring for GraphQL, on Tomcat. */
@@ -184,12 +186,18 @@ class SpringTest {
                           "Subscription",
                           type -> type.dataFetcher("price", any -> Flux.just(7, 8))))
               .build();
-      registry.addHandler(
+      GraphQlWebSocketHandler handler =
           new GraphQlWebSocketHandler(
               WebGraphQlHandler.builder(new DefaultExecutionGraphQlService(source)).build(),
               new org.springframework.http.converter.json.MappingJackson2HttpMessageConverter(),
-              ofSeconds(30)),
-          "/graphql");
+              ofSeconds(30));
+      registry
+          .addHandler(handler, "/graphql")
+          .addInterceptors(
+              handler
+                  .initWebSocketHttpRequestHandler(new DefaultHandshakeHandler())
+                  .getHandshakeInterceptors()
+                  .toArray(HandshakeInterceptor[]::new));
     }
   }
 }
