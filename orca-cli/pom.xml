@@ -65,7 +65,6 @@
     <dependency>
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-websocket</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>

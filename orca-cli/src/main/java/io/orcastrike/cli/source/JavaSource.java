@@ -11,6 +11,7 @@ import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.core.loader.InlineBundleLoader;
 import io.orcastrike.core.loader.TestFiles;
 import io.orcastrike.http.Http;
+import io.orcastrike.http.websocket.WebSockets;
 import io.orcastrike.maven.Coordinates;
 import io.orcastrike.maven.MavenLoader;
 import io.orcastrike.spi.TestLoader;
@@ -212,9 +213,9 @@ public final class JavaSource {
     return new CliException(text.toString());
   }
 
-  /** What a test may use of the host: the API, HTTP and the logging facade. */
+  /** What a test may use of the host: the API, HTTP, WebSocket and the logging facade. */
   private static List<Path> hostLibraries() {
-    return Stream.of(LoadTest.class, Http.class, org.slf4j.Logger.class)
+    return Stream.of(LoadTest.class, Http.class, WebSockets.class, org.slf4j.Logger.class)
         .map(ClassLocation::of)
         .toList();
   }
