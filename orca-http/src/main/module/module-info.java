@@ -21,6 +21,8 @@ module io.orcastrike.http {
   exports io.orcastrike.http.internal.socket to
       io.orcastrike.http2,
       io.orcastrike.http.websocket;
+  exports io.orcastrike.http.internal.upgrade to
+      io.orcastrike.http.websocket;
   exports io.orcastrike.http.internal.wire to
       io.orcastrike.http2,
       io.orcastrike.http.websocket;

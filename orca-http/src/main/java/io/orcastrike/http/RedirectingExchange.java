@@ -8,10 +8,10 @@ import io.orcastrike.http.internal.encoding.KeptBody;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.encoding.RequestHead;
 import io.orcastrike.http.internal.encoding.Traceparent;
+import io.orcastrike.http.internal.upgrade.Upgrade;
 import io.orcastrike.http.internal.wire.Origin;
 import io.orcastrike.http.internal.wire.PhaseTimings;
 import io.orcastrike.http.internal.wire.ResponseHead;
-import io.orcastrike.http.internal.wire.Upgrade;
 import io.orcastrike.http.internal.wire.WireRequest;
 import io.orcastrike.http.internal.wire.WireResponse;
 import java.io.IOException;
@@ -57,7 +57,8 @@ final class RedirectingExchange {
     for (int followed = 0; ; followed++) {
       requireAllowed(hop);
       WireRequest asked = request(hop, followed == 0);
-      WireRequest request = call.reader() instanceof Upgrade to ? asked.upgrading(to) : asked;
+      WireRequest request =
+          call.reader() instanceof Upgrade to ? asked.upgrading(to.fields()) : asked;
       PhaseTimings timings = new PhaseTimings(begin);
       Origin origin = hop.origin();
       try (WireResponse reply = user.connections().exchange(origin, request, timings)) {

@@ -87,6 +87,7 @@ final class FrameCodec {
   }
 
   /** Decodes bytes from the wire. Returns false if the server has ended the TLS session. */
+  @SuppressWarnings("ByteBufferBackingArray") // the caller allocates it
   boolean decode(ByteBuffer bytes) throws IOException {
     if (tls == null) {
       decodePlain(bytes.array(), bytes.limit());

@@ -3,7 +3,7 @@ package io.orcastrike.http.internal.wire;
 import java.io.IOException;
 
 /**
- * Opens a new HTTP/1.1 connection for each {@link Upgrade}, which no connection limit applies to.
+ * Opens a new HTTP/1.1 connection for each upgrade, which no connection limit applies to.
  *
  * @param opening holds a connection only until it is handed over or closed
  */

@@ -123,8 +123,7 @@ final class WireExchange {
     ResponseHead head = parser.head(input.bytes(), input.from());
     input.skip(parser.length());
     if (parser.status() == 101) {
-      return new WireResponse(
-          101, head, false, new Upgrade.Switched(connection), connection.origin());
+      return new WireResponse(101, head, false, new Switched(connection), connection.origin());
     }
     Framing framing = Framing.of(request.method(), parser.status(), parser.minor(), head);
     ResponseBody body = ResponseBody.of(framing, connection, timings);

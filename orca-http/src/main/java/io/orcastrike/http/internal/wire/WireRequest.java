@@ -50,7 +50,7 @@ public final class WireRequest {
   }
 
   /** Returns this request with the headers that ask for another protocol. */
-  public WireRequest upgrading(Upgrade upgrade) {
+  public WireRequest upgrading(List<String> upgradeFields) {
     List<String> all = new ArrayList<>();
     for (int i = 0; i < fields.size(); i += 2) {
       if (!fields.get(i).equalsIgnoreCase("Connection")) {
@@ -58,7 +58,7 @@ public final class WireRequest {
       }
     }
     all.addAll(List.of("Connection", "Upgrade"));
-    all.addAll(upgrade.fields());
+    all.addAll(upgradeFields);
     return new WireRequest(method, target, all, body, true);
   }
 

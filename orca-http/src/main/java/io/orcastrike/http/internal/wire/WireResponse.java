@@ -31,7 +31,7 @@ public final class WireResponse implements AutoCloseable {
     this.origin = origin;
   }
 
-  /** Returns the status: 200 to 999, or 101 after an {@link Upgrade}. */
+  /** Returns the status: 200 to 999, or 101 after an upgrade. */
   public int status() {
     return status;
   }

@@ -1,0 +1,22 @@
+package io.orcastrike.http.internal.upgrade;
+
+import io.orcastrike.api.Iteration;
+import io.orcastrike.http.internal.wire.Switched;
+import io.orcastrike.http.internal.wire.WireResponse;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * A switch to another protocol (RFC 9110, section 7.8). A call whose body reader implements this
+ * asks for the switch, and the reader takes over the connection.
+ */
+public interface Upgrade {
+  /** Returns the request's additional header names, each followed by its value. */
+  List<String> fields();
+
+  /**
+   * Receives the final response within the call's step, unless its status has failed the call. If
+   * the status is 101, its body is a {@link Switched}.
+   */
+  void accept(WireResponse response, Iteration iteration) throws IOException;
+}

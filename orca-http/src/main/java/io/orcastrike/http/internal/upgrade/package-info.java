@@ -1,0 +1,5 @@
+/** How another module takes over the connection of a call. */
+@NullMarked
+package io.orcastrike.http.internal.upgrade;
+
+import org.jspecify.annotations.NullMarked;
