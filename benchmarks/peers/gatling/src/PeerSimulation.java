@@ -20,7 +20,9 @@ public class PeerSimulation extends Simulation {
 
   public PeerSimulation() {
     // The warm-up is one request to Gatling's own site.
-    HttpProtocolBuilder protocol = http.baseUrl(System.getenv("PEER_URL")).disableWarmUp();
+    String url = System.getenv("PEER_URL");
+    HttpProtocolBuilder protocol =
+        (url.startsWith("ws:") ? http.wsBaseUrl(url) : http.baseUrl(url)).disableWarmUp();
     // nginx sends an ETag, with which Gatling would get 304 and no body.
     protocol = protocol.disableCaching();
     protocol = WORK.equals("h2-tls") ? protocol.enableHttp2() : protocol;
@@ -43,6 +45,9 @@ public class PeerSimulation extends Simulation {
                       nothingFor(COLD), constantUsersPerSec(RATE).during(LENGTH.minus(COLD))));
       case "stall" -> List.of(once("all").injectOpen(constantUsersPerSec(RATE).during(LENGTH)));
       case "users" -> List.of(loop().injectOpen(rampUsers(CONNECTIONS).during(COLD)));
+      case "websocket-busy" -> List.of(socket(echo()).injectOpen(atOnceUsers(CONNECTIONS)));
+      case "websocket-open" ->
+          List.of(socket(echo().pause(1)).injectOpen(rampUsers(CONNECTIONS).during(COLD)));
       case "start" -> List.of(once("all").injectOpen(atOnceUsers(1)));
       default -> throw new IllegalArgumentException("unknown workload: " + WORK);
     };
@@ -55,6 +60,19 @@ public class PeerSimulation extends Simulation {
   /** Requests one after another until the time of all is over. */
   private static ScenarioBuilder loop() {
     return scenario("all").forever().on(get("all"));
+  }
+
+  private static ScenarioBuilder socket(ChainBuilder round) {
+    return scenario("all").exec(ws("open").connect("/")).forever().on(round);
+  }
+
+  private static ChainBuilder echo() {
+    String text = "x".repeat(100);
+    return exec(
+        ws("send")
+            .sendText(text)
+            .await(30)
+            .on(ws.checkTextMessage("all").check(bodyString().is(text))));
   }
 
   private static ChainBuilder get(String name) {

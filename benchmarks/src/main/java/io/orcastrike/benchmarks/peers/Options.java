@@ -25,10 +25,11 @@ record Options(
       benchmarks/peers/run [OPTIONS] [CASE...]
 
       Cases: highest, constant (constant-1000, constant-5000), stall, users, start, size, cost (cost-plain,
-      cost-tls, cost-large, cost-json, cost-handshake, cost-h2c, cost-h2-tls); all by default.
+      cost-tls, cost-large, cost-json, cost-handshake, cost-h2c, cost-h2-tls), websocket (websocket-busy,
+      websocket-open); all by default.
         --rounds N     ask everybody N times, in turn; by default 1 to 3, as the case needs
         --seconds N    how long each measurement takes, 10 by default, at least 4
-        --warm-up N    the longest warm-up of the cost cases in seconds, 30 by default
+        --warm-up N    the longest warm-up of the cost and websocket cases in seconds, 30 by default
         --users N      how many users, 10000 by default
         --peers A,B    those only; names of folders beside the script\
       """;
@@ -69,7 +70,9 @@ record Options(
             new Stall(),
             new SlowUsers(users, seconds),
             new FirstRequest(),
-            new InstallSize());
+            new InstallSize(),
+            WebSocketCost.busy(warmUp, seconds),
+            WebSocketCost.open(users, warmUp, seconds));
     Stream<Case> costs =
         Stream.of(Exchange.values()).map(one -> new RequestCost(one, warmUp, seconds));
     List<Case> chosen =

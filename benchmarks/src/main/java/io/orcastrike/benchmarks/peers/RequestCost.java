@@ -13,8 +13,7 @@ import java.util.Map;
  * @param warmUp the longest warm-up, in seconds
  */
 record RequestCost(Exchange exchange, int warmUp, int seconds) implements Case {
-  private static final int STEP = 2;
-  private static final double QUIET_SHARE = 0.02;
+
   private static final int SLACK = 60;
 
   @Override
@@ -46,7 +45,7 @@ record RequestCost(Exchange exchange, int warmUp, int seconds) implements Case {
         ProcessTree tree = peer.start(work, nginx.port())) {
       Patience patience = new Patience(peer, tree);
       patience.untilFirst(nginx::hasRequests);
-      double warmed = warm(patience, tree);
+      double warmed = patience.untilWarm(warmUp);
       double jitBefore = tree.jitSeconds();
       double cpuBefore = tree.cpuSeconds();
       Instant begin = Instant.now();
@@ -70,20 +69,6 @@ record RequestCost(Exchange exchange, int warmUp, int seconds) implements Case {
           "warm-up",
           warmed);
     }
-  }
-
-  /** Waits until the peer's JIT compilers, if it has any, are quiet; returns the seconds. */
-  private int warm(Patience patience, ProcessTree tree) throws IOException, InterruptedException {
-    int waited = 0;
-    boolean quiet = false;
-    while (!quiet && waited < warmUp) {
-      int step = Math.min(STEP, warmUp - waited);
-      double before = tree.jitSeconds();
-      patience.sleep(step);
-      waited += step;
-      quiet = tree.jitSeconds() - before < QUIET_SHARE * step;
-    }
-    return waited;
   }
 
   @Override

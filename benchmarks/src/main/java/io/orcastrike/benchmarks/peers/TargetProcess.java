@@ -27,7 +27,7 @@ public final class TargetProcess implements AutoCloseable {
    * Starts one on the second processor, by taskset. Its heap is such that it collects no garbage
    * while it answers: requests that come meanwhile would wait unseen by its log.
    *
-   * @param main {@link FastTarget} or {@link TruthTarget}
+   * @param main a target, such as {@link FastTarget}
    * @param stderr where what it complains of goes
    * @param arguments what follows the port
    */
@@ -69,7 +69,8 @@ public final class TargetProcess implements AutoCloseable {
     process.destroyForcibly().onExit().join();
   }
 
-  private String ask(String line) throws IOException {
+  /** Sends the target a line, and returns its answer. */
+  String ask(String line) throws IOException {
     asked.write(line + "\n");
     asked.flush();
     return line();

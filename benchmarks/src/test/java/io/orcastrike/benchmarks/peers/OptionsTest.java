@@ -20,6 +20,8 @@ class OptionsTest {
             "users",
             "start",
             "size",
+            "websocket-busy",
+            "websocket-open",
             "cost-plain",
             "cost-tls",
             "cost-large",

@@ -29,12 +29,12 @@ final class Works {
     Duration cold = Duration.ofSeconds(parameters.integer("cold", 0));
     Duration length = Duration.ofSeconds(parameters.integer("seconds", 1));
     return switch (work) {
-      case "highest", "plain", "tls", "large", "json", "handshake", "h2-tls" ->
+      case "highest", "plain", "tls", "large", "json", "handshake", "h2-tls", "websocket-busy" ->
           users(connections).hold(length);
       case "h2c" -> users(connections * STREAMS).hold(length);
       case "constant" -> arrivalRate(perSecond(rate)).hold(length).warmUp(cold);
       case "stall" -> arrivalRate(perSecond(rate)).hold(length);
-      case "users" -> users(0).rampTo(connections, cold).hold(length.minus(cold));
+      case "users", "websocket-open" -> users(0).rampTo(connections, cold).hold(length.minus(cold));
       case "start" -> iterations(1).users(1);
       default -> throw new IllegalArgumentException("unknown workload: " + work);
     };
