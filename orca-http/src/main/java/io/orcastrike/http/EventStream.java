@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Records three sub-steps of the call's step: {@code first event} and {@code stream}, both from
  * the start of the call, and {@code event gap}. The counter {@code sse events} counts the events.
  *
- * <p>Used by one thread, within one iteration.
+ * <p>Used by one thread, within one iteration. It is closed when that ends, at the latest.
  */
 public final class EventStream implements AutoCloseable {
   private static final Pattern TYPE = Pattern.compile("(?i)text/event-stream\\s*(;.*)?");
@@ -245,7 +245,7 @@ public final class EventStream implements AutoCloseable {
     try {
       response = new HttpStep(call, route, target).run();
       if (reader != null) {
-        call.user().http().streams().start(reader, iteration);
+        call.user().http().streams().start(reader);
       }
       started = true;
     } finally {

@@ -76,7 +76,7 @@ public final class Http implements AutoCloseable {
 
   /** Returns the HTTP session of the iteration's user. */
   public HttpUser user(Iteration iteration) {
-    streams.closeEarlier(iteration);
+
     return new HttpUser(this, iteration);
   }
 

@@ -319,7 +319,7 @@ public final class HttpCall {
 
   /**
    * Sends the call, as {@link #send}, and returns its server-sent events. The step ends with the
-   * response headers, so checks see no body. The stream must be closed.
+   * response headers, so checks see no body.
    *
    * @throws IOException also if the response is not {@code text/event-stream}
    */
@@ -330,6 +330,7 @@ public final class HttpCall {
     Route route = user.http().route(method, path);
     eventStream = new EventStream(this, route, withQuery(route.target(values)));
     eventStream.connect();
+    user.iteration().onEnd(eventStream::close);
     return eventStream;
   }
 

@@ -117,8 +117,7 @@ public final class HttpUser {
     return http;
   }
 
-  /** Returns the iteration in which the calls are steps. */
-  public Iteration iteration() {
+  Iteration iteration() {
     return iteration;
   }
 

@@ -9,14 +9,11 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
-import io.orcastrike.api.Iteration;
 import io.orcastrike.http.EventStream.Event;
 import io.orcastrike.http.internal.wire.Certificates;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -182,7 +179,7 @@ class EventStreamTest {
     }
     assertThatThrownBy(() -> user.request().require(HttpCheck.status(201)).events("GET", "/live"))
         .hasMessageContaining("required");
-    events("/live");
+    events("/live").allowEmpty();
     it.close();
     try (FakeIteration other = new FakeIteration(1)) {
       assertThat(http.user(other).get("/").text()).isEqualTo("hello");
@@ -254,16 +251,11 @@ class EventStreamTest {
   }
 
   @Test
-  void closesAStreamLeftOpenInTheNextIteration() throws Exception {
-    events("/live");
-    http.user(it);
-    assertThat(http.streams().count()).isOne();
-    InvocationHandler sameUser =
-        (proxy, method, given) -> method.getName().equals("number") ? 1L : method.invoke(it, given);
-    http.user(
-        (Iteration)
-            Proxy.newProxyInstance(
-                Iteration.class.getClassLoader(), new Class<?>[] {Iteration.class}, sameUser));
+  void failsIterationThatLeavesAStreamOpenWithoutEvents() throws Exception {
+    FakeIteration forgetful = new FakeIteration(1);
+    http.user(forgetful).request().events("GET", "/live");
+
+    assertThatThrownBy(forgetful::close).cause().hasMessageContaining("had no event");
     assertThat(http.streams().count()).isZero();
   }
 

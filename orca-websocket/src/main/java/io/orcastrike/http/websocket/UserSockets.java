@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * The sockets that a user has not closed. They are closed when the user ends.
+ * The open sockets of a user. Those that it keeps are closed when the user ends.
  *
  * <p>Safe for use by many threads, if each uses keys of its own.
  */
@@ -37,6 +37,7 @@ final class UserSockets implements AutoCloseable {
       kept.remove(key);
     }
     T opened = openOrUndo(opener);
+    socketOf.apply(opened).continueIn(iteration);
     kept.put(key, opened);
     return opened;
   }

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * An open WebSocket. Messages are buffered from the handshake on, each with its arrival time. A
  * wait takes the oldest match and leaves the rest. Pings are answered in the background.
  *
- * <p>It belongs to the iteration that opened it, unless {@link WebSockets#keep} carries it over.
+ * <p>It is closed with the iteration that opened it, unless {@link WebSockets#keep} carries it
+ * over.
  *
  * <p>Safe for use by many threads that the iteration starts.
  */
@@ -24,6 +25,8 @@ public final class WebSocket implements AutoCloseable {
   private final String subprotocol;
   private final UserSockets owner;
   private volatile Iteration iteration;
+  private volatile boolean kept;
+  private volatile boolean expired;
   private volatile Closeable beforeClose = () -> {};
 
   WebSocket(Connection connection, String subprotocol, Iteration iteration) {
@@ -32,6 +35,24 @@ public final class WebSocket implements AutoCloseable {
     this.iteration = iteration;
     this.owner = UserSockets.of(iteration);
     owner.open.add(this);
+    iteration.onEnd(this::closeUnlessKept);
+  }
+
+  private void closeUnlessKept() throws IOException {
+    if (!kept) {
+      try {
+        close();
+      } finally {
+        expired = true;
+      }
+    }
+  }
+
+  private void requireCurrent() {
+    if (expired && !connection.isReader()) {
+      throw new IllegalStateException(
+          connection.name + " was closed with its iteration; use WebSockets.keep to carry it over");
+    }
   }
 
   /** Returns the subprotocol that the server chose, or an empty string if none was offered. */
@@ -46,6 +67,7 @@ public final class WebSocket implements AutoCloseable {
 
   /** Starts a timed wait with the given step name. */
   public Step step(String name) {
+    requireCurrent();
     return new Step(name);
   }
 
@@ -64,6 +86,7 @@ public final class WebSocket implements AutoCloseable {
   }
 
   void send(boolean isText, byte[] bytes, Object shown) throws IOException, InterruptedException {
+    requireCurrent();
     connection.send(isText, bytes);
     if (!connection.isReader()) {
       iteration.exchange(() -> "sent to " + connection.name + "\n" + Inbox.text(shown));
@@ -123,8 +146,11 @@ public final class WebSocket implements AutoCloseable {
     connection.abort();
   }
 
+  /** Keeps the socket open beyond this iteration, which fails if the socket does. */
   void continueIn(Iteration next) {
+    kept = true;
     iteration = next;
+    next.onEnd(connection::reportFailure);
   }
 
   void beforeClose(Closeable action) {
