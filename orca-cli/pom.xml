@@ -66,6 +66,11 @@
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-websocket</artifactId>
     </dependency>
+    <!-- For tests in a single file, which bring only gRPC itself. -->
+    <dependency>
+      <groupId>io.orcastrike</groupId>
+      <artifactId>orca-grpc</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-micrometer</artifactId>
@@ -134,32 +139,6 @@
       <artifactId>orca-maven-plugin</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
-    </dependency>
-    <!-- For the architecture rules and the documentation's examples. -->
-    <dependency>
-      <groupId>io.orcastrike</groupId>
-      <artifactId>orca-grpc</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-services</artifactId>
-      <scope>test</scope>
-      <!-- They would change the versions in lib/. -->
-      <exclusions>
-        <exclusion>
-          <groupId>com.google.code.findbugs</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.google.code.gson</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.google.errorprone</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
@@ -455,6 +434,27 @@
         </property>
       </activation>
       <dependencies>
+        <!-- For the documentation's examples. -->
+        <dependency>
+          <groupId>io.grpc</groupId>
+          <artifactId>grpc-services</artifactId>
+          <scope>test</scope>
+          <!-- They would change the versions in lib/. -->
+          <exclusions>
+            <exclusion>
+              <groupId>com.google.code.findbugs</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>com.google.code.gson</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>com.google.errorprone</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
         <dependency>
           <groupId>io.orcastrike</groupId>
           <artifactId>orca-core</artifactId>

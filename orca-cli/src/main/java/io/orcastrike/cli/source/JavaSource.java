@@ -10,6 +10,7 @@ import io.orcastrike.core.internal.bundle.Platform;
 import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.core.loader.InlineBundleLoader;
 import io.orcastrike.core.loader.TestFiles;
+import io.orcastrike.grpc.GrpcClient;
 import io.orcastrike.http.Http;
 import io.orcastrike.http.websocket.WebSockets;
 import io.orcastrike.maven.Coordinates;
@@ -174,7 +175,7 @@ public final class JavaSource {
       throws CliException {
     DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
     String classPath =
-        Stream.of(hostLibraries(), libraries, jackson())
+        Stream.of(hostLibraries(), libraries, copiedLibraries())
             .flatMap(List::stream)
             .map(Path::toString)
             .collect(Collectors.joining(System.getProperty("path.separator")));
@@ -221,8 +222,8 @@ public final class JavaSource {
   }
 
   /** What a test gets a copy of, unless it brings its own. */
-  private static List<Path> jackson() {
-    return Stream.of(JsonProperty.class, JsonParser.class, JsonNode.class)
+  private static List<Path> copiedLibraries() {
+    return Stream.of(JsonProperty.class, JsonParser.class, JsonNode.class, GrpcClient.class)
         .map(ClassLocation::of)
         .toList();
   }

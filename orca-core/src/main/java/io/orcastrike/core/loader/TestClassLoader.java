@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A test without a Jackson 2 of its own gets a private copy of the host's. It may have been
  * compiled against that one, and the JVM silently drops annotations whose classes are missing, such
- * as {@code @JsonIgnore}. Unlike shared classes, a copy keeps no caches that outlive the test.
+ * as {@code @JsonIgnore}. Unlike shared classes, a copy keeps no caches that outlive the test. A
+ * test without orca-grpc gets a copy of that too, which then uses the test's gRPC.
  *
  * <p>Safe for use by many threads.
  */
@@ -36,6 +37,7 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
   private static final Set<String> LOGGING =
       Set.of("org.slf4j", "org.slf4j.event", "org.slf4j.helpers", "org.slf4j.spi");
 
+  private static final String GRPC = "io.orcastrike.grpc.";
   private static final String JACKSON_ANNOTATIONS = "com.fasterxml.jackson.annotation.";
   private static final String JACKSON_MAPPER = "com/fasterxml/jackson/databind/ObjectMapper.class";
   private static final Pattern JACKSON =
@@ -117,7 +119,8 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
   }
 
   private boolean isCopied(String name) throws IOException {
-    return name.startsWith(JACKSON_ANNOTATIONS)
+    return name.startsWith(GRPC)
+        || name.startsWith(JACKSON_ANNOTATIONS)
         || (JACKSON.matcher(name).matches() && classPath.find(JACKSON_MAPPER) == null);
   }
 
