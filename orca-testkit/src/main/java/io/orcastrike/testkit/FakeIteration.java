@@ -145,6 +145,11 @@ public final class FakeIteration implements Iteration, AutoCloseable {
   }
 
   @Override
+  public void stepEnded(Duration ago) {
+    debugRun.stepEnded(ago);
+  }
+
+  @Override
   public void note(Supplier<String> text) {
     debugRun.note(text);
   }

@@ -46,6 +46,9 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
   /** The note of each thread's innermost open step. */
   private final Map<Thread, String> notes = new ConcurrentHashMap<>();
 
+  /** When the response of each thread's innermost open step arrived, if that was reported. */
+  private final Map<Thread, Long> arrivals = new ConcurrentHashMap<>();
+
   /**
    * The checks, counts and values of each thread's open step, which are listed after it. Once a
    * step within it has ended, they follow that one.
@@ -111,6 +114,7 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
     String around = notes.put(thread, "");
     List<IterationEvent> own = new ArrayList<>();
     held.put(thread, own);
+    Long aroundArrived = arrivals.remove(thread);
     Throwable thrown = null;
     try {
       return real.step(name, action);
@@ -118,7 +122,10 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
       thrown = e;
       throw e;
     } finally {
-      Duration duration = Duration.ofNanos(System.nanoTime() - begin);
+      Long arrived =
+          aroundArrived == null ? arrivals.remove(thread) : arrivals.put(thread, aroundArrived);
+      long end = arrived == null || thrown != null ? System.nanoTime() : arrived;
+      Duration duration = Duration.ofNanos(Math.max(0, end - begin));
       String note =
           Objects.requireNonNull(around == null ? notes.remove(thread) : notes.put(thread, around));
       held.remove(thread);
@@ -142,6 +149,13 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
       throws Exception {
     Polling poll = new Polling(Clock.system(), name, interval, timeout);
     return step(name, () -> poll.run(attempt, until));
+  }
+
+  @Override
+  public void stepEnded(Duration ago) {
+    if (notes.containsKey(Thread.currentThread())) {
+      arrivals.put(Thread.currentThread(), System.nanoTime() - Math.max(0, ago.toNanos()));
+    }
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.orcastrike.core.internal.recorder.CountedErrors;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
 import io.orcastrike.core.internal.recorder.StepRecorder;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -308,7 +309,8 @@ public final class IterationRun implements Iteration {
   @Override
   public void timed(String name, long beginNanos, long endNanos, @Nullable Throwable failure) {
     requireCurrent(name);
-    recordTimed(name, Math.max(0, System.nanoTime() - endNanos), endNanos - beginNanos, failure);
+    recordTimed(
+        name, Math.max(0, Clock.system().nanos() - endNanos), endNanos - beginNanos, failure);
   }
 
   private void recordTimed(String name, long ago, long took, @Nullable Throwable failure) {
