@@ -1,5 +1,8 @@
 package io.orcastrike.report.internal.format;
 
+import static io.orcastrike.api.Iteration.PART;
+import static io.orcastrike.api.Iteration.POOL_WAIT;
+
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.SeriesKey;
@@ -9,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The statistics of a scenario or step across all outcomes, excluding warm-up.
@@ -34,6 +38,9 @@ public record StepSummary(
     double totalResponseMicros,
     double totalServiceMicros) {
 
+  private static final Set<String> PHASES =
+      Set.of(POOL_WAIT, "connect", "TLS", "send", "first byte", "body", "resources");
+
   /** Identifies the scenario or step of a row. */
   public record Key(String workload, String scenario, String step) {
     public static Key of(SeriesKey key) {
@@ -52,6 +59,13 @@ public record StepSummary(
   /** Tells whether this is a sub-step, whose time is included in another step. */
   public boolean isPart() {
     return SeriesKey.isPart(step);
+  }
+
+  /**
+   * Tells whether this is a phase of an HTTP call, rather than a figure such as a stream's gaps.
+   */
+  public boolean isPhase() {
+    return isPart() && PHASES.contains(step.substring(step.lastIndexOf(PART) + PART.length()));
   }
 
   /** Tells whether this is the time spent waiting for the in-flight limit. */

@@ -21,11 +21,10 @@ record LatencyRow(StepSummary summary, Rates rates) {
   private static final double SAME_SHARE = 0.1;
   private static final long SAME_MICROS = 1_000;
 
-  /** Returns a row per scenario, each followed by its steps. Omits sub-steps. */
-  static List<LatencyRow> of(RunReport report) {
-
-    return StepSummary.of(report.series()).stream()
-        .filter(summary -> !summary.isPart())
+  /** Returns a row per scenario, each followed by its steps. Omits HTTP phases. */
+ static List<LatencyRow> of(RunReport report) {
+ return StepSummary.of(report.series()).stream()
+        .filter(summary -> !summary.isPhase())
         .map(summary -> new LatencyRow(summary, report.rates()))
         .toList();
   }
