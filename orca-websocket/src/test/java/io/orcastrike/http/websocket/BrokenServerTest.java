@@ -165,4 +165,23 @@ class BrokenServerTest {
           .hasMessageContaining("no STOMP heartbeat or message for 300 ms");
     }
   }
+
+  @Test
+  void waitsForTheReceiptOfSubscription() throws Exception {
+    try (Client client = new Client(serve(""))) {
+      WebSocket socket = client.open("/");
+      FutureTask<Stomp> connect = new FutureTask<>(() -> Stomp.connect(socket));
+      Thread.startVirtualThread(connect);
+      Socket broker = accepted.getFirst();
+      assertThat(broker.getInputStream().read()).isEqualTo(0x81);
+      broker.getOutputStream().write(text("CONNECTED\n\n\0").getBytes(ISO_8859_1));
+      Stomp stomp = connect.get();
+      byte[] receipt = text("RECEIPT\nreceipt-id:orca-1\n\n\0").getBytes(ISO_8859_1);
+      assertThat(
+              stomp.step("a").after(() -> broker.getOutputStream().write(receipt)).subscribe("/a"))
+          .isEqualTo("orca-1");
+      assertThatThrownBy(() -> stomp.step("b").timeout(ofMillis(50)).subscribe("/b"))
+          .hasMessageContaining("timed out");
+    }
+  }
 }
