@@ -22,8 +22,8 @@ record LatencyRow(StepSummary summary, Rates rates) {
   private static final long SAME_MICROS = 1_000;
 
   /** Returns a row per scenario, each followed by its steps. Omits HTTP phases. */
- static List<LatencyRow> of(RunReport report) {
- return StepSummary.of(report.series()).stream()
+  static List<LatencyRow> of(RunReport report) {
+    return StepSummary.of(report.series()).stream()
         .filter(summary -> !summary.isPhase())
         .map(summary -> new LatencyRow(summary, report.rates()))
         .toList();
