@@ -3,14 +3,21 @@ package io.orcastrike.grpc;
 import io.grpc.Status;
 import io.orcastrike.api.ResponseDetails;
 import io.orcastrike.api.Target;
+import java.net.ConnectException;
 import java.util.Arrays;
+import java.util.Objects;
+import java.util.regex.Pattern;
 
 /** Why a call's step failed. It becomes the cause of the stub's exception, so both count as one. */
 final class CallFailure extends Exception implements ResponseDetails {
   private static final long serialVersionUID = 1;
 
+  /** What grpc-java appends to some descriptions for its own maintainers. */
+  private static final Pattern DEBUG_TEXT =
+      Pattern.compile(
+          "(?s)(\\nChannel Pipeline:|\\. Name resolution delay|\\. \\[(closed|buffered|remote)).*");
+
   private final int code;
-  private final String response;
 
   /**
    * Creates the failure.
@@ -21,7 +28,7 @@ final class CallFailure extends Exception implements ResponseDetails {
     super(
         "%s (%s at %s)%s".formatted(text(status), method, target, hint(status)), status.getCause());
     this.code = status.getCode().value();
-    this.response = text(status);
+
     setStackTrace(
         Arrays.stream(origin.getStackTrace())
             .dropWhile(frame -> isPlumbing(frame.getClassName()))
@@ -36,16 +43,29 @@ final class CallFailure extends Exception implements ResponseDetails {
   }
 
   static String text(Status status) {
-    String description = status.getDescription();
-    return status.getCode() + (description == null ? "" : ": " + description);
+    String description = Objects.requireNonNullElse(status.getDescription(), "");
+    String brief = DEBUG_TEXT.matcher(description).replaceFirst("");
+    return status.getCode() + (brief.isEmpty() ? "" : ": " + brief);
+  }
+
+  private static String hintIfUnavailable(Status status) {
+    Throwable cause = status.getCause();
+    if (cause == null) {
+      return String.valueOf(status.getDescription()).startsWith("Network closed")
+          ? "; if the server uses TLS, remove plaintext()"
+          : "";
+    }
+    if (cause instanceof ConnectException) {
+      return "; check that the server is up";
+    }
+    return cause.toString().contains("not an SSL/TLS record")
+        ? "; the server has no TLS, so add plaintext()"
+        : "";
   }
 
   private static String hint(Status status) {
     return switch (status.getCode()) {
-      case UNAVAILABLE ->
-          status.getCause() == null
-              ? ""
-              : "; check that the server is up, and use plaintext() only if it has no TLS";
+      case UNAVAILABLE -> hintIfUnavailable(status);
       case DEADLINE_EXCEEDED -> "; if it may take longer, raise deadline(...)";
       case UNAUTHENTICATED -> "; send a valid token with header(\"authorization\", ...)";
       case UNIMPLEMENTED -> "; check that the stub matches the server's version";
@@ -60,6 +80,6 @@ final class CallFailure extends Exception implements ResponseDetails {
 
   @Override
   public String responseText() {
-    return response;
+    return ""; // the message has it all
   }
 }

@@ -111,7 +111,8 @@ public final class GrpcBuilder {
   }
 
   /**
-   * Creates the client. A channel connects on its first call.
+   * Creates the client, and waits up to 5 s for its shared channels to connect. If they cannot, the
+   * calls fail.
    *
    * @throws io.orcastrike.api.NotPermittedException if the drone may not send load to the target
    */
@@ -119,7 +120,10 @@ public final class GrpcBuilder {
     drone.requirePermitted(target);
     drone.reportSetup("gRPC channels", channels == 0 ? "one per user" : Integer.toString(channels));
     CallSettings settings = new CallSettings(target, deadline, traced, headers, null, Set.of());
-    return new GrpcClient(factory(target, credentials, customizer), channels, settings);
+    GrpcClient client =
+        new GrpcClient(factory(target, credentials, customizer), channels, settings);
+    client.connect();
+    return client;
   }
 
   private static Supplier<ManagedChannel> factory(

@@ -2,12 +2,14 @@ package io.orcastrike.grpc;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.orcastrike.api.Iteration;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -26,6 +28,7 @@ import java.util.stream.Stream;
  */
 public final class GrpcClient implements AutoCloseable {
   private static final Duration DRAIN = Duration.ofSeconds(5);
+  private static final Duration MAX_CONNECT = Duration.ofSeconds(5);
 
   private final Supplier<ManagedChannel> factory;
   private final CallSettings settings;
@@ -37,6 +40,23 @@ public final class GrpcClient implements AutoCloseable {
     this.factory = factory;
     this.settings = settings;
     this.shared = Stream.generate(Connection::new).limit(channels).toList();
+  }
+
+  /**
+   * Connects the shared channels, or else a temporary one, so that the first calls do not wait for
+   * gRPC to load. A failure is left for the calls to report.
+   */
+  void connect() {
+    long end = System.nanoTime() + MAX_CONNECT.toNanos();
+    try (Connection temporary = shared.isEmpty() ? new Connection() : null) {
+      List<Connection> all = temporary == null ? shared : List.of(temporary);
+      all.forEach(each -> each.channel.getState(true));
+      for (Connection each : all) {
+        each.awaitAttempt(end);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /**
@@ -88,6 +108,18 @@ public final class GrpcClient implements AutoCloseable {
 
     Connection() {
       open.add(this);
+    }
+
+    /** Waits until the first attempt to connect has succeeded or failed. */
+    void awaitAttempt(long end) throws InterruptedException {
+      for (ConnectivityState state :
+          List.of(ConnectivityState.IDLE, ConnectivityState.CONNECTING)) {
+        CountDownLatch left = new CountDownLatch(1);
+        channel.notifyWhenStateChanged(state, left::countDown);
+        if (!left.await(end - System.nanoTime(), NANOSECONDS)) {
+          return;
+        }
+      }
     }
 
     @Override

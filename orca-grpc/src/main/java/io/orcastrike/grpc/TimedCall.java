@@ -50,7 +50,7 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
   private volatile @Nullable Outcome outcome;
   private volatile @Nullable CallFailure failure;
   private volatile boolean answered;
-  private volatile boolean cancelledOnPurpose;
+  private volatile @Nullable Long cancelledAt;
   private volatile boolean abandoned;
 
   private record Outcome(Status status, Metadata trailers, long nanos) {}
@@ -181,7 +181,9 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
 
   @Override
   public void cancel(@Nullable String message, @Nullable Throwable cause) {
-    cancelledOnPurpose |= cause == null;
+    if (cause == null && cancelledAt == null) {
+      cancelledAt = System.nanoTime();
+    }
     call.cancel(message == null ? "cancelled" : message, cause);
     if (inbox != null) {
       inbox.discard();
@@ -209,12 +211,18 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
    * @param until how long a stream that is expected to end may take, by {@link System#nanoTime()}
    */
   @Nullable CallFailure end(long until) throws InterruptedException {
-    if (isStream() && !closed.await(until - System.nanoTime(), NANOSECONDS)) {
+    if (isStream()
+        && !isCancelledOnPurpose()
+        && !closed.await(until - System.nanoTime(), NANOSECONDS)) {
       abandoned = true;
       call.cancel("abandoned", null);
     }
     closed.await(); // bounded by the deadline
     return failure;
+  }
+
+  private boolean isCancelledOnPurpose() {
+    return cancelledAt != null || (context.isCancelled() && context.cancellationCause() == null);
   }
 
   /** Returns the status by which the step is judged. */
@@ -225,7 +233,7 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
     if (abandoned) {
       return ABANDONED;
     }
-    if (cancelledOnPurpose || (context.isCancelled() && context.cancellationCause() == null)) {
+    if (isCancelledOnPurpose()) {
       return answered ? Status.OK : UNANSWERED;
     }
     return status;
@@ -236,7 +244,8 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
     if (abandoned ? !status.isOk() : !recorder.isSuccess(status)) {
       failure = recorder.failure(status, place);
     }
-    recorder.ended(status, ended.nanos, failure);
+    Long cancelled = cancelledAt;
+    recorder.ended(status, cancelled == null ? ended.nanos : cancelled, failure);
     if (failure == null || !isStream()) {
       calls.remove(this); // a failed stream stays, since the test may never read its status
     }

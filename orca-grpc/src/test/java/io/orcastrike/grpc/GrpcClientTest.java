@@ -240,6 +240,15 @@ class GrpcClientTest {
   }
 
   @Test
+  void suggestsPlaintextForServerWithoutTls() {
+    GrpcChannel channel = channel(GrpcClient.to(server.target()));
+    assertThatThrownBy(() -> call(channel, "a OK"))
+        .cause()
+        .hasMessageEndingWith("the server has no TLS, so add plaintext()")
+        .hasMessageNotContaining("Pipeline");
+  }
+
+  @Test
   void failsSubscriptionThatWasNeverAnswered() throws Exception {
     try (ServerSocket mute = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       GrpcChannel channel = channel(GrpcClient.to("127.0.0.1:" + mute.getLocalPort()).plaintext());
