@@ -78,16 +78,15 @@ final class Connection {
   /** Whether the test has been told that the connection ended. */
   private volatile boolean reported;
 
+  /** Whether a session is open on it, which makes any close by the server a failure. */
+  volatile boolean inSession;
+
   /** Takes a string or a byte array, on the reading thread. */
   interface Receiver {
     void receive(Object content, int size, long arrived);
   }
 
-  private record End(int code, String reason, String received) {
-    boolean isNormal() {
-      return code == NORMAL || code == NO_CODE;
-    }
-  }
+  private record End(int code, String reason, String received, boolean isNormal) {}
 
   Connection(
       String name,
@@ -276,7 +275,8 @@ final class Connection {
       case CloseWebSocketFrame close -> {
         int code = close.statusCode() < 0 ? NO_CODE : close.statusCode();
         String why = close.reasonText().isEmpty() ? "" : ": " + close.reasonText();
-        end(code, "closed by the server with code " + code + why, "");
+        boolean isNormal = (code == NORMAL || code == NO_CODE) && !inSession;
+        end(new End(code, "closed by the server with code " + code + why, "", isNormal));
       }
       default -> {} // a pong only shows that the server is alive
     }
@@ -341,7 +341,10 @@ final class Connection {
 
   /** Ends the connection from the reading thread, which then sends a close frame. */
   void end(int code, String reason, String received) {
-    End first = new End(code, reason, received);
+    end(new End(code, reason, received, false));
+  }
+
+  private void end(End first) {
     if (end.compareAndSet(null, first) && !first.isNormal()) {
       drone.count("websocket connections failed", 1);
     }
@@ -356,7 +359,7 @@ final class Connection {
 
   /** Closes the connection at once, which is no failure of the server. */
   void abort() {
-    end(NORMAL, "is closed", "");
+    end(new End(NORMAL, "is closed", "", true));
     closeChannel();
   }
 

@@ -86,6 +86,7 @@ public final class Stomp implements AutoCloseable {
         agreed(own.group(1), broker.group(2)),
         () -> Connection.frame(true, new byte[] {'\n'}),
         agreed(own.group(2), broker.group(1)).multipliedBy(MISSED));
+    connection.inSession = true;
     socket.beforeClose(this::disconnect);
   }
 
@@ -162,6 +163,7 @@ public final class Stomp implements AutoCloseable {
   /** Waits for the receipt, after which the broker has read all earlier frames. */
   private void disconnect() throws IOException {
     Connection connection = socket.connection();
+    connection.inSession = false;
     if (connection.isEnded() || connection.isReader()) {
       return;
     }
@@ -170,9 +172,17 @@ public final class Stomp implements AutoCloseable {
       socket.listen(StompFrame.class, frame -> frame.is("MESSAGE"), frame -> {});
       connection.send(
           true, StompCodec.encode(new StompFrame("DISCONNECT", Map.of("receipt", id), EMPTY)));
-      connection.inbox.take(
-          message -> message.content() instanceof StompFrame frame && isReceipt(frame, id),
-          System.nanoTime() + connection.settings.timeout().toNanos());
+      Inbox.Message receipt =
+          connection.inbox.take(
+              message -> message.content() instanceof StompFrame frame && isReceipt(frame, id),
+              System.nanoTime() + connection.settings.timeout().toNanos());
+      if (receipt == null) {
+        connection.reportFailure();
+        throw new WebSocketException(
+            connection.name + " did not confirm STOMP DISCONNECT, so earlier frames may be lost",
+            0,
+            "");
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -169,19 +169,64 @@ class BrokenServerTest {
   @Test
   void waitsForTheReceiptOfSubscription() throws Exception {
     try (Client client = new Client(serve(""))) {
-      WebSocket socket = client.open("/");
-      FutureTask<Stomp> connect = new FutureTask<>(() -> Stomp.connect(socket));
-      Thread.startVirtualThread(connect);
+      Stomp stomp = connected(client);
       Socket broker = accepted.getFirst();
-      assertThat(broker.getInputStream().read()).isEqualTo(0x81);
-      broker.getOutputStream().write(text("CONNECTED\n\n\0").getBytes(ISO_8859_1));
-      Stomp stomp = connect.get();
       byte[] receipt = text("RECEIPT\nreceipt-id:orca-1\n\n\0").getBytes(ISO_8859_1);
       assertThat(
               stomp.step("a").after(() -> broker.getOutputStream().write(receipt)).subscribe("/a"))
           .isEqualTo("orca-1");
       assertThatThrownBy(() -> stomp.step("b").timeout(ofMillis(50)).subscribe("/b"))
           .hasMessageContaining("timed out");
+      stomp.socket().abort();
+    }
+  }
+
+  @Test
+  void failsSessionThatTheBrokerClosesNormally() throws Exception {
+    try (Client client = new Client(serve(""))) {
+      Stomp stomp = connected(client);
+      accepted.getFirst().getOutputStream().write(HexFormat.of().parseHex("880203e8"));
+      Client.awaitEnd(stomp.socket());
+      assertThatThrownBy(stomp::close).hasMessageContaining("closed by the server with code 1000");
+    }
+  }
+
+  @Test
+  void failsSessionWhoseDisconnectIsNotConfirmed() throws Exception {
+    try (Client client = new Client(serve(""))) {
+      Stomp stomp = connected(client);
+      Socket broker = accepted.getFirst();
+      broker.getInputStream().skipNBytes(broker.getInputStream().available());
+      FutureTask<?> close =
+          new FutureTask<>(
+              () -> {
+                stomp.close();
+                return true;
+              });
+      Thread.startVirtualThread(close);
+      assertThat(broker.getInputStream().read()).isEqualTo(0x81);
+      broker.getOutputStream().write(HexFormat.of().parseHex("880203e8"));
+      assertThatThrownBy(close::get).hasMessageContaining("did not confirm STOMP DISCONNECT");
+    }
+  }
+
+  private Stomp connected(Client client) throws Exception {
+    WebSocket socket = client.open("/");
+    FutureTask<Stomp> connect = new FutureTask<>(() -> Stomp.connect(socket));
+    Thread.startVirtualThread(connect);
+    Socket broker = accepted.getFirst();
+    assertThat(broker.getInputStream().read()).isEqualTo(0x81);
+    broker.getOutputStream().write(text("CONNECTED\n\n\0").getBytes(ISO_8859_1));
+    return connect.get();
+  }
+
+  @Test
+  void closesSocketWithItsIteration() throws Exception {
+    try (Client client = new Client(serve("880203f3"))) {
+      WebSocket socket = client.open("/");
+      Client.awaitEnd(socket);
+      assertThatThrownBy(client.iteration::close).cause().hasMessageContaining("code 1011");
+      assertThatThrownBy(() -> socket.step("x")).hasMessageContaining("use WebSockets.keep");
     }
   }
 }
