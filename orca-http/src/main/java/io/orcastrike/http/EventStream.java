@@ -331,18 +331,19 @@ public final class EventStream implements AutoCloseable {
     if (end.parser().isInEvent()) {
       iteration.count("sse incomplete events", 1);
     }
-    if (reconnects == 0) {
+    lastId = end.parser().lastId();
+    retryMillis = end.parser().retryMillis() < 0 ? retryMillis : end.parser().retryMillis();
+    long delay = Math.min(MILLISECONDS.toNanos(retryMillis), deadline() - end.nanos());
+    boolean tooLate = end.nanos() + delay - deadline() >= 0 || System.nanoTime() - deadline() >= 0;
+    if (reconnects == 0 || (tooLate && broken != null)) {
       finish(end.nanos(), broken);
       return;
     }
     if (broken != null) {
       iteration.timed(name + PART + "stream", begin, end.nanos(), broken);
     }
-    lastId = end.parser().lastId();
-    retryMillis = end.parser().retryMillis() < 0 ? retryMillis : end.parser().retryMillis();
-    long delay = Math.min(MILLISECONDS.toNanos(retryMillis), deadline() - end.nanos());
     NANOSECONDS.sleep(end.nanos() + delay - System.nanoTime());
-    if (System.nanoTime() - deadline() >= 0) {
+    if (tooLate) {
       expire();
       return;
     }
@@ -354,7 +355,12 @@ public final class EventStream implements AutoCloseable {
 
   private void expire() throws IOException {
     stopReading();
-    finish(deadline(), endsAtLimit ? null : timedOut());
+    if (endsAtLimit && events == 0 && !allowsEmpty) {
+      String text = "event stream of %s had no event within %s of the start of the call";
+      finish(deadline(), new HttpTimeoutException(text.formatted(route.call(), text(limit))));
+    } else {
+      finish(deadline(), endsAtLimit ? null : timedOut());
+    }
   }
 
   private void stopReading() {

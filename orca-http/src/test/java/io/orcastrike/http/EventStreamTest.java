@@ -133,6 +133,13 @@ class EventStreamTest {
   }
 
   @Test
+  void failsWhenEndAfterPassesBeforeTheFirstEvent() {
+    assertThatIOException()
+        .isThrownBy(() -> all(events("/live").endAfter(ofMillis(1))))
+        .withMessageContaining("had no event within 1 ms");
+  }
+
+  @Test
   void stopsReconnectingAtNoContent() throws Exception {
     serve("/s", "retry: 1\ndata: 1\n\n");
     EventStream stream = events("/s").reconnects(5);
@@ -194,7 +201,7 @@ class EventStreamTest {
         Protocol.to(target.url())
             .connectionsPerUser(1)
             .waitTimeout(ofMillis(Protocol.HTTP2 ? 20_000 : 50)));
-    events("/live");
+    events("/live").allowEmpty();
     if (Protocol.HTTP2) {
       assertThat(user.get("/").status()).isEqualTo(200);
     } else {
@@ -227,17 +234,35 @@ class EventStreamTest {
   }
 
   @Test
-  void countsABreakAsAnErrorAndResumesIfAsked() throws Exception {
+  void failsIfABreakLeavesNoTimeToReconnect() throws Exception {
+    BlockingQueue<String> read = serveBreaking(600_000);
+    try (EventStream stream = events("/s").reconnects(1).endAfter(ofSeconds(60))) {
+      read.add(stream.next().data());
+      assertThatIOException().isThrownBy(stream::hasNext).withMessageContaining("broke");
+    }
+    assertThat(it.steps()).containsOnlyOnce("s > stream");
+  }
+
+  /** Serves one event, and breaks the stream when something is added to the returned queue. */
+  private BlockingQueue<String> serveBreaking(int retryMillis) {
     BlockingQueue<String> read = new LinkedBlockingQueue<>();
     target.on(
         "/s",
         exchange -> {
           exchange.getResponseHeaders().add("Content-Type", TYPE);
           exchange.sendResponseHeaders(200, 1_000);
-          exchange.getResponseBody().write("retry: 1\nid: 1\ndata: 1\n\n".getBytes(UTF_8));
+          exchange
+              .getResponseBody()
+              .write(("retry: " + retryMillis + "\nid: 1\ndata: 1\n\n").getBytes(UTF_8));
           exchange.getResponseBody().flush();
           take(read); // a reset may overtake data
         });
+    return read;
+  }
+
+  @Test
+  void countsABreakAsAnErrorAndResumesIfAsked() throws Exception {
+    BlockingQueue<String> read = serveBreaking(1);
     try (EventStream stream = events("/s").reconnects(1)) {
       for (int i = 0; i < 2; i++) {
         read.add(stream.next().data());
