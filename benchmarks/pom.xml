@@ -21,6 +21,17 @@
     <maven.install.skip>true</maven.install.skip>
   </properties>
 
+  <!-- gRPC's dependencies conflict on this. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>com.google.errorprone</groupId>
+        <artifactId>error_prone_annotations</artifactId>
+        <version>${errorprone.version}</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>io.orcastrike</groupId>

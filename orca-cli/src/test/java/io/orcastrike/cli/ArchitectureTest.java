@@ -216,7 +216,7 @@ class ArchitectureTest {
         "nativetls http.internal.tls",
         "javax.net.ssl",
         "org.conscrypt");
-    usesOnly(Module.GRPC.classes(), "grpc", "io.grpc");
+    usesOnly(Module.GRPC.classes(), "grpc api", "io.grpc");
     usesOnly(Module.MICROMETER.classes(), "micrometer result spi", "io.micrometer.core.instrument");
     usesOnly(
         in("report.html"),
@@ -339,7 +339,7 @@ class ArchitectureTest {
   @EnumSource(names = {"API", "CORE"})
   void accessesTimeOnlyThroughClock(Module module) {
     noClasses()
-        .that(named("SystemClock|DebugRun|StandaloneIteration|WindowsTimer").negate())
+        .that(named("SystemClock|DebugRun|StandaloneIteration|WindowsTimer|Replies").negate())
         .should()
         .callMethodWhere(call("java\\.lang\\.System", "nanoTime|currentTimeMillis"))
         .orShould()

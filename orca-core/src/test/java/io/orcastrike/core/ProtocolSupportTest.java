@@ -99,6 +99,22 @@ class ProtocolSupportTest {
   }
 
   @Test
+  void runsAllEndActionsNewestFirstAndFailsWithThem() throws Exception {
+    List<String> calls = new CopyOnWriteArrayList<>();
+    script.load(
+        iterations(1),
+        it -> {
+          it.onEnd(() -> calls.add("older"));
+          it.onEnd(() -> it.require("stream was read", !calls.add("newer")));
+        });
+
+    RunReport report = script.run().start().await();
+
+    assertThat(calls).containsExactly("newer", "older");
+    assertThat(report.totals().failed()).isEqualTo(1);
+  }
+
+  @Test
   void countsFailureOnceIfItIsAlsoThrown() throws Exception {
     script.load(
         iterations(1),

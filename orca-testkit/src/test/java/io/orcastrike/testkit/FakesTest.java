@@ -7,6 +7,7 @@ import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.Row;
+import io.orcastrike.result.IterationEvent;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,6 +51,13 @@ class FakesTest {
     it.close();
     it.close();
     assertThat(closed).containsExactly("basket");
+  }
+
+  @Test
+  void endsStepWhenItsResponseArrived() throws Exception {
+    it.step("reply", () -> it.stepEnded(Duration.ofHours(1)));
+
+    assertThat(((IterationEvent.Step) it.events().getFirst()).duration()).isZero();
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /** Runs test code on its own thread, with the test's class loader and a timeout. */
 public final class TestCodeRunner {
@@ -18,6 +19,9 @@ public final class TestCodeRunner {
   private static final int MAX_LENGTH = 1_000;
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+  private static final Pattern NOT_TEST_CODE =
+      Pattern.compile("(java|jdk|sun|io\\.orcastrike\\.(core|api|http|grpc))\\.");
 
   private TestCodeRunner() {}
 
@@ -97,11 +101,7 @@ public final class TestCodeRunner {
   public static String text(Throwable thrown, UnaryOperator<String> mask) {
     String place = "";
     for (StackTraceElement frame : thrown.getStackTrace()) {
-      if (!frame.getClassName().startsWith("java.")
-          && !frame.getClassName().startsWith("jdk.")
-          && !frame.getClassName().startsWith("sun.")
-          && !frame.getClassName().startsWith("io.orcastrike.core.")
-          && !frame.getClassName().startsWith("io.orcastrike.api.")) {
+      if (!NOT_TEST_CODE.matcher(frame.getClassName()).lookingAt()) {
         place = " (%s:%s)".formatted(frame.getFileName(), frame.getLineNumber());
         break;
       }

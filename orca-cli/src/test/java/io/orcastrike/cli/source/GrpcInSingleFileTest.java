@@ -1,0 +1,42 @@
+package io.orcastrike.cli.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.core.loader.InlineBundle;
+import io.orcastrike.core.loader.InlineBundleLoader;
+import io.orcastrike.core.loader.LibraryResolver;
+import io.orcastrike.maven.MavenLoader;
+import io.orcastrike.spi.LoadedBundle;
+import io.orcastrike.spi.TestBundle;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class GrpcInSingleFileTest {
+  private static final String SOURCE =
+      """
+      import io.orcastrike.api.*;
+
+      public class Calls implements LoadTest {
+        io.orcastrike.grpc.GrpcClient client;
+
+        public Plan plan(Parameters parameters) { return null; }
+      }
+      """;
+
+  @Test
+  void definesTheModuleInTheTestsClassLoader(@TempDir Path folder) throws Exception {
+    Path source = Files.writeString(folder.resolve("Calls.java"), SOURCE);
+    InlineBundle packed =
+        new JavaSource(source, MavenLoader.builder().build()).pack(Optional.empty());
+
+    try (TestBundle found =
+            InlineBundleLoader.of(packed, LibraryResolver.NONE).find(packed.address().toString());
+        LoadedBundle loaded = found.open()) {
+      Class<?> client = loaded.test().getClass().getDeclaredField("client").getType();
+      assertThat(client.getClassLoader()).isSameAs(loaded.classLoader());
+    }
+  }
+}
