@@ -1,12 +1,11 @@
 package io.orcastrike.http.websocket;
 
+import static io.orcastrike.http.websocket.FrameCodec.closeFrame;
+import static io.orcastrike.http.websocket.FrameCodec.frame;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.TooLongFrameException;
-import io.netty.handler.codec.compression.DecompressionException;
 import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
@@ -16,10 +15,17 @@ import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.handler.codec.http.websocketx.extensions.WebSocketExtension;
 import io.orcastrike.api.DroneContext;
+import io.orcastrike.http.internal.socket.Poller;
+import io.orcastrike.http.internal.socket.PollerPool;
 import io.orcastrike.http.internal.wire.ExchangePhase;
 import io.orcastrike.http.internal.wire.Http2Connector;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.AsynchronousCloseException;
+import java.nio.channels.CancelledKeyException;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.List;
@@ -27,18 +33,20 @@ import java.util.Locale;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An upgraded connection. A virtual thread reads it, and never waits for a write.
+ * An upgraded connection. A poller reads it along with others, and never waits for a write.
  *
  * <p>Safe for use by many threads.
  */
-final class Connection {
+final class Connection implements Poller.Handler {
   static final int NORMAL = 1000;
   static final int PROTOCOL_ERROR = 1002;
   private static final int NO_CODE = 1005;
@@ -51,6 +59,9 @@ final class Connection {
   /** The most bytes in one read or write. The JDK copies them to a buffer that it retains. */
   private static final int LARGE = 64 * 1024;
 
+  private static final String NO_CLOSE_FRAME =
+      "the server closed the connection without a close frame";
+
   private static final Duration MAX_CLOSE_REPLY = Duration.ofSeconds(1);
 
   final String name;
@@ -61,12 +72,17 @@ final class Connection {
   private final byte[] unread;
   private final Queue<Object> decoded = new ConcurrentLinkedQueue<>();
   private final FrameCodec codec;
-  private final Thread reader = Thread.ofVirtual().name("orca-websocket").unstarted(this::read);
+  private final PollerPool pollers;
+  private final Semaphore writable = new Semaphore(0);
+
+  private final CountDownLatch finished = new CountDownLatch(1);
   private final ReentrantLock writing = new ReentrantLock();
   private final AtomicBoolean flushDue = new AtomicBoolean();
   private final AtomicBoolean closeSent = new AtomicBoolean();
   private final AtomicReference<@Nullable End> end = new AtomicReference<>();
   private final List<Heartbeat> heartbeats = new CopyOnWriteArrayList<>();
+  private ByteBuffer buffer = ByteBuffer.allocate(SMALL);
+  private volatile @Nullable SelectionKey key;
   private volatile Receiver receiver = this::deliver;
   private volatile long lastRead = System.nanoTime();
 
@@ -93,8 +109,10 @@ final class Connection {
       Http2Connector.Transport transport,
       @Nullable WebSocketExtension deflate,
       Settings settings,
-      DroneContext drone) {
+      DroneContext drone,
+      PollerPool pollers) {
     this.name = name;
+    this.pollers = pollers;
     this.settings = settings;
     this.drone = drone;
     this.inbox = new Inbox(settings);
@@ -106,29 +124,26 @@ final class Connection {
   void start() {
     Duration ping = settings.pingInterval();
     if (ping != null) {
-      keepAlive("pong", ping, PingWebSocketFrame::new, ping.plus(settings.timeout()));
+      keepAlive(
+          new Heartbeat("pong", ping, PingWebSocketFrame::new, ping.plus(settings.timeout())));
     }
-    reader.start();
+    try {
+      codec.decodePlain(unread, unread.length);
+      if (decode(buffer.limit(0))) {
+        channel.configureBlocking(false);
+        key = pollers.nextOfAnyKind().register(channel, this);
+      }
+    } catch (IOException e) {
+      lost(e);
+    }
   }
 
   void receiveWith(Receiver next) {
     receiver = next;
   }
 
-  /**
-   * Sends a frame at an interval, and fails if the server stays silent.
-   *
-   * @param interval zero sends nothing
-   * @param maxSilence zero for no limit
-   */
-  void keepAlive(
-      String awaited, Duration interval, Supplier<WebSocketFrame> frame, Duration maxSilence) {
-    heartbeats.add(new Heartbeat(awaited, interval, frame, maxSilence));
-  }
-
-  static WebSocketFrame frame(boolean isText, byte[] content) {
-    ByteBuf bytes = Unpooled.wrappedBuffer(content);
-    return isText ? new TextWebSocketFrame(bytes) : new BinaryWebSocketFrame(bytes);
+  void keepAlive(Heartbeat heartbeat) {
+    heartbeats.add(heartbeat);
   }
 
   /** Sends a message. Blocks until the operating system has taken it, except in a listener. */
@@ -153,7 +168,7 @@ final class Connection {
     drone.count("websocket messages sent", 1);
   }
 
-  private void sendLater(WebSocketFrame frame) {
+  void sendLater(WebSocketFrame frame) {
     int backlog = codec.encode(frame);
     if (backlog > Math.max(settings.bufferBytes(), LARGE) && writeDue != 0) {
       fail(0, "cannot send: the server does not read", "");
@@ -182,7 +197,11 @@ final class Connection {
       while (bytes.isReadable()) {
         writeDue = System.nanoTime() + settings.timeout().toNanos();
         int count = Math.min(bytes.readableBytes(), LARGE);
-        bytes.skipBytes(channel.write(bytes.nioBuffer(bytes.readerIndex(), count)));
+        int written = channel.write(bytes.nioBuffer(bytes.readerIndex(), count));
+        bytes.skipBytes(written);
+        if (written == 0) {
+          awaitWritable();
+        }
       }
       bytes.release();
       return true;
@@ -196,39 +215,75 @@ final class Connection {
     }
   }
 
+  /** Waits until the channel takes more, or is closed, as it is when the write is overdue. */
+  private void awaitWritable() throws IOException {
+    SelectionKey registered = key;
+    try {
+      if (registered != null) {
+        registered.interestOpsOr(SelectionKey.OP_WRITE);
+        registered.selector().wakeup();
+        writable.acquire();
+      }
+    } catch (CancelledKeyException e) {
+      throw new AsynchronousCloseException();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      abort();
+      throw new ClosedByInterruptException();
+    }
+  }
+
   /** A server that rejects a message often says why just before the write fails. */
   private void awaitCloseFrame() {
     try {
       if (!isEnded()) {
-        reader.join(MAX_CLOSE_REPLY.toMillis());
+        awaitFinished(MAX_CLOSE_REPLY);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void read() {
+  private boolean awaitFinished(Duration max) throws InterruptedException {
+    return finished.await(max.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  @Override
+  public void serve(SelectionKey ready) {
+    if (ready.isWritable()) {
+      ready.interestOpsAnd(~SelectionKey.OP_WRITE);
+      writable.release();
+    }
+    if (ready.isReadable() && !read()) {
+      ready.interestOpsAnd(~SelectionKey.OP_READ);
+    }
+  }
+
+  /** Reads what has arrived. Returns false once the connection has ended. */
+  private boolean read() {
     try {
-      ByteBuffer buffer = ByteBuffer.allocate(SMALL).limit(0);
-      codec.decodePlain(unread, unread.length);
-      boolean open = codec.decode(buffer);
-      while (dispatch() && open) {
-        if (buffer.limit() == buffer.capacity() && buffer.capacity() < LARGE) {
-          buffer = ByteBuffer.allocate(2 * buffer.capacity());
-        }
-        open = channel.read(buffer.clear()) >= 0;
-        lastRead = System.nanoTime();
-        open &= codec.decode(buffer.flip());
+      if (buffer.limit() == buffer.capacity() && buffer.capacity() < LARGE) {
+        buffer = ByteBuffer.allocate(2 * buffer.capacity());
       }
-      fail(LOST, "lost (code 1006): the server closed the connection without a close frame", "");
+      if (channel.read(buffer.clear()) < 0) {
+        throw new EOFException(NO_CLOSE_FRAME);
+      }
+      lastRead = System.nanoTime();
+      return decode(buffer.flip());
     } catch (IOException e) {
       lost(e);
     } catch (RuntimeException | Error e) {
       listenerFailed(e);
-    } finally {
-      inbox.end();
-      finish();
     }
+    return !isEnded();
+  }
+
+  private boolean decode(ByteBuffer bytes) throws IOException {
+    boolean open = codec.decode(bytes);
+    if (dispatch() && !open) {
+      throw new EOFException(NO_CLOSE_FRAME);
+    }
+    return !isEnded();
   }
 
   /** Sends a last close frame, within the time that {@link #tick} allows, and frees everything. */
@@ -242,10 +297,7 @@ final class Connection {
     }
     closeChannel();
     codec.close();
-  }
-
-  private static WebSocketFrame closeFrame(int code) {
-    return new CloseWebSocketFrame(true, 0, Unpooled.copyShort(code));
+    finished.countDown();
   }
 
   /** Handles what was decoded. Returns false once the connection has ended. */
@@ -307,10 +359,7 @@ final class Connection {
         error instanceof CorruptedWebSocketFrameException corrupt
             ? corrupt.closeStatus().code()
             : PROTOCOL_ERROR;
-    if (code == TOO_BIG
-        || error instanceof TooLongFrameException
-        || (error instanceof DecompressionException
-            && String.valueOf(error.getMessage()).contains("maximum size"))) {
+    if (code == TOO_BIG || FrameCodec.isTooLarge(error)) {
       tooBig();
     } else {
       end(code, "closed because the server sent an invalid frame: " + error.getMessage(), "");
@@ -334,19 +383,23 @@ final class Connection {
     }
   }
 
-  private void lost(IOException cause) {
+  void lost(IOException cause) {
     String why = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
     fail(LOST, "lost (code 1006): " + why, "");
   }
 
-  /** Ends the connection from the reading thread, which then sends a close frame. */
+  /** Ends the connection, and sends a close frame in the background. */
   void end(int code, String reason, String received) {
     end(new End(code, reason, received, false));
   }
 
   private void end(End first) {
-    if (end.compareAndSet(null, first) && !first.isNormal()) {
-      drone.count("websocket connections failed", 1);
+    if (end.compareAndSet(null, first)) {
+      if (!first.isNormal()) {
+        drone.count("websocket connections failed", 1);
+      }
+      inbox.end();
+      Thread.startVirtualThread(this::finish);
     }
   }
 
@@ -369,6 +422,11 @@ final class Connection {
     } catch (IOException e) {
       // it is of no use either way
     }
+    writable.release();
+    SelectionKey registered = key;
+    if (registered != null) {
+      registered.selector().wakeup(); // the socket is only released on the next select
+    }
   }
 
   /** Performs the closing handshake, within the timeout. */
@@ -381,7 +439,7 @@ final class Connection {
         return;
       }
       try {
-        if (!reader.join(settings.timeout())) {
+        if (!awaitFinished(settings.timeout())) {
           fail(LOST, "did not answer the close frame within " + timeout(), "");
         }
       } catch (InterruptedException e) {
@@ -400,9 +458,9 @@ final class Connection {
     } else if (isPast(writeDue, now)) {
       fail(0, "timed out after " + timeout() + " while sending: the server does not read", "");
     } else if (!isEnded() && !closeSent.get()) {
-      heartbeats.forEach(each -> each.tick(now));
+      heartbeats.forEach(each -> each.tick(this, now, lastRead));
     }
-    return reader.isAlive();
+    return finished.getCount() > 0;
   }
 
   private static boolean isPast(long due, long now) {
@@ -414,7 +472,7 @@ final class Connection {
   }
 
   boolean isReader() {
-    return Thread.currentThread().equals(reader);
+    return pollers.isPolling();
   }
 
   boolean isEnded() {
@@ -436,32 +494,6 @@ final class Connection {
     End reason = end.get();
     if (reason != null && !reason.isNormal() && !reported) {
       throw failure();
-    }
-  }
-
-  private final class Heartbeat {
-    private final String awaited;
-    private final long interval;
-    private final Supplier<WebSocketFrame> frame;
-    private final Duration maxSilence;
-    private long lastSent = System.nanoTime();
-
-    Heartbeat(
-        String awaited, Duration interval, Supplier<WebSocketFrame> frame, Duration maxSilence) {
-      this.awaited = awaited;
-      this.interval = interval.toNanos();
-      this.frame = frame;
-      this.maxSilence = maxSilence;
-    }
-
-    void tick(long now) {
-      if (!maxSilence.isZero() && now - lastRead > maxSilence.toNanos()) {
-        String silence = ExchangePhase.text(maxSilence);
-        fail(LOST, "lost (code 1006): no %s or message for %s".formatted(awaited, silence), "");
-      } else if (interval > 0 && now + WebSockets.TICK.toNanos() - lastSent > interval) {
-        lastSent = now; // early rather than late
-        sendLater(frame.get());
-      }
     }
   }
 }

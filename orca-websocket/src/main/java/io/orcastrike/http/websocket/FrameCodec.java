@@ -3,6 +3,7 @@ package io.orcastrike.http.websocket;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -10,6 +11,11 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.codec.compression.DecompressionException;
+import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.Utf8FrameValidator;
 import io.netty.handler.codec.http.websocketx.WebSocket13FrameDecoder;
 import io.netty.handler.codec.http.websocketx.WebSocket13FrameEncoder;
@@ -74,6 +80,22 @@ final class FrameCodec {
     }
     pipeline.addLast(
         new Utf8FrameValidator(false), new WebSocketFrameAggregator(maxMessage), new Input());
+  }
+
+  static WebSocketFrame frame(boolean isText, byte[] content) {
+    ByteBuf bytes = Unpooled.wrappedBuffer(content);
+    return isText ? new TextWebSocketFrame(bytes) : new BinaryWebSocketFrame(bytes);
+  }
+
+  static WebSocketFrame closeFrame(int code) {
+    return new CloseWebSocketFrame(true, 0, Unpooled.copyShort(code));
+  }
+
+  /** Tells whether a message exceeded the limit while it was joined or inflated. */
+  static boolean isTooLarge(Throwable error) {
+    return error instanceof TooLongFrameException
+        || (error instanceof DecompressionException
+            && String.valueOf(error.getMessage()).contains("maximum size"));
   }
 
   /** Decodes bytes that are already decrypted. */

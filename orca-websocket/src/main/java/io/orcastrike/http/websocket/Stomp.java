@@ -82,10 +82,11 @@ public final class Stomp implements AutoCloseable {
       throw new ProtocolException(connection.name + " sent an invalid STOMP heart-beat header");
     }
     connection.keepAlive(
-        "STOMP heartbeat",
-        agreed(own.group(1), broker.group(2)),
-        () -> Connection.frame(true, new byte[] {'\n'}),
-        agreed(own.group(2), broker.group(1)).multipliedBy(MISSED));
+        new Heartbeat(
+            "STOMP heartbeat",
+            agreed(own.group(1), broker.group(2)),
+            () -> FrameCodec.frame(true, new byte[] {'\n'}),
+            agreed(own.group(2), broker.group(1)).multipliedBy(MISSED)));
     connection.inSession = true;
     socket.beforeClose(this::disconnect);
   }

@@ -112,9 +112,10 @@ public final class WebSocket implements AutoCloseable {
         content -> {
           try {
             listener.accept(type.cast(content));
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
           } catch (Exception e) {
+            if (e instanceof InterruptedException && !connection.isReader()) {
+              Thread.currentThread().interrupt();
+            }
             connection.listenerFailed(e);
           }
         });
@@ -158,7 +159,7 @@ public final class WebSocket implements AutoCloseable {
   }
 
   /**
-   * Handles messages as they arrive, on the thread that reads the socket. It may send, but must not
+   * Handles messages as they arrive, on a thread that reads many sockets. It may send, but must not
    * wait or use an iteration; {@link io.orcastrike.api.DroneContext} takes its metrics.
    *
    * @param <M> the type of the messages

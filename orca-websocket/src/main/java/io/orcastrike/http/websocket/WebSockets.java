@@ -5,6 +5,7 @@ import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.http.HttpCall;
 import io.orcastrike.http.HttpUser;
+import io.orcastrike.http.internal.socket.PollerPool;
 import io.orcastrike.http.internal.wire.Http2Connector;
 import java.io.IOException;
 import java.time.Duration;
@@ -42,6 +43,7 @@ public final class WebSockets implements AutoCloseable {
   private final Settings settings;
   private final DroneContext drone;
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+  private final PollerPool pollers = new PollerPool();
   private final Thread timer;
   private volatile boolean closed;
 
@@ -135,6 +137,7 @@ public final class WebSockets implements AutoCloseable {
   public void close() {
     closed = true;
     connections.forEach(Connection::abort);
+    pollers.close();
     LockSupport.unpark(timer);
     try {
       timer.join(Duration.ofSeconds(5).toMillis());
@@ -145,7 +148,7 @@ public final class WebSockets implements AutoCloseable {
 
   Connection start(
       String name, Http2Connector.Transport transport, @Nullable WebSocketExtension deflate) {
-    Connection connection = new Connection(name, transport, deflate, settings, drone);
+    Connection connection = new Connection(name, transport, deflate, settings, drone, pollers);
     connection.start();
     connections.add(connection);
     if (closed) {

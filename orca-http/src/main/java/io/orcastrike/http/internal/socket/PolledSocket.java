@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A reused TCP connection. The waiting thread parks while a {@link Poller} reads the response. That
  * costs one system call for the request, one for the response, and a share of the poller's.
  */
-public final class PolledSocket implements ClientSocket {
+public final class PolledSocket implements ClientSocket, Poller.Handler {
   private static final int NOTHING = 0;
   private static final int TO_READ = SelectionKey.OP_READ;
   private static final int TO_WRITE = SelectionKey.OP_WRITE;
@@ -37,11 +37,7 @@ public final class PolledSocket implements ClientSocket {
   public PolledSocket(SocketChannel channel, Poller poller) throws IOException {
     this.channel = channel;
     channel.configureBlocking(false);
-    key = poller.register(this);
-  }
-
-  SocketChannel channel() {
-    return channel;
+    key = poller.register(channel, this);
   }
 
   @Override
@@ -101,7 +97,8 @@ public final class PolledSocket implements ClientSocket {
   }
 
   /** Serves the waiting thread. The poller may call this before the key field is assigned. */
-  void serve(SelectionKey ready) {
+  @Override
+  public void serve(SelectionKey ready) {
     int operations = ready.readyOps();
     if ((operations & wanted) == 0) {
       leave(ready, operations);

@@ -6,31 +6,45 @@ import java.nio.channels.CancelledKeyException;
 import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
 
 /**
- * A virtual thread that waits for data on many connections. They stay registered with the operating
- * system, whereas the JDK registers a socket again for every wait.
+ * A thread that waits for data on many connections. They stay registered with the operating system,
+ * whereas the JDK registers a socket again for every wait.
  */
 public final class Poller implements AutoCloseable {
   private final Selector selector = Selector.open();
 
-  private Poller() throws IOException {}
+  private final Thread thread;
+
+  /** Is called on the poller's thread when its channel is ready, and must not block. */
+  public interface Handler {
+    void serve(SelectionKey ready);
+  }
+
+  private Poller(Thread.Builder builder) throws IOException {
+    thread = builder.name("orca-http poller").unstarted(this::poll);
+  }
 
   /** Starts a poller that runs until it is closed. */
-  static Poller start() throws IOException {
-    Poller poller = new Poller();
-    Thread.ofVirtual().name("orca-http poller").start(poller::poll);
+  static Poller start(boolean isVirtual) throws IOException {
+    Poller poller = new Poller(isVirtual ? Thread.ofVirtual() : Thread.ofPlatform().daemon());
+    poller.thread.start();
     return poller;
   }
 
+  boolean isCurrentThread() {
+    return Thread.currentThread().equals(thread);
+  }
+
   /**
-   * Registers a socket to be called when data arrives.
+   * Registers a non-blocking channel to be called when data arrives.
    *
    * @throws IOException if it has ended
    */
-  SelectionKey register(PolledSocket socket) throws IOException {
+  public SelectionKey register(SocketChannel channel, Handler handler) throws IOException {
     try {
-      SelectionKey key = socket.channel().register(selector, SelectionKey.OP_READ, socket);
+      SelectionKey key = channel.register(selector, SelectionKey.OP_READ, handler);
       selector.wakeup();
       return key;
     } catch (ClosedSelectorException e) {
@@ -60,7 +74,7 @@ public final class Poller implements AutoCloseable {
 
   private static void serve(SelectionKey key) {
     try {
-      ((PolledSocket) key.attachment()).serve(key);
+      ((Handler) key.attachment()).serve(key);
     } catch (CancelledKeyException e) {
       // just closed; any waiter already knows
     }
