@@ -19,6 +19,7 @@ import io.orcastrike.core.loader.LibraryResolver;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.LoadedBundle;
+import io.orcastrike.spi.Probe;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
@@ -112,6 +113,7 @@ public final class Orca {
     final Map<String, String> parameters = new HashMap<>();
     final Map<String, String> tags = new HashMap<>();
     final List<ResultSink> sinks = new ArrayList<>();
+    final List<Probe> probes = new ArrayList<>();
     Function<String, Optional<String>> secrets = name -> Optional.empty();
     Optional<Duration> maxDuration = Optional.empty();
     Optional<SteadyLoad> steady = Optional.empty();
@@ -300,6 +302,12 @@ public final class Orca {
     /** Hands results to a sink, which the run closes. */
     public Builder sink(ResultSink sink) {
       sinks.add(sink);
+      return this;
+    }
+
+    /** Adds a probe, which watches the system under test during the run. */
+    public Builder probe(Probe probe) {
+      probes.add(probe);
       return this;
     }
 

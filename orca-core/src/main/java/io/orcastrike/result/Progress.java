@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import io.orcastrike.result.probe.TargetSeries;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.List;
  * @param rates the averages up to now
  * @param series so far, excluding warm-up
  * @param recent the last seconds that all drones have covered, latest last; at most 60
+ * @param targetSeries the last 60 seconds of what the probes measured; the newest may still change
  * @param oldestRunning the age of the longest-running iteration
  * @param thresholds as evaluated so far
  * @param errors up to now, most frequent first
@@ -34,6 +36,7 @@ public record Progress(
     Rates rates,
     List<SeriesStats> series,
     List<Interval> recent,
+    List<TargetSeries> targetSeries,
     Duration oldestRunning,
     List<ThresholdResult> thresholds,
     List<ErrorGroup> errors,
@@ -82,6 +85,7 @@ public record Progress(
   public Progress {
     series = List.copyOf(series);
     recent = List.copyOf(recent);
+    targetSeries = List.copyOf(targetSeries);
     thresholds = List.copyOf(thresholds);
     errors = List.copyOf(errors);
     drones = List.copyOf(drones);

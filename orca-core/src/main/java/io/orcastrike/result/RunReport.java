@@ -1,5 +1,7 @@
 package io.orcastrike.result;
 
+import io.orcastrike.result.probe.Finding;
+import io.orcastrike.result.probe.TargetSeries;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Collections;
@@ -34,6 +36,8 @@ import java.util.TreeMap;
  * @param losses drones that were lost, in order
  * @param timeline at most 600 intervals
  * @param timeSeries each series over time
+ * @param targetSeries what the probes measured of the system under test; at most 300 points each
+ * @param findings what coincided with slow responses, the most important first; at most three
  * @param steering commands that changed the run, or were refused, in order
  * @param deliveries the outcomes of delivering the results to external systems
  * @param warnings what a reader should know, in plain words
@@ -60,6 +64,8 @@ public record RunReport(
     List<DroneLoss> losses,
     List<Interval> timeline,
     List<TimeSeries> timeSeries,
+    List<TargetSeries> targetSeries,
+    List<Finding> findings,
     List<SteeringEvent> steering,
     List<Delivery> deliveries,
     List<String> warnings) {
@@ -80,6 +86,8 @@ public record RunReport(
     losses = List.copyOf(losses);
     timeline = List.copyOf(timeline);
     timeSeries = List.copyOf(timeSeries);
+    targetSeries = List.copyOf(targetSeries);
+    findings = List.copyOf(findings);
     steering = List.copyOf(steering);
     deliveries = List.copyOf(deliveries);
     warnings = List.copyOf(warnings);

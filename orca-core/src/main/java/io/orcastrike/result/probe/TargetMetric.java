@@ -1,0 +1,53 @@
+package io.orcastrike.result.probe;
+
+/**
+ * Something that a probe measures of the system under test. Source and name identify it.
+ *
+ * <p>Immutable.
+ *
+ * @param source where it is read, such as {@code shop:8080}; never with credentials
+ * @param name what thresholds call it, with any labels in braces, such as {@code
+ *     hikaricp_connections_pending{pool="main"}}
+ * @param kind what its values mean
+ * @param description for a {@linkplain Kind#isDelay delay}, what completes the sentence that its
+ *     kind describes; otherwise a short title, such as {@code heap used}
+ */
+public record TargetMetric(String source, String name, Kind kind, String description) {
+
+  /** What the values of a metric mean. */
+  public enum Kind {
+    /**
+     * The average number of blocked threads. The description follows "38 threads were", as in
+     * {@code waiting for a connection from HikariPool-1 (size 2)}.
+     */
+    WAITING,
+    /**
+     * The average number of threads on a processor. The description follows "2 threads were", as in
+     * {@code running Argon2.hash}.
+     */
+    RUNNING,
+    /**
+     * The share of the time, 0 to 1, in which all threads stood still. The description follows "the
+     * target was", as in {@code paused for garbage collection}.
+     */
+    PAUSED,
+    /** A share of a capacity, 0 to 1. */
+    SHARE,
+    /** A size in bytes. */
+    BYTES,
+    /** A rate per second. */
+    RATE,
+    /** Any other number. */
+    NUMBER;
+
+    /** Tells whether it measures time that requests may have spent. */
+    public boolean isDelay() {
+      return this == WAITING || this == RUNNING || this == PAUSED;
+    }
+  }
+
+  /** Tells whether it has this name, either in full or without its labels. */
+  public boolean isNamed(String wanted) {
+    return name.equals(wanted) || name.startsWith(wanted + "{");
+  }
+}

@@ -1,0 +1,54 @@
+package io.orcastrike.spi;
+
+import io.orcastrike.result.probe.TargetMetric;
+import java.time.Instant;
+import java.util.Set;
+
+/**
+ * Watches the system under test from the leader. Its series become part of the run's journal,
+ * progress and result. A probe that fails or hangs costs a warning, and never stops the load.
+ *
+ * <p>One probe may serve many runs, as in a capacity search.
+ */
+public interface Probe {
+
+  /** Returns the probe's name for use in warnings; never with credentials. */
+  String name();
+
+  /**
+   * Starts watching in the background. Called before the drones are asked to join. The run waits 15
+   * s for it, and then interrupts it.
+   *
+   * @return closed after the load; it has 10 s to record what is still on its way
+   * @throws Exception with the reason and a remedy
+   */
+  AutoCloseable start(Recorder recorder) throws Exception;
+
+  /**
+   * Takes a probe's measurements. Each covers a period, by the leader's wall clock, and is spread
+   * over the seconds of that period. Parts outside the load are dropped, as are values that are not
+   * finite. A probe may have 100 metrics, plus those that thresholds name; further ones are dropped
+   * with a warning. If a metric's description changes, the last one is kept.
+   *
+   * <p>Safe for use by many threads, and never blocks for long.
+   */
+  interface Recorder {
+    /** Returns the names of the target's metrics that the plan's thresholds check. */
+    Set<String> required();
+
+    /**
+     * Records the value that a metric had during a period. Values in one second are averaged, and
+     * seconds without one have no data.
+     */
+    void set(TargetMetric metric, Instant from, Instant to, double value);
+
+    /**
+     * Adds to a metric for a period, such as 1 for a thread that waited then. Values that overlap
+     * are summed, and seconds without one count as 0.
+     */
+    void add(TargetMetric metric, Instant from, Instant to, double value);
+
+    /** Adds a warning to the result. Repeats are dropped, as is all beyond the probe's tenth. */
+    void warn(String text);
+  }
+}
