@@ -48,6 +48,7 @@
     <module>orca-native-tls</module>
     <module>orca-http2</module>
     <module>orca-websocket</module>
+    <module>orca-probes</module>
     <module>orca-micrometer</module>
     <module>orca-grpc</module>
     <module>orca-import</module>
@@ -210,6 +211,11 @@
       <dependency>
         <groupId>io.orcastrike</groupId>
         <artifactId>orca-websocket</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.orcastrike</groupId>
+        <artifactId>orca-probes</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

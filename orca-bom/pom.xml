@@ -75,6 +75,11 @@
       </dependency>
       <dependency>
         <groupId>io.orcastrike</groupId>
+        <artifactId>orca-probes</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.orcastrike</groupId>
         <artifactId>orca-micrometer</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -73,6 +73,10 @@
     </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>
+      <artifactId>orca-probes</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.orcastrike</groupId>
       <artifactId>orca-micrometer</artifactId>
     </dependency>
     <dependency>

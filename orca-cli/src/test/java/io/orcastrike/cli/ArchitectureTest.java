@@ -47,6 +47,7 @@ class ArchitectureTest {
     ES_SINK("elasticsearch"),
     REDIS_TRANSPORT("redis"),
     MAVEN_LOADER("maven"),
+    PROBES("probes"),
     MICROMETER("micrometer"),
     NATIVE_TLS("nativetls"),
     TESTKIT("testkit"),

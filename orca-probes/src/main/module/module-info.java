@@ -1,0 +1,10 @@
+/** Probes that watch the system under test. */
+module io.orcastrike.probes {
+  requires transitive io.orcastrike.core;
+  requires java.net.http;
+  requires jdk.attach;
+  requires jdk.management.jfr;
+  requires static org.jspecify;
+
+  exports io.orcastrike.probes;
+}
