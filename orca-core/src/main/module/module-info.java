@@ -32,6 +32,8 @@ module io.orcastrike.core {
       com.fasterxml.jackson.databind;
   opens io.orcastrike.core.internal.metrics to
       com.fasterxml.jackson.databind;
+  opens io.orcastrike.core.internal.probe to
+      com.fasterxml.jackson.databind;
   opens io.orcastrike.core.internal.protocol to
       com.fasterxml.jackson.databind;
   opens io.orcastrike.result to

@@ -173,6 +173,21 @@ public sealed interface Metric {
   }
 
   /**
+   * Returns the highest second of a metric that a probe reads from the system under test, after the
+   * warm-up. If the name matches several series, each must pass. Not available in windows.
+   *
+   * @param metric with or without labels, such as {@code hikaricp_connections_pending}
+   */
+  static OfTarget targetMax(String metric) {
+    return new OfTarget(true, metric);
+  }
+
+  /** Returns the mean of a metric of the system under test; otherwise as {@link #targetMax}. */
+  static OfTarget targetMean(String metric) {
+    return new OfTarget(false, metric);
+  }
+
+  /**
    * Response time of iterations, or service time of a step.
    *
    * @param statistic the statistic to compute
@@ -334,6 +349,29 @@ public sealed interface Metric {
     @Override
     public String toString() {
       return "counter(" + name + ")";
+    }
+  }
+
+  /**
+   * A metric of the system under test.
+   *
+   * @param isMax whether its highest second counts, or else its mean
+   */
+  record OfTarget(boolean isMax, String name) implements Metric {
+
+    /** Passes if the metric is below the bound. */
+    public Threshold below(double bound) {
+      return Threshold.below(this, bound);
+    }
+
+    /** Passes if the metric is above the bound. */
+    public Threshold above(double bound) {
+      return Threshold.above(this, bound);
+    }
+
+    @Override
+    public String toString() {
+      return (isMax ? "targetMax(" : "targetMean(") + name + ")";
     }
   }
 

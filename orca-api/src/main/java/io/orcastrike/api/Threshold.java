@@ -135,6 +135,7 @@ public record Threshold(
       case Metric.FailedTime failedTime -> percent();
       case Metric.Slowdown slowdown -> ValueFormat.text(bound);
       case Metric.Counter counter -> ValueFormat.text(bound);
+      case Metric.OfTarget target -> ValueFormat.text(bound);
       case Metric.Distribution distribution -> ValueFormat.text(bound);
     };
   }

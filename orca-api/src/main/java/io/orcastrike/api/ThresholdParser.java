@@ -123,10 +123,14 @@ final class ThresholdParser {
         check("", comparison);
         yield new Metric.Counter(name());
       }
+      case "targetMax", "targetMean" -> {
+        check("", comparison);
+        yield new Metric.OfTarget(metric.equals("targetMax"), name());
+      }
       default ->
           throw wrong(
               "unknown metric; expected p50, p95, p99.9, mean, max, errorRate, checkRate,"
-                  + " throughput, dropped, failedTime, slowdown or counter");
+                  + " throughput, dropped, failedTime, slowdown, counter, targetMax or targetMean");
     };
   }
 

@@ -47,6 +47,10 @@ final class ThresholdRules {
         mistakes.checkName("distribution", distribution.name());
       }
       case Metric.Counter counter -> mistakes.checkName("counter", counter.name());
+      case Metric.OfTarget target -> {
+        mistakes.checkName("metric", target.name());
+        checkWholeRun();
+      }
       case Metric.Dropped dropped -> {
         dropped.workload().ifPresent(this::checkWorkload);
         checkShare();

@@ -4,6 +4,7 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.core.internal.bundle.BundleLock;
+import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.leader.JournalWriter;
 import io.orcastrike.core.internal.leader.Leader;
 import io.orcastrike.core.internal.leader.ReportAssembler;
@@ -14,6 +15,7 @@ import io.orcastrike.core.internal.leader.RunSettingsBuilder;
 import io.orcastrike.core.internal.leader.RunSinks;
 import io.orcastrike.core.internal.leader.TestLifecycle;
 import io.orcastrike.core.internal.load.PlanOverrides;
+import io.orcastrike.core.internal.probe.RunProbes;
 import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
@@ -99,6 +101,8 @@ final class StartedRun implements Run {
             log,
             asked.bundle,
             new RunSinks(asked.sinks, folder.path()),
+            new RunProbes(
+                asked.probes, asked.clock, test.plan().targetMetrics(), new SecretMask(parameters)),
             isLocal ? asked.drones : asked.swarmSize);
     FutureTask<RunReport> result = new FutureTask<>(() -> lead(leader, asked, local, folder, log));
     Thread.ofPlatform().name("orca-leader").daemon().start(result);

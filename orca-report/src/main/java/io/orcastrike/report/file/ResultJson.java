@@ -74,6 +74,8 @@ public final class ResultJson implements ResultSink {
               file));
     }
     JsonNode document = document(bytes, file);
+    document.withArrayProperty("targetSeries"); // earlier results have neither
+    document.withArrayProperty("findings");
     try {
       return ReportMapper.JSON.treeToValue(document, RunReport.class);
     } catch (JsonMappingException e) {

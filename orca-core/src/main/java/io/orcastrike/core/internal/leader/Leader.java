@@ -5,6 +5,8 @@ import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.probe.ProbeBatch;
+import io.orcastrike.core.internal.probe.RunProbes;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.ClockReading;
 import io.orcastrike.core.internal.protocol.Codec;
@@ -30,25 +32,21 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Leads one run: announces the test, starts the team, merges and evaluates its results, and
  * reports. One thread carries out the state machine's effects.
  */
 public final class Leader {
-  private static final Logger LOG = LoggerFactory.getLogger(Leader.class);
+
   private static final Duration TICK = Duration.ofMillis(10);
   private static final long SECOND = 1_000_000_000L;
-
-  /** Leaves room for a signature. */
-  private static final int MAX_ANNOUNCE_BYTES = Codec.MAX_BYTES - 1_024;
 
   /** How much longer than its plan a run may take before it is aborted. */
   private static final long MAX_OVERDUE = 60 * SECOND;
@@ -65,6 +63,8 @@ public final class Leader {
   private final Channels channels;
   private final Optional<InlineBundle> bundle;
   private final RunSinks sinks;
+  private final RunProbes probes;
+  private final LeaderOutbox outbox;
   private final int everyone;
   private final long clockGap;
   private final String process = UUID.randomUUID().toString();
@@ -94,6 +94,7 @@ public final class Leader {
       JournalWriter log,
       Optional<InlineBundle> bundle,
       RunSinks sinks,
+      RunProbes probes,
       int everyone) {
     this.test = test;
     this.reports = reports;
@@ -103,6 +104,8 @@ public final class Leader {
     this.channels = new Channels(swarm.namespace());
     this.bundle = bundle;
     this.sinks = sinks;
+    this.probes = probes;
+    this.outbox = new LeaderOutbox(transport, codec);
     this.everyone = everyone;
     this.clockGap = clock.wallNanos() - clock.nanos();
     this.log = log;
@@ -125,12 +128,16 @@ public final class Leader {
 
   /** Leads the run to its end and returns the report. Called once. */
   public RunReport lead() throws InterruptedException {
-    try {
+    try (probes) {
       Optional<String> refusal = sinks.check();
       if (refusal.isPresent()) {
         reports.fail(Verdict.NOT_PREPARED, refusal.get());
       } else {
-        run(test.announce(test.setUp(() -> !endings.isEmpty()), deadline()));
+        Map<String, String> values = test.setUp(() -> !endings.isEmpty());
+        probes.start();
+        run(test.announce(values, deadline()));
+        probes.stop();
+        takeFromProbes();
       }
       endRecord();
     } catch (TestLifecycle.SetUpException e) {
@@ -143,6 +150,7 @@ public final class Leader {
       requests.close();
       test.tearDown().ifPresent(reports::warn);
     }
+    probes.warnings().forEach(reports::warn);
     sinks.warnings().forEach(reports::warn);
     return sinks.end(reports.build(Optional.ofNullable(results), machine));
   }
@@ -161,6 +169,8 @@ public final class Leader {
       } else if (entry instanceof JournalEntry.Steered by) {
         reports.steered(
             new SteeringEvent(by.second(), by.command(), by.by(), by.accepted(), by.text()));
+      } else if (entry instanceof JournalEntry.Probed probed && results != null) {
+        results.add(probed.batch());
       }
     }
     for (Envelope left : unsent) {
@@ -184,7 +194,9 @@ public final class Leader {
 
   private void run(Message.Announcement announce) throws IOException, InterruptedException {
     String run = reports.runId();
-    if (!isSendable(run, announce)) {
+    Optional<String> refusal = outbox.refusal(new Envelope(header(run), announce));
+    if (refusal.isPresent()) {
+      reports.fail(Verdict.USAGE, refusal.get());
       return;
     }
     log.append(reports.opening(announce));
@@ -299,31 +311,11 @@ public final class Leader {
     return new Header(Header.VERSION, run, process, process, 0, clock.wallNanos());
   }
 
-  /** Fails the run if the announcement is too large. It would otherwise be lost silently. */
-  private boolean isSendable(String run, Message.Announcement announce) {
-    int size = codec.encode(new Envelope(header(run), announce)).length;
-    if (size > MAX_ANNOUNCE_BYTES) {
-      reports.fail(
-          Verdict.USAGE,
-          String.format(
-              Locale.ROOT,
-              "parameters, setUp values and the test's file list must total at most %,d bytes, were"
-                  + " %,d",
-              MAX_ANNOUNCE_BYTES,
-              size));
-    }
-    return size <= MAX_ANNOUNCE_BYTES;
-  }
-
   /** Releases the drones without journaling, after a failure. Ending the load is always safe. */
   private void releaseDrones() {
     LeaderStateMachine leader = machine;
     if (leader != null) {
-      for (Effect effect : leader.order(Message.Order.RELEASE, "the leader failed", now())) {
-        if (effect instanceof Effect.Send send) {
-          send(send.channel(), send.envelope());
-        }
-      }
+      outbox.send(leader.order(Message.Order.RELEASE, "the leader failed", now()), false);
     }
   }
 
@@ -361,16 +353,7 @@ public final class Leader {
         end(reports.fail(e));
       }
     }
-    for (Effect effect : effects) {
-      if (effect instanceof Effect.Send send && (!journalFailed || endsLoad(send.envelope()))) {
-        send(send.channel(), send.envelope());
-      }
-    }
-  }
-
-  private static boolean endsLoad(Envelope envelope) {
-    return envelope.message() instanceof Message.LeaderHeartbeat heartbeat
-        && heartbeat.order().compareTo(Message.Order.ABORT) >= 0;
+    outbox.send(effects, journalFailed);
   }
 
   private void take(List<Effect> effects) {
@@ -382,28 +365,19 @@ public final class Leader {
         case Effect.Go go -> go(go);
         case Effect.Lost lost -> lost(lost);
         case Effect.Send unused -> {}
-        case Effect.SendBundle unused -> sendBundle();
+        case Effect.SendBundle unused ->
+            bundle.ifPresent(sent -> outbox.send(channels.bundle(reports.runId()), sent));
         case Effect.Over unused -> {}
         case Effect.OfDrone unused -> {}
       }
     }
   }
 
-  private void sendBundle() {
-    if (bundle.isPresent()) {
-      try {
-        transport.publish(channels.bundle(reports.runId()), bundle.get().content());
-      } catch (IOException e) {
-        LOG.debug("failed to send the test; drones will request it again", e);
-      }
-    }
-  }
-
-  private void send(String channel, Envelope envelope) {
-    try {
-      transport.publish(channel, codec.encode(envelope));
-    } catch (IOException e) {
-      LOG.debug("the leader failed to send a message; will retry", e);
+  private void takeFromProbes() {
+    Optional<ProbeBatch> batch = probes.take();
+    if (batch.isPresent() && results != null) {
+      log.append(new JournalEntry.Probed(batch.get()));
+      results.add(batch.get());
     }
   }
 
@@ -419,6 +393,7 @@ public final class Leader {
             reports.maxLag(),
             recorded::unfinished,
             recorded::swarm);
+    probes.begin(t0);
     reports.started(go.team(), t0);
     sinks.started(reports.info());
   }
@@ -473,6 +448,7 @@ public final class Leader {
     }
     if (clock.nanos() >= progressAt) {
       progressAt = clock.nanos() + SECOND;
+      takeFromProbes();
       Duration planned = steered.duration(elapsed);
       boolean loading = elapsed < planned.toNanos() && !reports.isEnding();
       Progress progress =

@@ -7,6 +7,8 @@ import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.RunAggregator;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.Unfinished;
+import io.orcastrike.core.internal.probe.ProbeBatch;
+import io.orcastrike.core.internal.probe.TargetHistory;
 import io.orcastrike.core.internal.verdict.Evaluation;
 import io.orcastrike.core.internal.verdict.Measurements;
 import io.orcastrike.core.internal.verdict.RunEnd;
@@ -45,6 +47,7 @@ public final class RunResults {
   private final Duration maxLag;
   private final RunAggregator aggregation;
   private final RunEvaluator evaluator;
+  private final TargetHistory target = new TargetHistory();
 
   /**
    * Creates the results of a run.
@@ -77,6 +80,7 @@ public final class RunResults {
           @Override
           public void covered(Second second, Interval interval) {
             evaluator.add(plan.get(), second);
+            target.add(interval);
             seconds.accept(interval);
           }
         };
@@ -90,6 +94,11 @@ public final class RunResults {
   /** Returns the aggregation, which takes the drones' snapshots. */
   public RunAggregator aggregation() {
     return aggregation;
+  }
+
+  /** Adds what the probes have recorded. */
+  public void add(ProbeBatch batch) {
+    target.add(batch);
   }
 
   /** Returns the first threshold that demands the run to end now. */
@@ -135,6 +144,7 @@ public final class RunResults {
         .rates(evaluator.rates(run))
         .series(run.whole().series(key -> !key.warmUp()))
         .recent(aggregation.lastIntervals(SHOWN_SECONDS))
+        .targetSeries(target.series(target.seconds() - SHOWN_SECONDS, metric -> true))
         .oldestRunning(Duration.ofNanos(oldestMicros * 1_000))
         .thresholds(evaluator.thresholds(run, 0))
         .errors(aggregation.errorGroups())
@@ -188,6 +198,7 @@ public final class RunResults {
         .drones(drones)
         .timeline(aggregation.intervals())
         .timeSeries(order.timeSeries(aggregation.timeSeries()))
+        .targetSeries(target.thinned())
         .warnings(warnings)
         .build();
   }
@@ -199,6 +210,7 @@ public final class RunResults {
         aggregation.whole(),
         aggregation.drones(),
         names,
-        workload -> stoppedMicros.getOrDefault(workload, covered) / 1e6);
+        workload -> stoppedMicros.getOrDefault(workload, covered) / 1e6,
+        target);
   }
 }

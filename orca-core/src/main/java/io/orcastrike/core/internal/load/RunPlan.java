@@ -88,11 +88,33 @@ public final class RunPlan {
         case Metric.CheckRate checkRate -> names.add(checkRate.check());
         case Metric.Counter counter -> names.add(counter.name());
         case Metric.Distribution distribution -> names.add(distribution.name());
+        case Metric.OfTarget target -> {}
         case Metric.Dropped dropped -> {}
         case Metric.FailedTime failedTime -> {}
       }
     }
     return names;
+  }
+
+  /** Returns the names of the target's metrics that thresholds check. */
+  public Set<String> targetMetrics() {
+    Set<String> names = new HashSet<>();
+    for (Threshold threshold : plan.thresholds()) {
+      if (threshold.metric() instanceof Metric.OfTarget target) {
+        names.add(target.name());
+      }
+    }
+    return Set.copyOf(names);
+  }
+
+  /** Returns the first whole second in which no workload warms up. */
+  public int measuredFrom() {
+    long nanos =
+        schedules.stream()
+            .mapToLong(each -> each.profile().bounds().warmUp().toNanos())
+            .max()
+            .orElse(0);
+    return (int) Math.ceilDiv(nanos, 1_000_000_000L);
   }
 
   /** Says which feeders have too few rows for their loads, as far as that is known beforehand. */

@@ -10,20 +10,35 @@ import java.util.List;
  *
  * <p>Used by one thread at a time.
  */
-final class Timeline {
-  /** The maximum number of intervals kept. */
+public final class Timeline {
+  /** The maximum number of intervals in a result. */
   static final int MAX_INTERVALS = 600;
 
   private final List<Interval> intervals = new ArrayList<>();
+  private final int max;
   private int grain = 1;
 
+  Timeline() {
+    this(MAX_INTERVALS);
+  }
+
+  /** Creates a timeline that keeps at most so many intervals. */
+  public Timeline(int max) {
+    this.max = max;
+  }
+
+  /** Returns the length of the intervals in seconds, a power of two. */
+  public int grain() {
+    return grain;
+  }
+
   /** Adds a second. Call once for each, in order. */
-  void add(Interval second) {
+  public void add(Interval second) {
     int last = intervals.size() - 1;
     if (last >= 0 && second.fromSecond() / grain == intervals.get(last).fromSecond() / grain) {
       intervals.set(last, intervals.get(last).join(second));
     } else {
-      if (intervals.size() == MAX_INTERVALS) {
+      if (intervals.size() == max) {
         coarsen();
         add(second);
         return;
@@ -32,7 +47,8 @@ final class Timeline {
     }
   }
 
-  List<Interval> intervals() {
+  /** Returns all intervals. */
+  public List<Interval> intervals() {
     return List.copyOf(intervals);
   }
 

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.result.Interval;
 import java.util.Map;
 
@@ -32,6 +33,9 @@ public sealed interface JournalEntry {
   /** A command by which somebody steered the run, or tried to. */
   record Steered(long second, String command, String by, boolean accepted, String text)
       implements JournalEntry {}
+
+  /** What the probes recorded. */
+  record Probed(ProbeBatch batch) implements JournalEntry {}
 
   /**
    * What a drone recorded in an interval.

@@ -4,6 +4,7 @@ import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
+import io.orcastrike.core.internal.probe.TargetHistory;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
@@ -15,13 +16,15 @@ import java.util.function.ToDoubleFunction;
  * @param drones what each drone has sent
  * @param names the drones' names, in the same order
  * @param stopped by workload, the seconds after which no more iterations could start
+ * @param target what the probes have measured
  */
 public record Measurements(
     RunPlan plan,
     MetricsAggregator whole,
     List<DroneAggregator> drones,
     List<String> names,
-    ToDoubleFunction<String> stopped) {
+    ToDoubleFunction<String> stopped,
+    TargetHistory target) {
   private static final int STEPS_PER_SECOND = 10;
 
   /** Returns how long a workload's measured load lasted, in seconds. */

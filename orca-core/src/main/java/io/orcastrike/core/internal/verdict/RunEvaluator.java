@@ -15,6 +15,7 @@ import io.orcastrike.result.Totals;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,7 @@ public final class RunEvaluator {
   private final Slowdowns slowdowns = new Slowdowns();
   private final UnfinishedRule unfinished = new UnfinishedRule();
   private final StallDetector stalls = new StallDetector();
+  private final List<Threshold> planned;
   private final List<ThresholdTracker> thresholds;
   private final List<ThresholdTracker> defaults;
 
@@ -47,7 +49,12 @@ public final class RunEvaluator {
   public RunEvaluator(Plan plan, Duration maxLag) {
     DefaultThresholds rules = new DefaultThresholds(plan);
     this.maxLag = maxLag;
-    this.thresholds = plan.thresholds().stream().map(this::tracker).toList();
+    this.planned = plan.thresholds();
+    this.thresholds =
+        planned.stream()
+            .filter(each -> !(each.metric() instanceof Metric.OfTarget))
+            .map(this::tracker)
+            .toList();
     this.defaults =
         rules.all().stream()
             .map(
@@ -71,6 +78,8 @@ public final class RunEvaluator {
           case Metric.Slowdown slowdown -> SlowdownReader.of(slowdowns, slowdown.of());
           case Metric.Throughput throughput -> new TotalReader(threshold, slowdowns);
           case Metric.Counter counter -> new TotalReader(threshold, slowdowns);
+          case Metric.OfTarget target ->
+              throw new IllegalArgumentException("not tracked: " + target);
         };
     return new ThresholdTracker(threshold, reader);
   }
@@ -110,7 +119,13 @@ public final class RunEvaluator {
    */
   public List<ThresholdResult> thresholds(Measurements run, long missing) {
     List<ThresholdResult> results = new ArrayList<>();
-    thresholds.forEach(tracker -> results.add(tracker.result(run, missing)));
+    Iterator<ThresholdTracker> trackers = thresholds.iterator();
+    for (Threshold each : planned) {
+      results.add(
+          each.metric() instanceof Metric.OfTarget target
+              ? new TargetThreshold(each, target).result(run)
+              : trackers.next().result(run, missing));
+    }
     Stream.concat(
             defaults.stream().flatMap(tracker -> defaultResult(tracker, run, missing).stream()),
             FailureCount.of(run).stream().flatMap(count -> count.failure().stream()))

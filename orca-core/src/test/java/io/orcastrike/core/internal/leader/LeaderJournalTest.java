@@ -17,6 +17,7 @@ import io.orcastrike.core.internal.drone.DroneSettingsBuilder;
 import io.orcastrike.core.internal.drone.DroneWarmUp;
 import io.orcastrike.core.internal.drone.UnsentBatches;
 import io.orcastrike.core.internal.load.PlanOverrides;
+import io.orcastrike.core.internal.probe.RunProbes;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.CodecException;
 import io.orcastrike.core.internal.protocol.JournalEntry;
@@ -158,6 +159,7 @@ class LeaderJournalTest {
             new NotingLog(),
             Optional.empty(),
             new RunSinks(List.of(), Optional.empty()),
+            new RunProbes(List.of(), Clock.system(), Set.of(), text -> text),
             DRONES);
     List<Drone> drones = new ArrayList<>();
     List<Thread> threads = new ArrayList<>();

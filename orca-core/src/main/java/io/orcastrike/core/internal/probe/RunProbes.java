@@ -1,0 +1,134 @@
+package io.orcastrike.core.internal.probe;
+
+import io.orcastrike.spi.Clock;
+import io.orcastrike.spi.Probe;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+
+/**
+ * The probes of one run. Each starts and stops on a thread of its own, so that none can hold up the
+ * leader for long.
+ *
+ * <p>Used by the leader's thread.
+ */
+public final class RunProbes implements AutoCloseable {
+  private static final Duration MAX_START = Duration.ofSeconds(15);
+  private static final Duration MAX_STOP = Duration.ofSeconds(10);
+
+  private final List<Probe> probes;
+  private final Clock clock;
+  private final ProbeBuffer buffer;
+  private final List<Watch> watches = new ArrayList<>();
+  private final CountDownLatch over = new CountDownLatch(1);
+
+  /**
+   * Prepares the probes.
+   *
+   * @param required the target's metrics that thresholds check
+   * @param mask takes the test's secrets out of a text
+   */
+  public RunProbes(
+      List<Probe> probes, Clock clock, Set<String> required, UnaryOperator<String> mask) {
+    this.probes = List.copyOf(probes);
+    this.clock = clock;
+    this.buffer = new ProbeBuffer(clock, required, mask);
+  }
+
+  /** Starts all probes, and waits until they are ready or have failed. */
+  public void start() throws InterruptedException {
+    start(MAX_START);
+  }
+
+  void start(Duration within) throws InterruptedException {
+    probes.forEach(probe -> watches.add(new Watch(probe)));
+    watches.forEach(watch -> watch.thread.start());
+    long end = clock.nanos() + within.toNanos();
+    for (Watch watch : watches) {
+      if (!watch.started.await(end - clock.nanos(), TimeUnit.NANOSECONDS)) {
+        watch.abandon("did not start within %s s".formatted(within.toSeconds()));
+      }
+    }
+  }
+
+  /** Sets the start of the load, in nanoseconds of the wall clock. */
+  public void begin(long t0) {
+    buffer.begin(Instant.EPOCH.plusNanos(t0));
+  }
+
+  /** Removes and returns what the probes have recorded, if anything. */
+  public Optional<ProbeBatch> take() {
+    return buffer.take();
+  }
+
+  /** Tells the probes to stop, and waits until they have delivered what they still had. */
+  public void stop() throws InterruptedException {
+    stop(MAX_STOP);
+  }
+
+  void stop(Duration within) throws InterruptedException {
+    close();
+    long end = clock.nanos() + within.toNanos();
+    for (Watch watch : watches) {
+      if (!watch.abandoned && !watch.thread.join(Duration.ofNanos(end - clock.nanos()))) {
+        watch.abandon(
+            "did not stop within %s s, so its last seconds may be missing"
+                .formatted(within.toSeconds()));
+      }
+    }
+  }
+
+  /** Returns the warnings of all probes. */
+  public List<String> warnings() {
+    return buffer.warnings();
+  }
+
+  /** Tells the probes to stop, without waiting. */
+  @Override
+  public void close() {
+    over.countDown();
+  }
+
+  /** One probe, from its start to its end. */
+  private final class Watch {
+    final Probe probe;
+    final Probe.Recorder recorder;
+    final CountDownLatch started = new CountDownLatch(1);
+    final Thread thread = Thread.ofPlatform().name("orca-probe").daemon().unstarted(this::run);
+    volatile boolean abandoned;
+
+    Watch(Probe probe) {
+      this.probe = probe;
+      this.recorder = buffer.recorder(probe.name());
+    }
+
+    @SuppressWarnings("try") // the session is only closed
+    private void run() {
+      try (AutoCloseable session = probe.start(recorder)) {
+        started.countDown();
+        over.await();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      } catch (Exception | LinkageError e) {
+        if (!abandoned) {
+          recorder.warn(Objects.requireNonNullElse(e.getMessage(), e.toString()));
+        }
+      } finally {
+        started.countDown();
+      }
+    }
+
+    void abandon(String why) {
+      abandoned = true;
+      recorder.warn(why);
+      thread.interrupt();
+    }
+  }
+}

@@ -1,0 +1,174 @@
+package io.orcastrike.core.internal.probe;
+
+import io.orcastrike.core.internal.metrics.Timeline;
+import io.orcastrike.core.internal.probe.ProbeBatch.Definition;
+import io.orcastrike.core.internal.probe.ProbeBatch.Sample;
+import io.orcastrike.result.Interval;
+import io.orcastrike.result.IntervalBuilder;
+import io.orcastrike.result.probe.TargetMetric;
+import io.orcastrike.result.probe.TargetSeries;
+import io.orcastrike.result.probe.TargetSeries.Point;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * The probes' series beside the load, second by second. Beyond two hours, neighbours are merged, so
+ * that a run of any length fits in memory.
+ *
+ * <p>Used by one thread at a time.
+ */
+public final class TargetHistory {
+  private static final int MAX_SLOTS = 7_200;
+  private static final int MAX_POINTS = 300;
+  private static final MathContext DIGITS = new MathContext(10);
+
+  private final Timeline load = new Timeline(MAX_SLOTS);
+  private final Map<Integer, Slots> series = new TreeMap<>();
+
+  /** The seconds of the load so far. */
+  private int end;
+
+  /** Adds a second of the load. Call once for each, in order. */
+  public void add(Interval second) {
+    int grain = load.grain();
+    end = second.toSecond();
+    load.add(
+        IntervalBuilder.builder(second)
+            .response(second.response().packed())
+            .service(second.service().packed())
+            .build());
+    if (load.grain() != grain) {
+      series.values().forEach(Slots::halve);
+    }
+  }
+
+  /** Adds what the probes have recorded. */
+  public void add(ProbeBatch batch) {
+    for (Definition each : batch.definitions()) {
+      series.computeIfAbsent(each.series(), number -> new Slots(each)).definition = each;
+    }
+    for (Sample sample : batch.samples()) {
+      Slots slots = series.get(sample.series());
+      if (slots != null) {
+        slots.add(sample.second() / load.grain(), sample);
+      }
+    }
+  }
+
+  /** Returns the seconds of the load so far. */
+  public int seconds() {
+    return end;
+  }
+
+  /** Returns the load from a second on, at full resolution. */
+  public List<Interval> load(int fromSecond) {
+    return load.intervals().stream().filter(each -> each.fromSecond() >= fromSecond).toList();
+  }
+
+  /** Returns the selected series from a second on, at full resolution. */
+  public List<TargetSeries> series(int fromSecond, Predicate<TargetMetric> selected) {
+    return series(Math.ceilDiv(Math.max(0, fromSecond), load.grain()), 1, selected);
+  }
+
+  /** Returns all series, with at most 300 points each. */
+  public List<TargetSeries> thinned() {
+    return series(0, Math.max(1, Math.ceilDiv(slots(), MAX_POINTS)), metric -> true);
+  }
+
+  private List<TargetSeries> series(int from, int width, Predicate<TargetMetric> selected) {
+    return series.values().stream()
+        .filter(each -> selected.test(each.definition.metric()))
+        .map(each -> new TargetSeries(each.definition.metric(), each.points(from, width)))
+        .filter(each -> !each.points().isEmpty())
+        .toList();
+  }
+
+  private int slots() {
+    return Math.ceilDiv(end, load.grain());
+  }
+
+  /** The values of one series. */
+  private final class Slots {
+    Definition definition;
+    private double[] sums = {};
+    private double[] seconds = {};
+
+    /** The highest value of a sample, once a slot holds several seconds. */
+    private double[] peaks = {};
+
+    Slots(Definition definition) {
+      this.definition = definition;
+    }
+
+    void add(int slot, Sample sample) {
+      if (slot >= sums.length) {
+        int length = slot + MAX_POINTS;
+        sums = Arrays.copyOf(sums, length);
+        seconds = Arrays.copyOf(seconds, length);
+        peaks = Arrays.copyOf(peaks, length);
+      }
+      double value = definition.isSum() ? sample.sum() : sample.sum() / sample.seconds();
+      boolean isFirst = seconds[slot] == 0;
+      sums[slot] += sample.sum();
+      seconds[slot] += sample.seconds();
+      if (load.grain() == 1) {
+        peaks[slot] = definition.isSum() ? sums[slot] : sums[slot] / seconds[slot];
+      } else {
+        peaks[slot] = isFirst ? value : Math.max(peaks[slot], value);
+      }
+    }
+
+    void halve() {
+      for (int slot = 0; slot < sums.length; slot++) {
+        Range pair = new Range(2 * slot, 2 * slot + 2);
+        sums[slot] = pair.sum;
+        seconds[slot] = pair.covered;
+        peaks[slot] = pair.covered > 0 ? pair.peak : 0;
+      }
+    }
+
+    List<Point> points(int from, int width) {
+      List<Point> points = new ArrayList<>();
+      for (int slot = from; slot < slots(); slot += width) {
+        Range range = new Range(slot, Math.min(slots(), slot + width));
+        int first = slot * load.grain();
+        int last = Math.min(end, (slot + width) * load.grain());
+        if (definition.isSum() || range.covered > 0) {
+          double mean = range.sum / (definition.isSum() ? last - first : range.covered);
+          points.add(new Point(first, last, rounded(mean), rounded(Math.max(mean, range.peak))));
+        }
+      }
+      return points;
+    }
+
+    /** The total of consecutive slots. */
+    private final class Range {
+      double sum;
+      double covered;
+      double peak = Double.NEGATIVE_INFINITY;
+
+      Range(int from, int to) {
+        for (int slot = from; slot < Math.min(to, sums.length); slot++) {
+          if (seconds[slot] > 0) {
+            sum += sums[slot];
+            covered += seconds[slot];
+            peak = Math.max(peak, peaks[slot]);
+          }
+        }
+      }
+    }
+  }
+
+  /** Removes the error of weighting, so that a constant 5 does not pass as less than 5. */
+  private static double rounded(double value) {
+    return Double.isFinite(value)
+        ? new BigDecimal(value).round(DIGITS).doubleValue()
+        : Math.copySign(Double.MAX_VALUE, value);
+  }
+}

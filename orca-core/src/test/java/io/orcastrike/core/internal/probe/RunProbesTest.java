@@ -1,0 +1,124 @@
+package io.orcastrike.core.internal.probe;
+
+import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.Metric.targetMax;
+import static io.orcastrike.api.Metric.targetMean;
+import static io.orcastrike.api.Rate.perSecond;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.core.Script;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.result.probe.TargetMetric;
+import io.orcastrike.spi.Clock;
+import io.orcastrike.spi.Probe;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import org.HdrHistogram.Recorder;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class RunProbesTest {
+  private interface Start {
+    AutoCloseable start(Probe.Recorder recorder) throws Exception;
+  }
+
+  private record Fake(String name, Start action) implements Probe {
+    @Override
+    public AutoCloseable start(Recorder recorder) throws Exception {
+      return action.start(recorder);
+    }
+  }
+
+  @Test
+  void evaluatesThresholdsOnWhatArrivesAfterTheLoad() throws Exception {
+    Probe pools =
+        new Fake(
+            "pools",
+            recorder ->
+                () -> {
+                  pool(recorder, "a", 1);
+                  pool(recorder, "b", 5);
+                });
+
+    RunReport report =
+        run(
+            pools,
+            targetMax("pending").below(5),
+            Threshold.parse("targetMean(pending{pool=\"a\"}) < 2"),
+            targetMean("pending").above(2),
+            targetMax("pend").below(9));
+
+    assertThat(report.targetSeries()).hasSize(2);
+    assertThat(report.thresholds().subList(0, 4))
+        .extracting(ThresholdResult::state)
+        .containsExactly(State.FAILED, State.PASSED, State.FAILED, State.NO_DATA);
+    assertThat(report.reasons().getFirst())
+        .contains("was 5")
+        .contains("pending{pool=\"b\"} of shop");
+  }
+
+  @Test
+  void warnsAboutFailingProbeAndPasses() throws Exception {
+    RunReport report =
+        run(
+            new Fake(
+                "shop",
+                recorder -> {
+                  throw new IOException("connection refused");
+                }));
+
+    assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(report.warnings()).contains("shop: connection refused");
+  }
+
+  @Test
+  void abandonsProbesThatHang() throws Exception {
+    CountDownLatch never = new CountDownLatch(1);
+    Probe slowStart =
+        new Fake(
+            "a",
+            recorder -> {
+              never.await();
+              return () -> {};
+            });
+    Probe slowStop = new Fake("b", recorder -> never::await);
+    try (RunProbes first = probes(slowStart);
+        RunProbes second = probes(slowStop)) {
+      first.start(Duration.ZERO);
+      second.start();
+      second.stop(Duration.ZERO);
+
+      assertThat(first.warnings()).containsExactly("a: did not start within 0 s");
+      assertThat(second.warnings()).singleElement().asString().startsWith("b: did not stop");
+    }
+  }
+
+  private static RunProbes probes(Probe probe) {
+    return new RunProbes(List.of(probe), Clock.system(), Set.of(), text -> text);
+  }
+
+  private static void pool(Probe.Recorder recorder, String pool, double pending) {
+    String name = "pending{pool=\"%s\"}".formatted(pool);
+    TargetMetric metric = new TargetMetric("shop", name, TargetMetric.Kind.NUMBER, "pending");
+    recorder.set(metric, Instant.EPOCH, Instant.now(), pending);
+  }
+
+  private static RunReport run(Probe probe, Threshold... thresholds) throws Exception {
+    Plan.Builder plan =
+        Plan.named("tiny")
+            .load("load", arrivalRate(perSecond(20)).hold(Duration.ofMillis(300)))
+            .scenario("scenario", it -> {});
+    List.of(thresholds).forEach(plan::threshold);
+    return new Script().plan(parameters -> plan.build()).run().probe(probe).start().await();
+  }
+}

@@ -1,0 +1,124 @@
+package io.orcastrike.core.internal.probe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.core.internal.protocol.Codec;
+import io.orcastrike.core.internal.protocol.JournalEntry;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Interval;
+import io.orcastrike.result.probe.TargetMetric;
+import io.orcastrike.result.probe.TargetSeries;
+import io.orcastrike.result.probe.TargetSeries.Point;
+import io.orcastrike.spi.Clock;
+import io.orcastrike.spi.Probe;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** From a probe's values, through the journal's encoding, to the series of a result. */
+class TargetHistoryTest {
+  private static final Instant T0 = Instant.now().minus(Duration.ofDays(1));
+  private static final TargetMetric QUEUE = metric("queue");
+
+  private final ProbeBuffer buffer =
+      new ProbeBuffer(Clock.system(), Set.of("needed"), text -> text.replace("hunter2", "***"));
+  private final Probe.Recorder recorder = buffer.recorder("shop");
+  private final TargetHistory history = new TargetHistory();
+
+  TargetHistoryTest() {
+    buffer.begin(T0);
+  }
+
+  @Test
+  void averagesValuesAndLeavesGapsOut() throws Exception {
+    recorder.set(QUEUE, at(-3), at(0.5), 2);
+    recorder.set(QUEUE, at(0.5), at(1), 4);
+    recorder.set(QUEUE, at(1), at(2), Double.NaN);
+    recorder.set(QUEUE, at(2.3), at(2.3), 7);
+    recorder.set(QUEUE, at(3), at(9), 5);
+
+    assertThat(points(4))
+        .containsExactly(new Point(0, 1, 3, 3), new Point(2, 3, 7, 7), new Point(3, 4, 5, 5));
+  }
+
+  @Test
+  void sumsOverlappingWaitsThatArriveLate() throws Exception {
+    recorder.add(QUEUE, at(1), at(2), 1);
+    take();
+    recorder.add(QUEUE, at(0.75), at(2), 1);
+
+    assertThat(points(3))
+        .containsExactly(new Point(0, 1, 0.25, 0.25), new Point(1, 2, 2, 2), new Point(2, 3, 0, 0));
+  }
+
+  @Test
+  void keepsMeanAndPeakOfLongRun() throws Exception {
+    int length = 30_000;
+    for (int second = 0; second < length; second++) {
+      recorder.set(QUEUE, at(second), at(second + 1), second == 77 ? 30_001 : 1);
+      history.add(buffer.take().orElseThrow());
+      history.add(interval(second));
+    }
+
+    List<Point> points = history.thinned().getFirst().points();
+
+    assertThat(points).hasSizeBetween(150, 300);
+    assertThat(points.getFirst().max()).isEqualTo(30_001);
+    assertThat(points.stream().mapToDouble(p -> p.mean() * (p.toSecond() - p.fromSecond())).sum())
+        .isBetween(2.0 * length - 0.01, 2.0 * length + 0.01);
+    assertThat(history.series(0, metric -> true).getFirst().points())
+        .extracting(Point::toSecond)
+        .isEqualTo(history.load(0).stream().map(Interval::toSecond).toList());
+  }
+
+  @Test
+  void limitsSeriesButAdmitsThoseOfThresholds() throws Exception {
+    for (int i = 0; i < 150; i++) {
+      recorder.set(metric("other" + i), at(0), at(1), 1);
+    }
+    recorder.set(metric("needed{pool=\"a\"}"), at(0), at(1), 1);
+    points(1);
+
+    assertThat(history.thinned()).hasSize(101);
+    assertThat(buffer.warnings())
+        .containsExactly("shop: it has too many series; only the first 100 are kept");
+  }
+
+  @Test
+  void masksSecrets() throws Exception {
+    recorder.set(metric("calls{token=\"hunter2\"}"), at(0), at(1), 1);
+    recorder.warn("rejected hunter2");
+    points(1);
+
+    assertThat(history.thinned().toString() + buffer.warnings()).doesNotContain("hunter2");
+  }
+
+  private List<Point> points(int seconds) throws Exception {
+    take();
+    for (int second = 0; second < seconds; second++) {
+      history.add(interval(second));
+    }
+    return history.thinned().stream().map(TargetSeries::points).findFirst().orElseThrow();
+  }
+
+  private void take() throws Exception {
+    Codec codec = new Codec();
+    byte[] entry = codec.encode(new JournalEntry.Probed(buffer.take().orElseThrow()));
+    history.add(((JournalEntry.Probed) codec.decodeEntry(entry)).batch());
+  }
+
+  private static Interval interval(int second) {
+    return new Interval(
+        second, second + 1, 0, 0, 0, 0, 0, 0, Distribution.EMPTY, Distribution.EMPTY);
+  }
+
+  private static TargetMetric metric(String name) {
+    return new TargetMetric("shop:8080", name, TargetMetric.Kind.NUMBER, name);
+  }
+
+  private static Instant at(double second) {
+    return T0.plusMillis(Math.round(second * 1_000));
+  }
+}
