@@ -1,0 +1,106 @@
+package io.orcastrike.core.internal.probe;
+
+import static java.util.stream.Collectors.toMap;
+
+import io.orcastrike.core.internal.probe.SlowSeconds.Second;
+import io.orcastrike.result.probe.Finding;
+import io.orcastrike.result.probe.TargetMetric;
+import io.orcastrike.result.probe.TargetSeries;
+import io.orcastrike.result.probe.TargetSeries.Point;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * What one series shows in the slow seconds and in the fast ones. Only seconds in which it has data
+ * count, because an overloaded target often fails to answer a probe.
+ *
+ * @param slow its mean in the slow seconds
+ * @param fast its mean in the fast seconds; 0 without any
+ * @param before its mean in the fast seconds; without any, its first value
+ * @param waiting how many more iterations waited in the slow seconds than in the fast ones
+ * @param inFlight how many iterations were under way in the slow seconds, including paused ones
+ */
+record Evidence(
+    TargetMetric metric, double slow, double fast, double before, double waiting, double inFlight) {
+
+  /** Returns nothing if the series has no data in the slow seconds. */
+  static Optional<Evidence> of(TargetSeries series, SlowSeconds seconds) {
+    Map<Integer, Double> values =
+        series.points().stream().collect(toMap(Point::fromSecond, Point::mean, Math::max));
+    List<Second> slow = covered(seconds.slow(), values);
+    List<Second> fast = covered(seconds.fast(), values);
+    if (slow.isEmpty()) {
+      return Optional.empty();
+    }
+    ToDoubleFunction<Second> value = s -> values.getOrDefault(s.interval().fromSecond(), 0.0);
+    double waiting = mean(slow, Second::waiting);
+    double inFlight = Math.max(waiting, mean(slow, second -> second.interval().inFlight()));
+    // With few completions, Little's law underestimates.
+    double more = Math.max(waiting - mean(fast, Second::waiting), Math.max(waiting / 2, 0.01));
+    double before = fast.isEmpty() ? series.points().getFirst().mean() : mean(fast, value);
+    return Optional.of(
+        new Evidence(
+            series.metric(), mean(slow, value), mean(fast, value), before, more, inFlight));
+  }
+
+  /** Returns by how much the slow seconds exceed the fast ones. */
+  double excess() {
+    return slow - fast;
+  }
+
+  /** Returns the part of the waiting iterations that its threads can account for, at most 1. */
+  double share() {
+    return Math.min(1, excess() / waiting);
+  }
+
+  /** Tells whether it at least doubled, and grew by this much. Background activity does not. */
+  boolean rose(double amount) {
+    return slow >= 2 * before && slow - before >= amount;
+  }
+
+  Finding finding(SlowSeconds seconds, double share) {
+    double p95 = seconds.slow().stream().mapToDouble(Second::latency).min().orElseThrow();
+    String when = seconds.failing() ? "most iterations failed" : "p95 was above " + below(p95);
+    return new Finding("while " + when + ", " + what(), metric, share);
+  }
+
+  private String what() {
+    String description = metric.description();
+    return switch (metric.kind()) {
+      case WAITING, RUNNING -> threads(slow) + " " + description;
+      case PAUSED -> "the target was " + description + " for " + percent(slow) + " of the time";
+      default -> description + " was at " + percent(slow);
+    };
+  }
+
+  private static String threads(double mean) {
+    String number = String.format(Locale.ROOT, mean < 3 ? "%.1f" : "%,.0f", mean).replace(".0", "");
+    return number + (number.equals("1") ? " thread was" : " threads were");
+  }
+
+  private static String percent(double share) {
+    return Math.round(100 * share) + "%";
+  }
+
+  /** Returns a round time just below the given one. */
+  private static String below(double seconds) {
+    BigDecimal round = new BigDecimal(seconds * 0.999, new MathContext(1, RoundingMode.DOWN));
+    return round.intValue() >= 1
+        ? String.format(Locale.ROOT, "%,d s", round.intValue())
+        : round.movePointRight(3).toPlainString() + " ms";
+  }
+
+  private static List<Second> covered(List<Second> seconds, Map<Integer, Double> values) {
+    return seconds.stream().filter(s -> values.containsKey(s.interval().fromSecond())).toList();
+  }
+
+  private static double mean(List<Second> seconds, ToDoubleFunction<Second> value) {
+    return seconds.stream().mapToDouble(value).average().orElse(0);
+  }
+}

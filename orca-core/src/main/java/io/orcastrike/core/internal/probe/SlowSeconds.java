@@ -1,0 +1,140 @@
+package io.orcastrike.core.internal.probe;
+
+import static java.util.Comparator.comparingDouble;
+
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Interval;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * The slow seconds of a run, and the fast ones to compare them with. Times are in seconds.
+ *
+ * @param slow empty in a healthy run
+ * @param fast empty if the run was slow throughout
+ */
+record SlowSeconds(List<Second> slow, List<Second> fast) {
+  /** A p95 below this is never slow. */
+  private static final double FLOOR = 0.05;
+
+  /** The same for a run that passed its thresholds, which also needs several slow seconds. */
+  private static final double FLOOR_IF_PASSED = 0.5;
+
+  private static final int SECONDS_IF_PASSED = 3;
+
+  /** How many times slower than the run's best tenth a slow second is. */
+  private static final double CONTRAST = 3;
+
+  /** If even the best tenth is this slow, a brief spike is not the run's main problem. */
+  private static final double ALWAYS_SLOW = 0.25;
+
+  /** A slow start that is over by this second is a cold start. */
+  private static final int COLD_SECONDS = 10;
+
+  /**
+   * One interval of the load.
+   *
+   * @param latency the p95 of the iterations that were under way
+   * @param waiting the average number of iterations that waited for the target, by Little's law
+   */
+  record Second(Interval interval, double latency, double waiting) {}
+
+  static SlowSeconds of(List<Interval> load, boolean failed) {
+    List<Second> all = seconds(load);
+    if (all.isEmpty()) {
+      return new SlowSeconds(List.of(), List.of());
+    }
+    double floor = failed ? FLOOR : FLOOR_IF_PASSED;
+    double best = all.stream().mapToDouble(Second::latency).sorted().toArray()[all.size() / 10];
+    double limit = Math.max(floor, CONTRAST * best);
+    List<Second> warm = withoutColdStart(all, limit);
+    List<Second> slow = atLeast(warm, limit);
+    int needed = failed ? 1 : SECONDS_IF_PASSED;
+    boolean brief = sum(slow, Second::waiting) < sum(warm, Second::waiting) / 3;
+    if (best >= floor && (slow.size() < needed || (brief && best >= ALWAYS_SLOW))) {
+      return new SlowSeconds(atLeast(warm, best), List.of());
+    }
+    List<Second> fast = warm.stream().filter(second -> second.latency < limit / 2).toList();
+    return new SlowSeconds(
+        slow.size() < needed ? List.of() : worst(slow), keptUp(fast) ? fast : List.of());
+  }
+
+  /** Tells whether even the fast seconds may have been slow. */
+  boolean neverFast() {
+    return fast.stream().allMatch(second -> second.latency >= FLOOR);
+  }
+
+  /** Tells whether most iterations failed in the slow seconds, so that p95 says little. */
+  boolean failing() {
+    return sum(slow, s -> s.interval.failed()) > sum(slow, s -> s.interval.succeeded());
+  }
+
+  static double sum(List<Second> seconds, ToDoubleFunction<Second> value) {
+    return seconds.stream().mapToDouble(value).sum();
+  }
+
+  /**
+   * Leaves out idle intervals. A latency is recorded when the iteration ends, but was caused
+   * earlier, so it also counts for the intervals that the iteration spanned.
+   */
+  private static List<Second> seconds(List<Interval> load) {
+    List<Second> seconds = new ArrayList<>();
+    double began = Double.MAX_VALUE;
+    double spanning = 0;
+    for (Interval interval : load.reversed()) {
+      Second own = measure(interval);
+      double latency = Math.max(own.latency, began < interval.toSecond() ? spanning : 0);
+      double ownBegan = (interval.fromSecond() + interval.toSecond()) / 2.0 - own.latency;
+      if (ownBegan < began) {
+        began = ownBegan;
+        spanning = own.latency;
+      }
+      if (latency > 0) {
+        seconds.add(new Second(interval, latency, own.waiting));
+      }
+    }
+    return seconds.reversed();
+  }
+
+  private static Second measure(Interval interval) {
+    // Only open workloads have response times.
+    boolean open = interval.response().count() >= interval.service().count();
+    Distribution micros = open ? interval.response() : interval.service();
+    double p95 = micros.percentile(95) / 1e6;
+    if (interval.failed() > interval.succeeded()) {
+      // Failures have no recorded latency, so Little's law gives it.
+      double ended = (double) (interval.failed() + interval.succeeded()) / interval.seconds();
+      return new Second(interval, Math.max(p95, interval.inFlight() / ended), interval.inFlight());
+    }
+    double total = micros.isEmpty() ? 0 : micros.mean() * micros.count() / 1e6;
+    return new Second(interval, p95, total / interval.seconds());
+  }
+
+  private static List<Second> withoutColdStart(List<Second> all, double limit) {
+    List<Second> warm = all.stream().dropWhile(second -> second.latency >= limit).toList();
+    return !warm.isEmpty() && warm.getFirst().interval.fromSecond() <= COLD_SECONDS ? warm : all;
+  }
+
+  /** Returns the slowest seconds that hold 90% of the waiting. Milder ones blur the evidence. */
+  private static List<Second> worst(List<Second> slow) {
+    double mild = sum(slow, Second::waiting) / 10;
+    for (Second second : slow.stream().sorted(comparingDouble(Second::latency)).toList()) {
+      mild -= second.waiting;
+      if (mild < 0) {
+        return atLeast(slow, second.latency);
+      }
+    }
+    return slow;
+  }
+
+  /** The first seconds of an overload are the fastest, but the target is already saturated. */
+  private static boolean keptUp(List<Second> fast) {
+    double ended = sum(fast, second -> second.interval.succeeded() + second.interval.failed());
+    return ended >= 0.9 * sum(fast, second -> second.interval.started());
+  }
+
+  private static List<Second> atLeast(List<Second> seconds, double latency) {
+    return seconds.stream().filter(second -> second.latency >= latency).toList();
+  }
+}
