@@ -7,6 +7,7 @@ import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.RunAggregator;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.Unfinished;
+import io.orcastrike.core.internal.probe.Findings;
 import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.core.internal.probe.TargetHistory;
 import io.orcastrike.core.internal.verdict.Evaluation;
@@ -23,6 +24,7 @@ import io.orcastrike.result.ProgressBuilder;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.probe.Finding;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -199,8 +201,15 @@ public final class RunResults {
         .timeline(aggregation.intervals())
         .timeSeries(order.timeSeries(aggregation.timeSeries()))
         .targetSeries(target.thinned())
+        .findings(findings(run.plan(), evaluation))
         .warnings(warnings)
         .build();
+  }
+
+  private List<Finding> findings(RunPlan steered, Evaluation evaluation) {
+    int from = steered.measuredFrom();
+    return Findings.of(
+        target.load(from), target.series(0, metric -> true), evaluation.failedOnCalls());
   }
 
   private Measurements measurements(Map<String, Long> stoppedMicros) {

@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.verdict;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The verdict of a run, with what it rests on.
@@ -15,4 +16,14 @@ public record Evaluation(
     List<String> reasons,
     List<String> invalid,
     List<ThresholdResult> thresholds,
-    List<String> warnings) {}
+    List<String> warnings) {
+  /** Matches the thresholds that say nothing about how the calls went. */
+  private static final Pattern NOT_ON_CALLS = Pattern.compile("(targetM|counter|checkRate).*");
+
+  /** Tells whether a threshold on the calls' times, errors or rate failed. */
+  public boolean failedOnCalls() {
+    return thresholds.stream()
+        .filter(each -> each.state() == ThresholdResult.State.FAILED)
+        .anyMatch(each -> !NOT_ON_CALLS.matcher(each.expression()).matches());
+  }
+}
