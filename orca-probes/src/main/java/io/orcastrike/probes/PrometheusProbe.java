@@ -1,0 +1,144 @@
+package io.orcastrike.probes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.orcastrike.core.TestEnvironment;
+import io.orcastrike.probes.internal.prometheus.Endpoint;
+import io.orcastrike.probes.internal.prometheus.Scraper;
+import io.orcastrike.probes.internal.prometheus.Selector;
+import io.orcastrike.spi.Probe;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.HdrHistogram.Recorder;
+
+/**
+ * Scrapes a page in the Prometheus text format or OpenMetrics once a second.
+ *
+ * <pre>{@code
+ * Orca.test(ShopTest::new).probe(PrometheusProbe.of("http://shop:8080/actuator/prometheus"))
+ * }</pre>
+ *
+ * <p>It records Micrometer's series for CPU, heap, garbage collection, and the pools of Hikari,
+ * Tomcat and executors, plus those that thresholds or {@link #series} name. Counters are recorded
+ * as rates per second. A page may have 10 MB and take 10 s; redirects are not followed. Failed
+ * scrapes cost one warning.
+ *
+ * <p>Immutable: each setting returns a copy.
+ */
+public final class PrometheusProbe implements Probe {
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final String VARIABLES = "ORCA_METRICS_";
+
+  private final Endpoint endpoint;
+  private final List<Selector> series;
+
+  private PrometheusProbe(Endpoint endpoint, List<Selector> series) {
+    this.endpoint = endpoint;
+    this.series = series;
+  }
+
+  /**
+   * Returns a probe for a page.
+   *
+   * @throws IllegalArgumentException if the URL is not HTTP or HTTPS, or contains credentials
+   */
+  public static PrometheusProbe of(String url) {
+    return new PrometheusProbe(Endpoint.of(url), List.of());
+  }
+
+  /**
+   * Adds series. A plain name, such as {@code orders_total}, records each series of that metric
+   * separately. A name with conditions, such as {@code orders_total{status=~"5..",shop!="test"}},
+   * records the sum of the matching series; for quantiles and {@code _seconds_max}, the highest.
+   *
+   * @throws IllegalArgumentException on a syntax error
+   */
+  public PrometheusProbe series(String... selectors) {
+    return new PrometheusProbe(
+        endpoint, Stream.concat(series.stream(), Stream.of(selectors).map(Selector::of)).toList());
+  }
+
+  /** Authenticates with a user and password. */
+  public PrometheusProbe basic(String user, String password) {
+    byte[] pair = (user + ":" + password).getBytes(UTF_8);
+    return authorizedBy("Basic " + Base64.getEncoder().encodeToString(pair));
+  }
+
+  /**
+   * Authenticates with a bearer token.
+   *
+   * @throws IllegalArgumentException if it is empty or not printable ASCII
+   */
+  public PrometheusProbe bearer(String token) {
+    if (!token.matches("[!-~]+")) {
+      throw new IllegalArgumentException(
+          "the metrics token must be printable ASCII, without spaces or line breaks");
+    }
+    return authorizedBy("Bearer " + token);
+  }
+
+  /**
+   * Authenticates as the command line does, if the variables are set: with {@code
+   * ORCA_METRICS_TOKEN}, or {@code ORCA_METRICS_USER} and {@code ORCA_METRICS_PASSWORD}. With
+   * {@code _FILE} appended, a variable names a file that holds the value.
+   *
+   * @param number of this page among several, from 1; if there are variables with the number, such
+   *     as {@code ORCA_METRICS_2_TOKEN}, only those are used
+   * @throws IllegalArgumentException if the password is missing or a file cannot be read
+   */
+  public PrometheusProbe credentials(Map<String, String> environment, int number) {
+    String own = VARIABLES + number + "_";
+    String prefix = new TestEnvironment(environment).named(own).isEmpty() ? VARIABLES : own;
+    String token = variable(environment, prefix + "TOKEN");
+    if (!token.isEmpty()) {
+      return bearer(token);
+    }
+    String user = variable(environment, prefix + "USER");
+    String password = variable(environment, prefix + "PASSWORD");
+    if (user.isEmpty() != password.isEmpty()) {
+      throw new IllegalArgumentException(
+          "only one of %sUSER and %sPASSWORD is set; set both".formatted(prefix, prefix));
+    }
+    return user.isEmpty() ? this : basic(user, password);
+  }
+
+  /** Uses a TLS context instead of the JVM's, for a private CA or a client certificate. */
+  public PrometheusProbe trusting(SSLContext context) {
+    return new PrometheusProbe(endpoint.using(context), series);
+  }
+
+  @Override
+  public String name() {
+    return endpoint.address();
+  }
+
+  @Override
+  public AutoCloseable start(Recorder recorder) throws InterruptedException {
+    Scraper scraper = new Scraper(endpoint, series, recorder, INTERVAL, TIMEOUT);
+    scraper.start();
+    return scraper;
+  }
+
+  private PrometheusProbe authorizedBy(String header) {
+    return new PrometheusProbe(endpoint.authorizedBy(header), series);
+  }
+
+  private static String variable(Map<String, String> environment, String name) {
+    String file = environment.getOrDefault(name + "_FILE", "");
+    try {
+      return file.isEmpty()
+          ? environment.getOrDefault(name, "")
+          : TestEnvironment.content(Path.of(file));
+    } catch (IOException e) {
+      throw new IllegalArgumentException(
+          "cannot read the file named by " + name + "_FILE: " + e, e);
+    }
+  }
+}

@@ -1,0 +1,166 @@
+package io.orcastrike.probes.internal.prometheus;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Set;
+import java.util.zip.GZIPInputStream;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A metrics page and how to request it. Redirects are not followed, so credentials go nowhere else.
+ *
+ * <p>Immutable.
+ */
+public final class Endpoint {
+  private static final int MAX_MEGABYTES = 10;
+  private static final String ACTUATOR = "/actuator/prometheus";
+  private static final String ACCEPT =
+      "text/plain;version=0.0.4,application/openmetrics-text;version=1.0.0;q=0.5,*/*;q=0.1";
+  private static final String CHECK_PATH =
+      "check the path; Spring Boot serves "
+          + ACTUATOR
+          + " with micrometer-registry-prometheus and"
+          + " management.endpoints.web.exposure.include=prometheus";
+  private static final String CREDENTIALS =
+      "ORCA_METRICS_TOKEN, or ORCA_METRICS_USER and ORCA_METRICS_PASSWORD (in code: bearer or"
+          + " basic)";
+
+  /** An answer that is not a metrics page. The message gives the reason and a remedy. */
+  static final class UnusableAnswerException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    UnusableAnswerException(String message) {
+      super(message);
+    }
+  }
+
+  private final URI url;
+  private final @Nullable String authorization;
+  private final @Nullable SSLContext tls;
+
+  private Endpoint(URI url, @Nullable String authorization, @Nullable SSLContext tls) {
+    this.url = url;
+    this.authorization = authorization;
+    this.tls = tls;
+  }
+
+  /** Parses a URL. Errors do not repeat it, since it may hold a password. */
+  public static Endpoint of(String text) {
+    URI url;
+    try {
+      url = new URI(text);
+    } catch (URISyntaxException e) {
+      throw invalid(e.getReason().toLowerCase(Locale.ROOT));
+    }
+    if (!String.valueOf(url.getScheme()).matches("(?i)https?")) {
+      throw invalid("it does not start with http:// or https://");
+    }
+    if (String.valueOf(url.getRawAuthority()).contains("@")) {
+      throw new IllegalArgumentException(
+          "the metrics URL contains credentials; remove them and set " + CREDENTIALS);
+    }
+    if (url.getHost() == null || url.getPort() > 65_535) {
+      throw invalid("no valid host and port");
+    }
+    return new Endpoint(url, null, null);
+  }
+
+  private static IllegalArgumentException invalid(String reason) {
+    return new IllegalArgumentException(
+        "invalid metrics URL: %s; expected one like http://shop:8080%s"
+            .formatted(reason, ACTUATOR));
+  }
+
+  /** Returns a copy that sends this Authorization header. */
+  public Endpoint authorizedBy(String header) {
+    return new Endpoint(url, header, tls);
+  }
+
+  /** Returns a copy that uses this context for HTTPS. */
+  public Endpoint using(SSLContext context) {
+    return new Endpoint(url, authorization, context);
+  }
+
+  /** Returns the URL without its query, which may hold a token. */
+  public String address() {
+    return url.getScheme() + "://" + url.getRawAuthority() + url.getRawPath();
+  }
+
+  /** Returns a short name that differs between pages, even on one host. */
+  String source() {
+    String path = url.getRawPath();
+    String query = url.getRawQuery();
+    return url.getRawAuthority()
+        + (path.endsWith(ACTUATOR) ? path.substring(0, path.length() - ACTUATOR.length()) : path)
+        + (query == null ? "" : "#" + Integer.toHexString(query.hashCode() & 0xffff));
+  }
+
+  HttpClient newClient() {
+    HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+    return (tls == null ? client : client.sslContext(tls)).build();
+  }
+
+  /** Reads the page. Blocks until it is complete or the thread is interrupted. */
+  Scrape scrape(HttpClient client, Set<String> metrics) throws IOException, InterruptedException {
+    // Compression is not requested, since it would cost the target processor time.
+    HttpRequest.Builder request = HttpRequest.newBuilder(url).header("Accept", ACCEPT);
+    if (authorization != null) {
+      request.header("Authorization", authorization);
+    }
+    var response = client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+    Instant time = Instant.now();
+    try (InputStream body = response.body()) {
+      requireSuccess(response.statusCode());
+      boolean isZipped =
+          response.headers().firstValue("Content-Encoding").orElse("").equalsIgnoreCase("gzip");
+      try (InputStream plain = isZipped ? new GZIPInputStream(body) : body) {
+        return new Scrape(Page.parse(text(plain), metrics), time);
+      }
+    }
+  }
+
+  private void requireSuccess(int status) throws UnusableAnswerException {
+    if (status == 200) {
+      return;
+    }
+    String remedy = CHECK_PATH;
+    if (status == 401 || status == 403) {
+      remedy = (authorization == null ? "set " : "check the credentials in ") + CREDENTIALS;
+    } else if (status / 100 == 3) {
+      remedy =
+          "redirects are not followed, so use the final URL, or for a login set " + CREDENTIALS;
+    } else if (status == 429 || status >= 500) {
+      remedy = "see the target's log";
+    }
+    throw new UnusableAnswerException("status " + status + "; " + remedy);
+  }
+
+  private static String text(InputStream body) throws IOException {
+    int limit = MAX_MEGABYTES * 1_000_000;
+    byte[] bytes = body.readNBytes(limit + 1);
+    if (bytes.length > limit) {
+      throw new UnusableAnswerException(
+          "the page is larger than "
+              + MAX_MEGABYTES
+              + " MB; request fewer series, in Spring Boot with ?includedNames=NAME,NAME");
+    }
+    String text = new String(bytes, UTF_8);
+    String content = text.stripLeading();
+    if (content.startsWith("<") || content.startsWith("{")) {
+      throw new UnusableAnswerException(
+          "the answer is %s, not Prometheus text; %s"
+              .formatted(content.startsWith("<") ? "HTML" : "JSON", CHECK_PATH));
+    }
+    return text;
+  }
+}

@@ -1,0 +1,183 @@
+package io.orcastrike.probes.internal.prometheus;
+
+import io.orcastrike.result.probe.TargetMetric;
+import io.orcastrike.result.probe.TargetMetric.Kind;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.DoubleStream;
+import org.jspecify.annotations.Nullable;
+
+/** The values that one scrape gives: Micrometer's well-known series, then the author's. */
+final class Readings {
+  private static final String PROCESS_CPU = "process_cpu_usage";
+  private static final String SYSTEM_CPU = "system_cpu_usage";
+  private static final String MEMORY = "jvm_memory_used_bytes";
+  private static final String GC_PAUSE = "jvm_gc_pause_seconds_sum";
+  private static final String GC_ALLOCATED = "jvm_gc_memory_allocated_bytes_total";
+  private static final String HIKARI_PENDING = "hikaricp_connections_pending";
+  private static final String HIKARI_ACTIVE = "hikaricp_connections_active";
+  private static final String HIKARI_MAX = "hikaricp_connections_max";
+  private static final String TOMCAT_BUSY = "tomcat_threads_busy_threads";
+  private static final String TOMCAT_MAX = "tomcat_threads_config_max_threads";
+  private static final String EXECUTOR_QUEUED = "executor_queued_tasks";
+  private static final String EXECUTOR_ACTIVE = "executor_active_threads";
+  private static final String EXECUTOR_SIZE = "executor_pool_size_threads";
+
+  /** The metrics that are read without configuration. */
+  static final Set<String> KNOWN =
+      Set.of(
+          Scrape.START_TIME,
+          PROCESS_CPU,
+          SYSTEM_CPU,
+          MEMORY,
+          GC_PAUSE,
+          GC_ALLOCATED,
+          HIKARI_PENDING,
+          HIKARI_ACTIVE,
+          HIKARI_MAX,
+          TOMCAT_BUSY,
+          TOMCAT_MAX,
+          EXECUTOR_QUEUED,
+          EXECUTOR_ACTIVE,
+          EXECUTOR_SIZE);
+
+  private static final Selector HEAP = Selector.of(MEMORY + "{area=\"heap\"}");
+
+  /** Older versions of Micrometer list the concurrent cycles of ZGC and Shenandoah as pauses. */
+  private static final Selector PAUSES =
+      Selector.of(GC_PAUSE + "{action!=\"end of GC cycle\",gc!~\".*Cycles\"}");
+
+  /**
+   * One value.
+   *
+   * @param value NaN if unknown
+   * @param isRate whether it is the average since the earlier scrape, rather than a sample
+   */
+  record Reading(TargetMetric metric, double value, boolean isRate) {}
+
+  private final String source;
+  private final Scrape scrape;
+  private final @Nullable Scrape earlier;
+  private final Page page;
+  private final Map<String, Reading> byName = new LinkedHashMap<>();
+
+  private Readings(String source, Scrape scrape, @Nullable Scrape earlier) {
+    this.source = source;
+    this.scrape = scrape;
+    this.earlier = earlier;
+    this.page = scrape.page();
+  }
+
+  /** Returns the readings. Rates are unknown without an earlier scrape. */
+  static Collection<Reading> of(
+      String source, Scrape scrape, @Nullable Scrape earlier, List<Selector> named) {
+    Readings readings = new Readings(source, scrape, earlier);
+    readings.addProcess();
+    readings.addGcPauses();
+    readings.addConnectionPools();
+    readings.addThreadPools();
+    named.forEach(readings::addNamed);
+    return readings.byName.values();
+  }
+
+  private void addProcess() {
+    page.series(PROCESS_CPU).forEach(cpu -> addKnown(cpu, Kind.SHARE, "CPU of the process"));
+    page.series(SYSTEM_CPU).forEach(cpu -> addKnown(cpu, Kind.SHARE, "CPU of the machine"));
+    List<SeriesName> heap = page.series(HEAP);
+    if (!heap.isEmpty()) {
+      add(HEAP.text(), Kind.BYTES, "heap used", values(heap).sum(), false);
+    }
+  }
+
+  /** The pauses appear on the page only after the first one. */
+  private void addGcPauses() {
+    if (!page.series(GC_PAUSE).isEmpty() || !page.series(GC_ALLOCATED).isEmpty()) {
+      double share = earlier == null ? Double.NaN : rates(page.series(PAUSES)).sum();
+      add(GC_PAUSE, Kind.PAUSED, "paused for garbage collection", Math.min(1, share), true);
+    }
+  }
+
+  private void addConnectionPools() {
+    for (SeriesName pending : page.series(HIKARI_PENDING)) {
+      String pool = pool(pending, "pool", HIKARI_MAX);
+      addKnown(pending, Kind.WAITING, "waiting for a connection from " + pool);
+      addKnown(pending.sibling(HIKARI_ACTIVE), Kind.NUMBER, "connections in use in " + pool);
+    }
+  }
+
+  private void addThreadPools() {
+    for (SeriesName busy : page.series(TOMCAT_BUSY)) {
+      addKnown(busy, Kind.NUMBER, "busy threads of Tomcat's " + pool(busy, "name", TOMCAT_MAX));
+    }
+    for (SeriesName queued : page.series(EXECUTOR_QUEUED)) {
+      String pool = pool(queued, "name", EXECUTOR_SIZE);
+      SeriesName active = queued.sibling(EXECUTOR_ACTIVE);
+      addKnown(active, Kind.NUMBER, "busy threads of " + pool);
+      add(
+          queued.sibling("executor_waiting_tasks").text(),
+          Kind.WAITING,
+          "waiting in the queue of " + pool,
+          isFull(active) ? page.value(queued) : 0,
+          false);
+    }
+  }
+
+  /** A scheduler's queue also holds tasks that are not due yet, so its length says too little. */
+  private boolean isFull(SeriesName active) {
+    double busy = page.value(active);
+    return busy > 0 && busy >= page.value(active.sibling(EXECUTOR_SIZE));
+  }
+
+  private String pool(SeriesName series, String label, String sizeMetric) {
+    String name = series.label(label).isEmpty() ? "the pool" : series.label(label);
+    double size = page.value(series.sibling(sizeMetric));
+    return size > 0 ? name + " (size " + (long) size + ")" : name;
+  }
+
+  /** The JVM and Tomcat report -1 for a value that they do not have. */
+  private void addKnown(SeriesName series, Kind kind, String description) {
+    double value = page.value(series);
+    if (value >= 0) {
+      add(series.text(), kind, description, value, false);
+    }
+  }
+
+  private void addNamed(Selector selector) {
+    List<SeriesName> selected = page.series(selector);
+    if (selector.combines() && !selected.isEmpty()) {
+      addCombined(selector.text(), selected);
+    } else if (!byName.containsKey(selector.text())) {
+      selected.forEach(series -> addCombined(series.text(), List.of(series)));
+    }
+  }
+
+  private void addCombined(String name, List<SeriesName> series) {
+    String metric = series.getFirst().metric();
+    if (page.isCounter(metric)) {
+      add(name, Kind.RATE, name, rates(series).sum(), true);
+      return;
+    }
+    boolean isPeak =
+        metric.endsWith("_seconds_max") || !series.getFirst().label("quantile").isEmpty();
+    DoubleStream known = values(series).filter(value -> !Double.isNaN(value));
+    double value = known.reduce(isPeak ? Math::max : Double::sum).orElse(Double.NaN);
+    add(name, metric.endsWith("_bytes") ? Kind.BYTES : Kind.NUMBER, name, value, false);
+  }
+
+  private DoubleStream values(List<SeriesName> series) {
+    return series.stream().mapToDouble(page::value);
+  }
+
+  private DoubleStream rates(List<SeriesName> counters) {
+    return counters.stream()
+        .mapToDouble(counter -> earlier == null ? Double.NaN : scrape.rate(counter, earlier));
+  }
+
+  private void add(String name, Kind kind, String description, double value, boolean isRate) {
+    byName.putIfAbsent(
+        name, new Reading(new TargetMetric(source, name, kind, description), value, isRate));
+  }
+}

@@ -1,0 +1,74 @@
+package io.orcastrike.probes.internal.prometheus;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * A metric's name with optional conditions on its labels, in the syntax of PromQL.
+ *
+ * <p>Immutable.
+ */
+public final class Selector {
+  private final String text;
+  private final String metric;
+  private final List<Predicate<SeriesName>> conditions;
+
+  private Selector(String text, String metric, List<Predicate<SeriesName>> conditions) {
+    this.text = text;
+    this.metric = metric;
+    this.conditions = conditions;
+  }
+
+  /**
+   * Parses a selector.
+   *
+   * @throws IllegalArgumentException with the position of the error
+   */
+  public static Selector of(String text) {
+    try {
+      LineScanner scanner = new LineScanner(text);
+      String metric = scanner.name();
+      if (metric.isEmpty()) {
+        throw new IllegalArgumentException("expected a name");
+      }
+      var conditions = scanner.labels().stream().map(Selector::condition).toList();
+      scanner.end();
+      return new Selector(text, metric, conditions);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          ("invalid series %s: %s; write it as on the metrics page, such as"
+                  + " http_server_requests_seconds_count{status=\"500\"}")
+              .formatted(text, String.valueOf(e.getMessage()).lines().findFirst().orElse("")),
+          e);
+    }
+  }
+
+  private static Predicate<SeriesName> condition(LineScanner.Label label) {
+    Predicate<String> matches =
+        label.operator().endsWith("~")
+            ? Pattern.compile(label.value()).asMatchPredicate()
+            : label.value()::equals;
+    Predicate<String> wanted = label.operator().startsWith("!") ? matches.negate() : matches;
+    return series -> wanted.test(series.label(label.name()));
+  }
+
+  /** Returns the selector as the author wrote it. */
+  String text() {
+    return text;
+  }
+
+  String metric() {
+    return metric;
+  }
+
+  /** Tells whether the series it selects are combined into one. */
+  boolean combines() {
+    return text.contains("{");
+  }
+
+  boolean matches(SeriesName series) {
+    return series.metric().equals(metric)
+        && conditions.stream().allMatch(condition -> condition.test(series));
+  }
+}
