@@ -1,5 +1,6 @@
 package io.orcastrike.cli.command;
 
+import io.orcastrike.api.Parameters;
 import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.Configuration;
 import io.orcastrike.cli.option.ConfigurationPrinter;
@@ -13,7 +14,16 @@ import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.cli.terminal.LatencyExplanation;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.loader.ClassPathLoader;
+import io.orcastrike.probes.PrometheusProbe;
+import io.orcastrike.samples.shop.Behaviour;
+import io.orcastrike.samples.shop.ShopTarget;
 import io.orcastrike.samples.shop.ShopTest;
+import io.orcastrike.spi.Probe;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -33,6 +43,7 @@ import picocli.CommandLine.Spec;
       "  orca demo                  a healthy shop",
       "  orca demo --stall 2s       a shop that stalls once, to show the effect on latency",
       "  orca demo --errors 10%%     a shop that fails one request in ten",
+      "  orca demo --pool 2         a shop with too few connections, to show a finding",
       "",
       "orca demo [OPTIONS]",
     })
@@ -55,6 +66,14 @@ public final class DemoCommand implements Callable<Integer> {
       description = "Share of requests that fail, such as 10%%.")
   private @Nullable Double errors;
 
+  @Option(
+      names = "--pool",
+      paramLabel = "SIZE",
+      description =
+          "Database connections of the shop, whose metrics are then scraped. The load rises for"
+              + " most of the run.")
+  private @Nullable Integer pool;
+
   @Option(names = "--rate", paramLabel = "PER-SECOND", description = "Shoppers; 100 by default.")
   private @Nullable String rate;
 
@@ -72,7 +91,7 @@ public final class DemoCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws CliException, InterruptedException {
+  public Integer call() throws CliException, InterruptedException, IOException {
     if (output.showConfig) {
       console.print(ConfigurationPrinter.text(spec.commandLine().getParseResult(), configuration));
       return 0;
@@ -80,14 +99,49 @@ public final class DemoCommand implements Callable<Integer> {
     LogbackSetup.verbose(common.verbose);
     LoadOptions load = new LoadOptions();
     load.validity = validity;
-    setParameter(load, "stall", stall);
-    setParameter(load, "latency", latency);
-    setParameter(load, "errors", errors == null ? null : errors.toString());
-    setParameter(load, "rate", rate);
-    setParameter(load, "duration", duration);
+    setParameter(load.parameters, "rate", rate);
+    setParameter(load.parameters, "duration", duration);
+    Map<String, String> behaviour = new LinkedHashMap<>();
+    setParameter(behaviour, "stall", stall);
+    setParameter(behaviour, "latency", latency);
+    setParameter(behaviour, "errors", errors == null ? null : errors.toString());
+    if (pool != null) {
+      return runWithPool(pool, load, behaviour);
+    }
+    load.parameters.putAll(behaviour);
+    return run(load, List.of(), stall == null ? "orca demo --stall 2s" : "orca new my-load");
+  }
+
+  /** Starts the shop before the run, because the probe needs its address. */
+  private int runWithPool(int size, LoadOptions load, Map<String, String> behaviour)
+      throws CliException, InterruptedException, IOException {
+    if (size < 1) {
+      throw LoadOptions.slip("--pool must be at least 1, was " + size, "orca demo --pool 2");
+    }
+    behaviour.put("pool", Integer.toString(size));
+    // Two connections then serve about 70 of the 100 shoppers per second.
+    behaviour.putIfAbsent("latency", "12ms");
+    Behaviour limited;
+    try {
+      limited = Behaviour.of(Parameters.of(behaviour));
+      Duration length = Parameters.of(load.parameters).duration("duration", Duration.ofSeconds(20));
+      load.parameters.put("ramp", length.toMillis() * 3 / 4 + "ms");
+    } catch (IllegalArgumentException e) {
+      throw LoadOptions.slip(String.valueOf(e.getMessage()), "orca demo --help");
+    }
+    load.parameters.put("maxInFlight", "2000"); // shoppers wait in the shop, not in the drones
+    try (ShopTarget shop = ShopTarget.start(0, limited)) {
+      load.parameters.put("target", shop.address());
+      Probe metrics = PrometheusProbe.of(shop.address() + ShopTarget.METRICS);
+      return run(load, List.of(metrics), size < 10 ? "orca demo --pool 10" : "orca new my-load");
+    }
+  }
+
+  private int run(LoadOptions load, List<Probe> probes, String next)
+      throws CliException, InterruptedException {
     ClassPathLoader loader = new ClassPathLoader(ShopTest::new);
-    String next = stall == null ? "orca demo --stall 2s" : "orca new my-load";
     Orca.Builder builder = Orca.test(loader, loader.name()).drones(3);
+    probes.forEach(builder::probe);
     load.applyTo(builder, loader.name());
     return new Runner(console.whole(common.verbose), output)
         .run(
@@ -97,9 +151,10 @@ public final class DemoCommand implements Callable<Integer> {
             report -> stall == null ? "" : LatencyExplanation.text(report));
   }
 
-  private static void setParameter(LoadOptions load, String name, @Nullable String value) {
+  private static void setParameter(
+      Map<String, String> parameters, String name, @Nullable String value) {
     if (value != null) {
-      load.parameters.put(name, value);
+      parameters.put(name, value);
     }
   }
 }

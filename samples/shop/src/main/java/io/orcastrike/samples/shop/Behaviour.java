@@ -13,8 +13,10 @@ import java.util.SplittableRandom;
  * @param stall how long the shop stalls, once; zero: never
  * @param stallAt when the stall begins, from the first request on
  * @param errors the share of requests, 0 to 1, that are refused
+ * @param pool how many database connections there are, one for each request; 0: no limit
  */
-public record Behaviour(Duration latency, Duration stall, Duration stallAt, double errors) {
+public record Behaviour(
+    Duration latency, Duration stall, Duration stallAt, double errors, int pool) {
   private static final long SEED = 20;
 
   /** Checks the values. */
@@ -25,15 +27,24 @@ public record Behaviour(Duration latency, Duration stall, Duration stallAt, doub
     if (!(errors >= 0 && errors <= 1)) {
       throw new IllegalArgumentException("errors must be between 0 and 1, was " + errors);
     }
+    if (pool < 0) {
+      throw new IllegalArgumentException("pool must be >= 0, was " + pool);
+    }
   }
 
-  /** Returns what the parameters {@code latency, stall, stallAt, errors} ask for. */
+  /** Creates a behaviour without a limit on connections. */
+  public Behaviour(Duration latency, Duration stall, Duration stallAt, double errors) {
+    this(latency, stall, stallAt, errors, 0);
+  }
+
+  /** Returns what the parameters {@code latency, stall, stallAt, errors, pool} ask for. */
   public static Behaviour of(Parameters parameters) {
     return new Behaviour(
         parameters.duration("latency", Duration.ofMillis(5)),
         parameters.duration("stall", Duration.ZERO),
         parameters.duration("stallAt", Duration.ofSeconds(8)),
-        parameters.number("errors", 0));
+        parameters.number("errors", 0),
+        parameters.integer("pool", 0));
   }
 
   /**

@@ -23,6 +23,9 @@ import java.util.stream.Collectors;
  * <p>Safe for use by many threads.
  */
 public final class ShopTarget implements AutoCloseable {
+  /** The path of its metrics, which are named as in a Spring Boot application. */
+  public static final String METRICS = "/actuator/prometheus";
+
   private static final int BACKLOG = 1024;
   private static final String SESSION = "session=";
 
@@ -36,15 +39,18 @@ public final class ShopTarget implements AutoCloseable {
   private final HttpServer server;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Behaviour behaviour;
+  private final Database database;
   private final Shop shop = new Shop();
   private final AtomicLong requests = new AtomicLong();
   private final AtomicLong firstNanos = new AtomicLong();
 
   private ShopTarget(InetSocketAddress address, Behaviour behaviour) throws IOException {
     this.behaviour = behaviour;
+    database = new Database(behaviour.pool());
     server = HttpServer.create(address, BACKLOG);
     server.setExecutor(threads);
     server.createContext("/", this::handle);
+    server.createContext(METRICS, this::serveMetrics);
   }
 
   /**
@@ -116,7 +122,7 @@ public final class ShopTarget implements AutoCloseable {
     boolean refused = behaviour.refuses(requests.getAndIncrement());
     try (exchange) {
       String form = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
-      Thread.sleep(delay);
+      database.query(delay);
       Shop.Answer answer =
           refused
               ? new Shop.Answer(503, "service unavailable")
@@ -129,6 +135,17 @@ public final class ShopTarget implements AutoCloseable {
       exchange.getResponseBody().write(body);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // closing: nobody waits for an answer
+    }
+  }
+
+  private void serveMetrics(HttpExchange exchange) throws IOException {
+    Runtime jvm = Runtime.getRuntime();
+    String heap = "jvm_memory_used_bytes{area=\"heap\"} " + (jvm.totalMemory() - jvm.freeMemory());
+    byte[] body = (database.metrics() + heap + "\n").getBytes(UTF_8);
+    try (exchange) {
+      exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4");
+      exchange.sendResponseHeaders(200, body.length);
+      exchange.getResponseBody().write(body);
     }
   }
 
