@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>
+      <artifactId>orca-probes</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.orcastrike</groupId>
       <artifactId>orca-report</artifactId>
     </dependency>
     <dependency>

@@ -88,7 +88,7 @@ public final class OrcaExtension implements ParameterResolver, InvocationInterce
         invocation.proceed();
       } else {
         invocation.skip();
-        verify(runner, runner.run(OrcaTestReader.of(asked.get())), called);
+        verify(runner, runner.run(OrcaTestReader.of(asked.get(), System.getenv())), called);
       }
     } catch (AssertionError e) {
       throw runner.withPlaces(e);

@@ -49,6 +49,13 @@ public @interface OrcaTest {
   /** Returns parameters of the load test, each as {@code "rate=20"}. */
   String[] parameters() default {};
 
+  /**
+   * Returns URLs of the target's Prometheus pages, to scrape during the run. Credentials come from
+   * the environment as on the command line. If a port is known only at run time, or for further
+   * settings, give an {@link OrcaRunner} a run with a {@link io.orcastrike.probes.PrometheusProbe}.
+   */
+  String[] metrics() default {};
+
   /** Returns the factor applied to every workload. A smoke run uses its own scale. */
   double scale() default 1;
 

@@ -1,7 +1,9 @@
 package io.orcastrike.junit;
 
 import io.orcastrike.core.Orca;
+import io.orcastrike.probes.PrometheusProbe;
 import java.util.Arrays;
+import java.util.Map;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Converts an annotation into a run configuration. */
@@ -13,7 +15,7 @@ final class OrcaTestReader {
    *
    * @throws IllegalArgumentException saying which part of the annotation is wrong
    */
-  static Orca.Builder of(OrcaTest asked) {
+  static Orca.Builder of(OrcaTest asked, Map<String, String> environment) {
     requireConstructor(asked.value());
     Orca.Builder run =
         Orca.test(() -> ReflectionSupport.newInstance(asked.value()))
@@ -27,6 +29,10 @@ final class OrcaTestReader {
                 .formatted(parameter));
       }
       run.parameter(parameter.substring(0, equals), parameter.substring(equals + 1));
+    }
+    String[] urls = asked.metrics();
+    for (int i = 0; i < urls.length; i++) {
+      run.probe(PrometheusProbe.of(urls[i]).credentials(environment, i + 1));
     }
     return run;
   }

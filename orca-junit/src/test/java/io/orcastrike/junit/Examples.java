@@ -113,6 +113,14 @@ final class Examples {
     void needsNoBody() {}
   }
 
+  static class Watched {
+    @OrcaTest(value = Shop.class, metrics = "http://127.0.0.1:1/metrics")
+    void passesWithWarning(RunReport report) {
+      Assertions.assertThat(report.warnings())
+          .anyMatch(warning -> warning.startsWith("http://127.0.0.1:1/metrics: no metrics"));
+    }
+  }
+
   static class Bad {
     @OrcaTest(Shop.class)
     void breaksItsOwnRule(RunReport report) {

@@ -74,6 +74,14 @@ class OrcaTestTest {
   }
 
   @Test
+  void scrapesMetrics() {
+    EngineExecutionResults results = run(Examples.Watched.class);
+
+    assertThat(results.testEvents().failed().map(OrcaTestTest::failure)).isEmpty();
+    results.testEvents().assertStatistics(stats -> stats.succeeded(1));
+  }
+
+  @Test
   void writesReportAndPublishesItsPath() {
     PrintStream out = System.out;
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
