@@ -7,6 +7,7 @@ import io.orcastrike.cli.option.DronesOption;
 import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.option.MavenOptions;
 import io.orcastrike.cli.option.OutputOptions;
+import io.orcastrike.cli.option.ProbeOptions;
 import io.orcastrike.cli.option.SearchOptions;
 import io.orcastrike.cli.option.SwarmOptions;
 import io.orcastrike.cli.option.TeamOptions;
@@ -86,6 +87,7 @@ public final class FindCommand implements Callable<Integer> {
   @Mixin private SwarmOptions swarms = new SwarmOptions();
   @Mixin private TeamOptions team = new TeamOptions();
   @Mixin private LoadOptions load = new LoadOptions();
+  @Mixin private ProbeOptions probes = new ProbeOptions();
   @Mixin private OutputOptions output = new OutputOptions();
   @Mixin private MavenOptions maven = new MavenOptions();
   @Mixin private CommonOptions common = new CommonOptions();
@@ -199,6 +201,7 @@ public final class FindCommand implements Callable<Integer> {
     try {
       Orca.Builder builder = where.run();
       load.applyTo(builder, test);
+      probes.applyTo(builder, console);
       return builder.secrets(new TestEnvironment(console.environment()));
     } catch (CliException e) {
       throw new OptionException(e);
@@ -291,6 +294,7 @@ public final class FindCommand implements Callable<Integer> {
         + ShellQuoting.quote(test)
         + (swarms.on == null ? drones.flags() : swarms.flags() + team.flags())
         + maven.flags()
+        + probes.flags()
         + output.sinks.flags()
         + options.flags()
         + load.flags();

@@ -7,6 +7,7 @@ import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.Configuration;
 import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.option.MavenOptions;
+import io.orcastrike.cli.option.ProbeOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.process.ShellQuoting;
@@ -141,6 +142,7 @@ public final class KubernetesCommand {
     private @Nullable Path out;
 
     @Mixin private LoadOptions load = new LoadOptions();
+    @Mixin private ProbeOptions probes = new ProbeOptions();
     @Mixin private MavenOptions maven = new MavenOptions();
     @Mixin private CommonOptions common = new CommonOptions();
 
@@ -167,7 +169,7 @@ public final class KubernetesCommand {
       Kubectl kubectl = new Kubectl(context, namespace);
       try (ClusterRun run = new ClusterRun(kubectl, console, name)) {
         RunObjects objects = objects(name).drones(drones).both(maven.words()).lead(load.words());
-        objects.resources(requests, limits).show(terminal);
+        objects.lead(probes.words()).resources(requests, limits).show(terminal);
         if (secret != null) {
           objects.secret(secret);
         }
@@ -273,7 +275,8 @@ public final class KubernetesCommand {
                       + option("--secret", secret)
                       + option("--pod-requests", requests)
                       + option("--pod-limits", limits)
-                      + maven.flags(),
+                      + maven.flags()
+                      + probes.flags(),
                   load.flags(report.info().seed()));
       console.print(console.summary(report).files(files).next(next).text());
     }

@@ -7,6 +7,7 @@ import io.orcastrike.cli.option.ConfigurationPrinter;
 import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.option.MavenOptions;
 import io.orcastrike.cli.option.OutputOptions;
+import io.orcastrike.cli.option.ProbeOptions;
 import io.orcastrike.cli.option.SwarmOptions;
 import io.orcastrike.cli.option.TeamOptions;
 import io.orcastrike.cli.process.CliException;
@@ -85,6 +86,7 @@ public final class LeadCommand implements Callable<Integer> {
   @Mixin private SwarmOptions swarms = new SwarmOptions();
   @Mixin private MavenOptions maven = new MavenOptions();
   @Mixin private LoadOptions load = new LoadOptions();
+  @Mixin private ProbeOptions probes = new ProbeOptions();
   @Mixin private BaselineOptions baseline = new BaselineOptions();
   @Mixin private OutputOptions output = new OutputOptions();
   @Mixin private CommonOptions common = new CommonOptions();
@@ -124,6 +126,7 @@ public final class LeadCommand implements Callable<Integer> {
     String given = lock == null ? String.valueOf(test) : "--lock " + lock;
     Orca.Builder builder = led.run();
     load.applyTo(builder, given);
+    probes.applyTo(builder, console);
     led.lock().ifPresent(builder::lock);
     team.applyTo(builder, swarm, console);
     team.announce(console, swarms);
@@ -150,6 +153,7 @@ public final class LeadCommand implements Callable<Integer> {
         + given
         + swarms.flags()
         + maven.flags()
+        + probes.flags()
         + output.sinks.flags()
         + baseline.flags()
         + team.flags()

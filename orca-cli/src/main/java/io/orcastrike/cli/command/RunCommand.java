@@ -8,6 +8,7 @@ import io.orcastrike.cli.option.DronesOption;
 import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.option.MavenOptions;
 import io.orcastrike.cli.option.OutputOptions;
+import io.orcastrike.cli.option.ProbeOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.HttpLog;
 import io.orcastrike.cli.process.LogbackSetup;
@@ -76,6 +77,7 @@ public final class RunCommand implements Callable<Integer> {
 
   @Mixin private DronesOption drones = new DronesOption();
   @Mixin private LoadOptions load = new LoadOptions();
+  @Mixin private ProbeOptions probes = new ProbeOptions();
   @Mixin private BaselineOptions baseline = new BaselineOptions();
   @Mixin private OutputOptions output = new OutputOptions();
   @Mixin private MavenOptions maven = new MavenOptions();
@@ -98,6 +100,7 @@ public final class RunCommand implements Callable<Integer> {
     Orca.Builder builder = Orca.test(new TestArgument(console, maven).loader(test), test);
     load.applyTo(builder, test);
     drones.applyTo(builder, test);
+    probes.applyTo(builder, console);
     try (HttpLog log =
         httpLog == null ? null : HttpLog.open(console.directory().resolve(httpLog))) {
       return new Runner(console.whole(common.verbose), output, baseline)
@@ -109,6 +112,7 @@ public final class RunCommand implements Callable<Integer> {
                       + ShellQuoting.quote(test)
                       + drones.flags()
                       + maven.flags()
+                      + probes.flags()
                       + output.sinks.flags()
                       + baseline.flags()
                       + load.flags(report.info().seed()),

@@ -1,0 +1,93 @@
+package io.orcastrike.cli.option;
+
+import io.orcastrike.cli.process.CliException;
+import io.orcastrike.cli.terminal.Console;
+import io.orcastrike.core.Orca;
+import io.orcastrike.elasticsearch.TrustedCertificates;
+import io.orcastrike.probes.PrometheusProbe;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** Options that watch the system under test. Credentials come from the environment only. */
+public final class ProbeOptions {
+  private static final String EXAMPLE = "--metrics http://shop:8080/actuator/prometheus";
+
+  @Option(
+      names = "--metrics",
+      paramLabel = "URL",
+      converter = UrlConverter.class,
+      description =
+          "Scrape the target's Prometheus page once a second; may be repeated. Credentials come"
+              + " from ORCA_METRICS_TOKEN, or ORCA_METRICS_USER and ORCA_METRICS_PASSWORD.")
+  List<String> metrics = new ArrayList<>();
+
+  @Option(
+      names = "--metrics-series",
+      paramLabel = "NAME",
+      description =
+          "Also record this series, such as orders_total or orders_total{status=\"failed\"}; may"
+              + " be repeated.")
+  List<String> series = new ArrayList<>();
+
+  @Option(
+      names = "--metrics-certificates",
+      paramLabel = "FILE",
+      description = "PEM certificates to trust for --metrics instead of the JVM's.")
+  @Nullable Path certificates;
+
+  /** Adds the probes to a run. */
+  public void applyTo(Orca.Builder builder, Console console) throws CliException {
+    if (metrics.isEmpty() && !series.isEmpty()) {
+      throw LoadOptions.slip("--metrics-series requires --metrics", EXAMPLE);
+    }
+    for (int i = 0; i < metrics.size(); i++) {
+      builder.probe(prometheus(metrics.get(i), i + 1, console));
+    }
+  }
+
+  private PrometheusProbe prometheus(String url, int number, Console console) throws CliException {
+    try {
+      PrometheusProbe probe =
+          PrometheusProbe.of(url)
+              .series(series.toArray(String[]::new))
+              .credentials(console.environment(), number);
+      return certificates == null
+          ? probe
+          : probe.trusting(TrustedCertificates.only(console.directory().resolve(certificates)));
+    } catch (IllegalArgumentException e) {
+      throw LoadOptions.slip(String.valueOf(e.getMessage()), "orca run --help");
+    } catch (IOException e) {
+      throw LoadOptions.slip(
+          "cannot read --metrics-certificates: " + e.getMessage(), "ls -l " + certificates);
+    }
+  }
+
+  /** Returns these options as flags. */
+  public String flags() {
+    return Flags.of(this, new ProbeOptions());
+  }
+
+  /** Returns all of them, as a command elsewhere takes them. */
+  public List<String> words() {
+    return Flags.words(this, new ProbeOptions());
+  }
+
+  /** Rejects a URL with a password before anything can print it. */
+  static final class UrlConverter implements ITypeConverter<String> {
+    @Override
+    public String convert(String url) {
+      try {
+        PrometheusProbe.of(url);
+        return url;
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(String.valueOf(e.getMessage()));
+      }
+    }
+  }
+}

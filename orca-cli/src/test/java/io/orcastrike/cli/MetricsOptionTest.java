@@ -1,0 +1,73 @@
+package io.orcastrike.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.orcastrike.samples.shop.Behaviour;
+import io.orcastrike.samples.shop.ShopTarget;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(120)
+class MetricsOptionTest {
+  @TempDir Path folder;
+
+  @Test
+  void scrapesEachPageAndWarnsOfWrongOne() throws Exception {
+    Files.writeString(
+        folder.resolve("Small.java"),
+        Sources.body("Small", "it.pause(java.time.Duration.ofMillis(400));"));
+    TestConsole console = new TestConsole().in(folder);
+    Behaviour behaviour = new Behaviour(Duration.ZERO, Duration.ZERO, Duration.ZERO, 0, 7);
+    try (ShopTarget shop = ShopTarget.start(0, behaviour)) {
+      String page = shop.address() + ShopTarget.METRICS;
+      String wrong = shop.address() + "/wrong";
+      console.run(
+          "run",
+          "Small.java",
+          "--out=out",
+          "--metrics=" + page,
+          "--metrics=" + wrong,
+          "--metrics-series=hikaricp_connections_max");
+
+      assertThat(console.out()).contains("--metrics " + page);
+      assertThat(result().get("warnings").toString()).contains(wrong + ": no metrics: status 404");
+      assertThat(result().get("targetSeries").findValuesAsText("description"))
+          .contains(
+              "waiting for a connection from shop-db (size 7)",
+              "hikaricp_connections_max{pool=\"shop-db\"}");
+    }
+  }
+
+  @Test
+  void demoScrapesItsPool() throws Exception {
+    new TestConsole()
+        .in(folder)
+        .run("demo", "--pool=1", "--latency=40ms", "--rate=20", "--duration=2s", "--out=out");
+    assertThat(result().get("targetSeries").findValuesAsText("description"))
+        .contains("waiting for a connection from shop-db (size 1)");
+  }
+
+  @Test
+  void rejectsPasswordInUrlWithoutPrintingIt() {
+    TestConsole flag = new TestConsole();
+    assertThat(flag.run("run", "x.jar", "--metrics", "http://me:s3cret@shop/", "--show-config"))
+        .isEqualTo(2);
+    TestConsole variable = new TestConsole().with("ORCA_METRICS", "http://me:s3cret@shop/");
+    assertThat(variable.run("run", "x.jar", "--show-config")).isEqualTo(2);
+    for (TestConsole console : new TestConsole[] {flag, variable}) {
+      assertThat(console.out() + console.err())
+          .contains("ORCA_METRICS_PASSWORD")
+          .doesNotContain("s3cret");
+    }
+  }
+
+  private JsonNode result() throws Exception {
+    return new ObjectMapper().readTree(folder.resolve("out/result.json").toFile());
+  }
+}
