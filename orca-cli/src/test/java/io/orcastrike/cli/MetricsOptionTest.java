@@ -1,6 +1,7 @@
 package io.orcastrike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,6 +10,7 @@ import io.orcastrike.samples.shop.ShopTarget;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +23,8 @@ class MetricsOptionTest {
   void scrapesEachPageAndWarnsOfWrongOne() throws Exception {
     Files.writeString(
         folder.resolve("Small.java"),
-        Sources.body("Small", "it.pause(java.time.Duration.ofMillis(400));"));
+        Sources.body("Small", "it.pause(java.time.Duration.ofMillis(400));")
+            .replace("errorRate()", "targetMax(\"hikaricp_connections_max\")"));
     TestConsole console = new TestConsole().in(folder);
     Behaviour behaviour = new Behaviour(Duration.ZERO, Duration.ZERO, Duration.ZERO, 0, 7);
     try (ShopTarget shop = ShopTarget.start(0, behaviour)) {
@@ -33,18 +36,21 @@ class MetricsOptionTest {
           "--out=out",
           "--metrics=" + page,
           "--metrics=" + wrong,
-          "--metrics-series=hikaricp_connections_max");
+          "--metrics-series=hikaricp_connections_max{}");
 
       assertThat(console.out()).contains("--metrics " + page);
       assertThat(result().get("warnings").toString()).contains(wrong + ": no metrics: status 404");
       assertThat(result().get("targetSeries").findValuesAsText("description"))
           .contains(
               "waiting for a connection from shop-db (size 7)",
+              "hikaricp_connections_max{}",
               "hikaricp_connections_max{pool=\"shop-db\"}");
+      assertThat(result().at("/thresholds/0/observed").asDouble()).isCloseTo(7, within(1e-6));
     }
   }
 
   @Test
+  @Tag("machine")
   void demoScrapesItsPool() throws Exception {
     new TestConsole()
         .in(folder)

@@ -23,6 +23,7 @@ final class Readings {
   private static final String TOMCAT_BUSY = "tomcat_threads_busy_threads";
   private static final String TOMCAT_MAX = "tomcat_threads_config_max_threads";
   private static final String EXECUTOR_QUEUED = "executor_queued_tasks";
+  private static final String EXECUTOR_ROOM = "executor_queue_remaining_tasks";
   private static final String EXECUTOR_ACTIVE = "executor_active_threads";
   private static final String EXECUTOR_SIZE = "executor_pool_size_threads";
 
@@ -41,6 +42,7 @@ final class Readings {
           TOMCAT_BUSY,
           TOMCAT_MAX,
           EXECUTOR_QUEUED,
+          EXECUTOR_ROOM,
           EXECUTOR_ACTIVE,
           EXECUTOR_SIZE);
 
@@ -110,7 +112,15 @@ final class Readings {
 
   private void addThreadPools() {
     for (SeriesName busy : page.series(TOMCAT_BUSY)) {
-      addKnown(busy, Kind.NUMBER, "busy threads of Tomcat's " + pool(busy, "name", TOMCAT_MAX));
+      double max = page.value(busy.sibling(TOMCAT_MAX));
+      if (max > 0) { // not so with virtual threads
+        add(
+            busy.sibling("tomcat_threads_usage").text(),
+            Kind.SHARE,
+            "thread usage of Tomcat's " + pool(busy, "name", TOMCAT_MAX),
+            page.value(busy) / max,
+            false);
+      }
     }
     for (SeriesName queued : page.series(EXECUTOR_QUEUED)) {
       String pool = pool(queued, "name", EXECUTOR_SIZE);
@@ -120,12 +130,16 @@ final class Readings {
           queued.sibling("executor_waiting_tasks").text(),
           Kind.WAITING,
           "waiting in the queue of " + pool,
-          isFull(active) ? page.value(queued) : 0,
+          isFull(active) && !isScheduler(queued) ? page.value(queued) : 0,
           false);
     }
   }
 
-  /** A scheduler's queue also holds tasks that are not due yet, so its length says too little. */
+  /** A scheduler's queue holds tasks that are not due yet. Its remaining capacity never shrinks. */
+  private boolean isScheduler(SeriesName queued) {
+    return page.value(queued.sibling(EXECUTOR_ROOM)) == Integer.MAX_VALUE;
+  }
+
   private boolean isFull(SeriesName active) {
     double busy = page.value(active);
     return busy > 0 && busy >= page.value(active.sibling(EXECUTOR_SIZE));
@@ -137,7 +151,7 @@ final class Readings {
     return size > 0 ? name + " (size " + (long) size + ")" : name;
   }
 
-  /** The JVM and Tomcat report -1 for a value that they do not have. */
+  /** The JVM reports -1 for a value that it does not have. */
   private void addKnown(SeriesName series, Kind kind, String description) {
     double value = page.value(series);
     if (value >= 0) {

@@ -125,6 +125,9 @@ public final class Scraper implements AutoCloseable {
         scrape();
       }
     } catch (InterruptedException e) {
+      if (successes > 0) {
+        failed(NO_ANSWER);
+      }
       Thread.currentThread().interrupt();
     } finally {
       client.shutdownNow();

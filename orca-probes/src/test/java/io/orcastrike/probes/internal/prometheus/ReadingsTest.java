@@ -82,7 +82,7 @@ class ReadingsTest {
         .containsExactlyInAnyOrder(
             tuple(Kind.WAITING, "waiting for a connection from main (size 2)", 38.0),
             tuple(Kind.WAITING, "waiting for a connection from audit (size 10)", 0.0),
-            tuple(Kind.NUMBER, "busy threads of Tomcat's http-nio-8080 (size 200)", 7.0),
+            tuple(Kind.SHARE, "thread usage of Tomcat's http-nio-8080 (size 200)", 0.035),
             tuple(Kind.SHARE, "CPU of the process", 0.25));
   }
 
