@@ -153,8 +153,8 @@ class ArchitectureTest {
 
   @Test
   void resultAndSpiDoNotDependOnCore() {
-    assertThat(graph.reachableFrom(ORCA + "result")).containsOnly(ORCA + "api");
-    assertThat(graph.reachableFrom(ORCA + "spi")).containsOnly(ORCA + "api", ORCA + "result");
+    assertThat(graph.reachableFrom(ORCA + "result")).containsOnly(ORCA + "api", ORCA + "result.probe");
+    assertThat(graph.reachableFrom(ORCA + "spi")).containsOnly(ORCA + "api", ORCA + "result", ORCA + "result.probe");
   }
 
   @Test
