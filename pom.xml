@@ -50,6 +50,7 @@
     <module>orca-websocket</module>
     <module>orca-probes</module>
     <module>orca-micrometer</module>
+    <module>orca-otlp</module>
     <module>orca-grpc</module>
     <module>orca-import</module>
     <module>orca-maven-plugin</module>
@@ -124,6 +125,8 @@
     <mima.version>2.4.48</mima.version>
     <netty.version>4.2.21.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <opentelemetry.version>1.66.0</opentelemetry.version>
+    <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
     <picocli.version>4.7.7</picocli.version>
     <plexus-utils.version>3.6.1</plexus-utils.version>
     <selenium.version>4.45.0</selenium.version>
@@ -225,6 +228,11 @@
       </dependency>
       <dependency>
         <groupId>io.orcastrike</groupId>
+        <artifactId>orca-otlp</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.orcastrike</groupId>
         <artifactId>orca-grpc</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -251,6 +259,13 @@
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
         <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-bom</artifactId>
+        <version>${opentelemetry.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -345,6 +360,11 @@
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-registry-prometheus</artifactId>
         <version>${micrometer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry.proto</groupId>
+        <artifactId>opentelemetry-proto</artifactId>
+        <version>${opentelemetry-proto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.prometheus</groupId>
@@ -996,6 +1016,7 @@
                   <include>io.orcastrike.junit</include>
                   <include>io.orcastrike.maven</include>
                   <include>io.orcastrike.micrometer</include>
+                  <include>io.orcastrike.otlp</include>
                   <include>io.orcastrike.redis</include>
                   <include>io.orcastrike.report</include>
                   <include>io.orcastrike.report.capacity</include>

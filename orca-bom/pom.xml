@@ -85,6 +85,11 @@
       </dependency>
       <dependency>
         <groupId>io.orcastrike</groupId>
+        <artifactId>orca-otlp</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.orcastrike</groupId>
         <artifactId>orca-grpc</artifactId>
         <version>${project.version}</version>
       </dependency>

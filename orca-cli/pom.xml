@@ -81,6 +81,10 @@
     </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>
+      <artifactId>orca-otlp</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.orcastrike</groupId>
       <artifactId>orca-native-tls</artifactId>
     </dependency>
     <dependency>

@@ -50,6 +50,7 @@ class ArchitectureTest {
     PROBES("probes"),
     MICROMETER("micrometer"),
     NATIVE_TLS("nativetls"),
+    OTLP("otlp"),
     TESTKIT("testkit"),
     JUNIT("junit"),
     MAVEN_PLUGIN("plugin"),
@@ -217,6 +218,7 @@ class ArchitectureTest {
         "nativetls http.internal.tls",
         "javax.net.ssl",
         "org.conscrypt");
+    usesOnly(Module.OTLP.classes(), "otlp result spi", "javax.net.ssl", "io.opentelemetry");
     usesOnly(Module.GRPC.classes(), "grpc api", "io.grpc");
     usesOnly(Module.MICROMETER.classes(), "micrometer result spi", "io.micrometer.core.instrument");
     usesOnly(
@@ -254,6 +256,7 @@ class ArchitectureTest {
           maven | MavenLoader Builder Coordinates
           micrometer | MicrometerSink
           nativetls | BoringSsl
+          otlp | OtlpSink Builder
           report.html | ReportPage HtmlReportSink LivePage Steering Answer
           """)
   void packageExposesOnly(String name, String types) {

@@ -37,6 +37,7 @@ import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.file.CapacityJson;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.ResultSink;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
 import io.orcastrike.spi.Transport;
@@ -213,16 +214,20 @@ public final class FindCommand implements Callable<Integer> {
     private final CapacityFinder finder;
     private final Optional<InlineBundle> inline;
     private final ExitGuard guard;
+    private final Optional<ResultSink> otlp;
 
-    Trials(CapacityFinder finder, Optional<InlineBundle> inline, ExitGuard guard) {
+    Trials(CapacityFinder finder, Optional<InlineBundle> inline, ExitGuard guard)
+        throws CliException {
       this.finder = finder;
       this.inline = inline;
       this.guard = guard;
+      this.otlp = output.otlp.sink(console, output.sinks);
     }
 
     @Override
     public void starting(Orca.Builder run) {
       inline.ifPresent(jar -> run.sink(new BundleSaver(jar, finder::trialFolder)));
+      otlp.ifPresent(run::sink);
       try {
         output.sinks.sinks(console, finder::trialFolder).forEach(run::sink);
       } catch (CliException e) {

@@ -64,6 +64,7 @@ final class Runner {
     RunFiles files = new RunFiles(console, Optional.ofNullable(output.out));
     builder.secrets(new TestEnvironment(console.environment())).folder(files::begin).sink(files);
     output.sinks.sinks(console, files::folder).forEach(builder::sink);
+    output.otlp.sink(console, output.sinks).ifPresent(builder::sink);
     Optional<LiveTerminal> live = Optional.empty();
     if (!output.quiet && console.screenCapabilities().terminal()) {
       live = Optional.of(LiveTerminal.open(console.screen(), console.screenCapabilities()));

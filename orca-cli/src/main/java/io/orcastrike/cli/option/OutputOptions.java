@@ -45,6 +45,8 @@ public final class OutputOptions {
   @Nullable
   public InetSocketAddress prometheus;
 
+  @Mixin public OtlpOptions otlp = new OtlpOptions();
+
   @Mixin public SinkOptions sinks = new SinkOptions();
 
   @Option(names = "--show-config", description = "Print each option's value and source, then exit.")

@@ -1,0 +1,96 @@
+package io.orcastrike.cli.option;
+
+import io.orcastrike.cli.process.CliException;
+import io.orcastrike.cli.terminal.Console;
+import io.orcastrike.otlp.OtlpSink;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.spi.ResultSink;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The export to an OpenTelemetry collector. */
+public final class OtlpOptions {
+  @Option(
+      names = "--otlp",
+      paramLabel = "URL",
+      converter = UrlConverter.class,
+      description =
+          "Export the run's metrics to an OpenTelemetry collector, e.g. http://localhost:4318."
+              + " The OTEL_ variables apply too.")
+  @Nullable String url;
+
+  /**
+   * Returns the sink, if the option or the variables ask for one. It may serve many runs. Without
+   * the option, unusable variables only cost a warning: they may be meant for another program.
+   */
+  public Optional<ResultSink> sink(Console console, SinkOptions target) throws CliException {
+    Map<String, String> variables = console.environment();
+    try {
+      Optional<OtlpSink.Builder> builder =
+          url == null
+              ? OtlpSink.fromEnvironment(variables)
+              : Optional.of(OtlpSink.to(url).environment(variables));
+      return builder.map(sink -> new WarningSink(build(sink, target), console));
+    } catch (IllegalArgumentException e) {
+      if (url != null) {
+        throw LoadOptions.slip("--otlp: " + e.getMessage(), "correct the variable, or unset it");
+      }
+      console.screen().line("warning: metrics will not be exported: " + e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private static OtlpSink build(OtlpSink.Builder sink, SinkOptions target) {
+    Map.of(
+            "service.name", target.service,
+            "service.version", target.serviceVersion,
+            "deployment.environment.name", target.environment)
+        .forEach(
+            (name, value) -> {
+              if (!value.isEmpty()) {
+                sink.attribute(name, value);
+              }
+            });
+    return sink.build();
+  }
+
+  /** Rejects a URL with a password before anything can print it. */
+  static final class UrlConverter implements ITypeConverter<String> {
+    @Override
+    public String convert(String text) {
+      try {
+        OtlpSink.to(text);
+        return text;
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(String.valueOf(e.getMessage()));
+      }
+    }
+  }
+
+  /** Reports a failed export in one line, instead of the stack traces of exporter and leader. */
+  private record WarningSink(OtlpSink sink, Console console) implements ResultSink {
+    /** Held here, since a logger without a reference forgets its settings. */
+    private static final Logger EXPORTER = Logger.getLogger("io.opentelemetry.exporter");
+
+    @Override
+    public String name() {
+      return sink.name();
+    }
+
+    @Override
+    public void ended(RunReport report) throws InterruptedException {
+      EXPORTER.setUseParentHandlers(false);
+      try {
+        sink.ended(report);
+      } catch (IOException e) {
+        console.screen().line("warning: " + e.getMessage());
+      }
+    }
+  }
+}

@@ -1,0 +1,140 @@
+package io.orcastrike.otlp;
+
+import io.opentelemetry.exporter.otlp.http.metrics.OtlpHttpMetricExporter;
+import io.opentelemetry.sdk.common.CompletableResultCode;
+import io.opentelemetry.sdk.common.export.MemoryMode;
+import io.opentelemetry.sdk.common.export.RetryPolicy;
+import io.opentelemetry.sdk.metrics.data.MetricData;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpTimeoutException;
+import java.nio.channels.UnresolvedAddressException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Handler;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/** Sends metrics to a collector, and explains failures. Immutable. */
+final class Collector {
+  private final URI url;
+  private final Map<String, String> headers;
+  private final boolean gzip;
+  private final Duration timeout;
+
+  Collector(URI url, Map<String, String> headers, boolean gzip, Duration timeout) {
+    this.url = url;
+    this.headers = headers;
+    this.gzip = gzip;
+    this.timeout = timeout;
+  }
+
+  /** Sends one request, with up to two retries, and waits no longer than the timeout. */
+  void send(List<MetricData> metrics) throws IOException, InterruptedException {
+    ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
+    OtlpHttpMetricExporter exporter = exporter(executor);
+    Logger log = Logger.getLogger("io.opentelemetry.exporter");
+    StatusListener status = new StatusListener();
+    log.addHandler(status);
+    try {
+      CountDownLatch done = new CountDownLatch(1);
+      CompletableResultCode result = exporter.export(metrics).whenComplete(done::countDown);
+      if (!done.await(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+        throw failure(noAnswer());
+      }
+      if (!result.isSuccess()) {
+        throw failure(reason(result.getFailureThrowable(), status.code));
+      }
+    } finally {
+      log.removeHandler(status);
+      executor.shutdownNow();
+      // Closing the exporter's client can wait for a collector that hangs.
+      Thread.startVirtualThread(exporter::shutdown);
+    }
+  }
+
+  private OtlpHttpMetricExporter exporter(ExecutorService executor) {
+    return OtlpHttpMetricExporter.builder()
+        .setEndpoint(url.toString())
+        .setHeaders(() -> headers)
+        .setCompression(gzip ? "gzip" : "none")
+        .setTimeout(timeout)
+        .setConnectTimeout(timeout)
+        .setRetryPolicy(
+            RetryPolicy.builder()
+                .setMaxAttempts(3)
+                .setInitialBackoff(Duration.ofMillis(300))
+                .build())
+        .setMemoryMode(MemoryMode.IMMUTABLE_DATA)
+        .setExecutorService(executor)
+        .build();
+  }
+
+  private String reason(@Nullable Throwable failure, String status) {
+    String reason = "";
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof UnresolvedAddressException) {
+        return "unknown host";
+      } else if (cause instanceof HttpTimeoutException) {
+        return noAnswer();
+      } else if (cause instanceof ConnectException) {
+        reason = "cannot connect; is the collector running?";
+      } else if (cause instanceof SSLException) {
+        return "TLS failed: " + cause.getMessage();
+      } else if (reason.isEmpty() && cause instanceof IOException) {
+        // Its message may quote what the server sent.
+        reason = "no HTTP response; is this the port of OTLP over HTTP, usually 4318?";
+      }
+    }
+    if (!reason.isEmpty()) {
+      return reason;
+    }
+    return switch (status) {
+      case "" -> "the request failed";
+      case "401", "403" -> "HTTP " + status + "; check OTEL_EXPORTER_OTLP_HEADERS";
+      default -> "HTTP " + status;
+    };
+  }
+
+  private String noAnswer() {
+    return "no answer within %s ms".formatted(timeout.toMillis());
+  }
+
+  /** Leaves out the query and the causes, which may hold secrets. */
+  private IOException failure(String reason) {
+    return new IOException(
+        "cannot export metrics to %s://%s%s: %s"
+            .formatted(url.getScheme(), url.getRawAuthority(), url.getRawPath(), reason));
+  }
+
+  /** Reads a response's status from the exporter's log, since its public API does not tell it. */
+  private static final class StatusListener extends Handler {
+    private static final Pattern STATUS = Pattern.compile("HTTP status code (\\d{3})");
+
+    private volatile String code = "";
+
+    @Override
+    public void publish(LogRecord entry) {
+      Matcher matcher = STATUS.matcher(String.valueOf(entry.getMessage()));
+      if (matcher.find()) {
+        code = matcher.group(1);
+      }
+    }
+
+    @Override
+    public void flush() {}
+
+    @Override
+    public void close() {}
+  }
+}

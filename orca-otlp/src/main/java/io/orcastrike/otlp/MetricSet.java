@@ -1,0 +1,130 @@
+package io.orcastrike.otlp;
+
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.sdk.common.InstrumentationScopeInfo;
+import io.opentelemetry.sdk.metrics.data.AggregationTemporality;
+import io.opentelemetry.sdk.metrics.data.Data;
+import io.opentelemetry.sdk.metrics.data.DoublePointData;
+import io.opentelemetry.sdk.metrics.data.ExponentialHistogramData;
+import io.opentelemetry.sdk.metrics.data.ExponentialHistogramPointData;
+import io.opentelemetry.sdk.metrics.data.GaugeData;
+import io.opentelemetry.sdk.metrics.data.LongPointData;
+import io.opentelemetry.sdk.metrics.data.MetricData;
+import io.opentelemetry.sdk.metrics.data.MetricDataType;
+import io.opentelemetry.sdk.metrics.data.SumData;
+import io.opentelemetry.sdk.resources.Resource;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.RunReport;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Collects points that cover a whole run, by metric. Of equal attributes, the last point wins. */
+final class MetricSet {
+  private final Map<Name, Map<Attributes, LongPointData>> sums = new LinkedHashMap<>();
+  private final Map<Name, Map<Attributes, DoublePointData>> gauges = new LinkedHashMap<>();
+  private final Map<Name, Map<Attributes, ExponentialHistogramPointData>> histograms =
+      new LinkedHashMap<>();
+  private final InstrumentationScopeInfo scope;
+  private final long start;
+  private final long end;
+
+  MetricSet(RunReport report) {
+    this.scope =
+        InstrumentationScopeInfo.builder("io.orcastrike")
+            .setVersion(report.info().orcaVersion())
+            .build();
+    this.start = ChronoUnit.NANOS.between(Instant.EPOCH, report.info().startedAt());
+    this.end = start + report.elapsed().toNanos();
+  }
+
+  void count(String name, String unit, Attributes attributes, long count) {
+    points(sums, name, unit).put(attributes, new Points.Count(start, end, attributes, count));
+  }
+
+  /** Sets a gauge, unless the value is infinite or NaN. */
+  void gauge(String name, String unit, Attributes attributes, double value) {
+    if (Double.isFinite(value)) {
+      points(gauges, name, unit).put(attributes, new Points.Value(start, end, attributes, value));
+    }
+  }
+
+  /** Sets a histogram of the values divided by {@code perUnit}, unless there are none. */
+  void histogram(
+      String name, String unit, Attributes attributes, Distribution values, double perUnit) {
+    if (!values.isEmpty()) {
+      Points.Buckets buckets = Points.Buckets.of(values, perUnit);
+      points(histograms, name, unit)
+          .put(attributes, new Points.Histogram(start, end, attributes, buckets, values, perUnit));
+    }
+  }
+
+  private static <P> Map<Attributes, P> points(
+      Map<Name, Map<Attributes, P>> metrics, String name, String unit) {
+    return metrics.computeIfAbsent(new Name("orca." + name, unit), key -> new LinkedHashMap<>());
+  }
+
+  List<MetricData> toList(Resource resource, AggregationTemporality temporality) {
+    List<MetricData> all = new ArrayList<>();
+    sums.forEach(
+        (name, points) ->
+            all.add(
+                metric(
+                    resource,
+                    name,
+                    MetricDataType.LONG_SUM,
+                    new Sum(points.values(), temporality))));
+    gauges.forEach(
+        (name, points) ->
+            all.add(
+                metric(resource, name, MetricDataType.DOUBLE_GAUGE, new Gauge(points.values()))));
+    histograms.forEach(
+        (name, points) ->
+            all.add(
+                metric(
+                    resource,
+                    name,
+                    MetricDataType.EXPONENTIAL_HISTOGRAM,
+                    new Histograms(points.values(), temporality))));
+    return all;
+  }
+
+  private MetricData metric(Resource resource, Name name, MetricDataType type, Data<?> data) {
+    return new Metric(resource, scope, name.text(), "", name.unit(), type, data);
+  }
+
+  private record Name(String text, String unit) {}
+
+  // As in Points, components are named after the methods that they implement.
+
+  private record Metric(
+      Resource getResource,
+      InstrumentationScopeInfo getInstrumentationScopeInfo,
+      String getName,
+      String getDescription,
+      String getUnit,
+      MetricDataType getType,
+      Data<?> getData)
+      implements MetricData {}
+
+  private record Sum(
+      Collection<LongPointData> getPoints, AggregationTemporality getAggregationTemporality)
+      implements SumData<LongPointData> {
+    @Override
+    public boolean isMonotonic() {
+      return getPoints.stream().allMatch(point -> point.getValue() >= 0);
+    }
+  }
+
+  private record Gauge(Collection<DoublePointData> getPoints)
+      implements GaugeData<DoublePointData> {}
+
+  private record Histograms(
+      Collection<ExponentialHistogramPointData> getPoints,
+      AggregationTemporality getAggregationTemporality)
+      implements ExponentialHistogramData {}
+}

@@ -1,0 +1,191 @@
+package io.orcastrike.otlp;
+
+import io.orcastrike.result.RunReport;
+import io.orcastrike.spi.ResultSink;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * Exports a run's metrics once, when it has ended, by OTLP over HTTP; see
+ * docs/how-to/opentelemetry.md. If the export fails, the run gets a warning and keeps its verdict.
+ *
+ * <pre>{@code
+ * Orca.test(ShopTest::new).sink(OtlpSink.to("http://collector:4318").build()).start();
+ * }</pre>
+ *
+ * <p>Immutable; one sink may serve many runs.
+ */
+public final class OtlpSink implements ResultSink {
+  static final String PATH = "/v1/metrics";
+
+  private final Collector collector;
+  private final Map<String, String> attributes;
+  private final boolean delta;
+
+  private OtlpSink(Builder builder) {
+    this.collector =
+        new Collector(builder.url, Map.copyOf(builder.headers), builder.gzip, builder.timeout);
+    this.attributes = Map.copyOf(builder.attributes);
+    this.delta = builder.delta;
+  }
+
+  /**
+   * Returns a builder for a sink that exports to a collector.
+   *
+   * @param url such as {@code http://collector:4318}; {@code /v1/metrics} is appended unless the
+   *     path ends with it
+   * @throws IllegalArgumentException if it is not an HTTP URL, or contains credentials
+   */
+  public static Builder to(String url) {
+    return new Builder(withPath(parse("the collector's URL", url)));
+  }
+
+  /**
+   * Returns a builder configured by the standard {@code OTEL_} variables. It is empty unless they
+   * name an endpoint or the exporter {@code otlp}, or if they disable metrics.
+   *
+   * @param variables usually {@link System#getenv()}
+   * @throws IllegalArgumentException if a variable is invalid, or asks for another protocol than
+   *     {@code http/protobuf}
+   */
+  public static Optional<Builder> fromEnvironment(Map<String, String> variables) {
+    return new Variables(variables).endpoint().map(url -> new Builder(url).environment(variables));
+  }
+
+  /** Parses a URL. Errors do not repeat it, since it may hold a secret. */
+  static URI parse(String what, String text) {
+    String rule = what + " must look like http://collector:4318";
+    try {
+      URI url = new URI(text);
+      if (url.getRawUserInfo() != null) {
+        throw new IllegalArgumentException(
+            what + " must not contain credentials; put them in OTEL_EXPORTER_OTLP_HEADERS");
+      }
+      boolean isHttp = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
+      if (!isHttp || url.getHost() == null || url.getPort() > 65_535) {
+        throw new IllegalArgumentException(rule);
+      }
+      return url;
+    } catch (URISyntaxException e) {
+      throw new IllegalArgumentException(rule + ": " + e.getReason());
+    }
+  }
+
+  static URI withPath(URI base) {
+    String path = base.getRawPath().replaceFirst("(" + PATH + ")?/*$", "") + PATH;
+    String query = base.getRawQuery() == null ? "" : "?" + base.getRawQuery();
+    return URI.create(base.getScheme() + "://" + base.getRawAuthority() + path + query);
+  }
+
+  @Override
+  public String name() {
+    return "otlp";
+  }
+
+  /**
+   * Exports the metrics.
+   *
+   * @throws IOException if the collector did not accept them within the timeout
+   */
+  @Override
+  public void ended(RunReport report) throws IOException, InterruptedException {
+    collector.send(RunMetrics.of(report, attributes, delta));
+  }
+
+  /** Configures a sink. Later calls override earlier ones. Not thread-safe. */
+  public static final class Builder {
+    /** The leader waits 60 s for a sink. */
+    private static final Duration MAX_TIMEOUT = Duration.ofSeconds(50);
+
+    private static final Pattern HEADER_NAME = Pattern.compile("[\\w!#$%&'*+.^`|~-]+");
+    private static final Pattern HEADER_VALUE = Pattern.compile("[\\t -~]*");
+
+    private final URI url;
+    private final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, String> attributes = new HashMap<>();
+    private Duration timeout = Duration.ofSeconds(10);
+    private boolean gzip;
+    private boolean delta;
+
+    private Builder(URI url) {
+      this.url = url;
+    }
+
+    /**
+     * Takes headers, timeout, compression, temporality and resource attributes from the standard
+     * {@code OTEL_} variables. Those that choose the exporter, endpoint and protocol are ignored.
+     *
+     * @throws IllegalArgumentException if a variable is invalid
+     */
+    public Builder environment(Map<String, String> variables) {
+      new Variables(variables).applyTo(this);
+      return this;
+    }
+
+    /**
+     * Sets a request header. Its value never appears in a message.
+     *
+     * @throws IllegalArgumentException if HTTP does not allow the name or value
+     */
+    public Builder header(String name, String value) {
+      if (!HEADER_NAME.matcher(name).matches() || !HEADER_VALUE.matcher(value).matches()) {
+        throw new IllegalArgumentException(
+            "a header must have a name without spaces or colons, and a value in printable ASCII");
+      }
+      headers.put(name, value);
+      return this;
+    }
+
+    /**
+     * Sets a resource attribute, such as {@code service.name}.
+     *
+     * @throws IllegalArgumentException unless the name has 1 to 255 printable ASCII characters
+     */
+    public Builder attribute(String name, String value) {
+      if (!name.matches("[ -~]{1,255}")) {
+        throw new IllegalArgumentException(
+            "name must be 1 to 255 printable ASCII characters, was \"%s\"".formatted(name));
+      }
+      attributes.put(name, value);
+      return this;
+    }
+
+    /**
+     * Sets how long the export may take, including retries; 10 s by default. Zero, and anything
+     * above 50 s, means 50 s.
+     *
+     * @throws IllegalArgumentException if it is negative
+     */
+    public Builder timeout(Duration value) {
+      if (value.isNegative()) {
+        throw new IllegalArgumentException("timeout must not be negative, was " + value);
+      }
+      timeout = value.isZero() || value.compareTo(MAX_TIMEOUT) > 0 ? MAX_TIMEOUT : value;
+      return this;
+    }
+
+    /** Sets whether the request is compressed; by default it is not. */
+    public Builder gzip(boolean value) {
+      gzip = value;
+      return this;
+    }
+
+    /** Sets whether sums and histograms are marked as deltas; by default they are cumulative. */
+    public Builder delta(boolean value) {
+      delta = value;
+      return this;
+    }
+
+    /** Creates the sink. */
+    public OtlpSink build() {
+      return new OtlpSink(this);
+    }
+  }
+}

@@ -1,0 +1,249 @@
+package io.orcastrike.otlp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.opentelemetry.proto.metrics.v1.ExponentialHistogramDataPoint;
+import io.orcastrike.otlp.FakeCollector.Request;
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.RunReportBuilder;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.probe.Finding;
+import io.orcastrike.result.probe.TargetMetric;
+import io.orcastrike.result.probe.TargetSeries;
+import io.orcastrike.spi.ResultSink;
+import io.orcastrike.testkit.ResultSinkContract;
+import io.orcastrike.testkit.SampleReports;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(60)
+class OtlpSinkTest extends ResultSinkContract {
+  private static final RunReport REPORT = SampleReports.failed();
+  private static final SeriesKey BUY =
+      new SeriesKey("shoppers", "buy", "", IterationOutcome.SUCCEEDED, false);
+
+  private final FakeCollector collector = new FakeCollector();
+
+  @AfterEach
+  void stop() {
+    collector.close();
+  }
+
+  @Override
+  protected ResultSink sink() {
+    return OtlpSink.to(collector.url()).timeout(Duration.ofSeconds(50)).build();
+  }
+
+  @Override
+  protected ResultSink brokenSink() {
+    collector.statuses.add(400);
+    return sink();
+  }
+
+  @Override
+  protected void assertReported(RunReport report) {
+    Request request = collector.last();
+    assertThat(request.resource()).containsEntry("orca.run.id", report.info().runId());
+    assertThat(request.values("orca.verdict", Map.of("verdict", word(report.verdict()))))
+        .containsExactly(1.0);
+    assertThat(request.values("orca.iterations.started", Map.of()))
+        .containsExactly((double) report.totals().started());
+    long steps =
+        report.series().stream()
+            .filter(series -> !series.key().warmUp() && !series.key().isIteration())
+            .mapToLong(SeriesStats::count)
+            .sum();
+    assertThat(
+            request.histograms("orca.steps.service.duration").stream()
+                .mapToLong(point -> point.getCount())
+                .sum())
+        .isEqualTo(steps);
+  }
+
+  @Test
+  void exportsOnceWithTheTimesOfTheRun() throws Exception {
+    try (ResultSink sink = sink()) {
+      sink.started(REPORT.info());
+      sink.progressed(SampleReports.progress(REPORT, 1));
+      sink.ended(REPORT);
+    }
+
+    assertThat(collector.requests).hasSize(1);
+    var point = collector.last().histograms("orca.iterations.response.duration").getFirst();
+    Instant start = REPORT.info().startedAt();
+    assertThat(Instant.EPOCH.plusNanos(point.getStartTimeUnixNano())).isEqualTo(start);
+    assertThat(Instant.EPOCH.plusNanos(point.getTimeUnixNano()))
+        .isEqualTo(start.plus(REPORT.elapsed()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0", "50, 1", "20000, 0.05", "20000, 3"})
+  void bucketsKeepPercentiles(int count, double spread) throws Exception {
+    Random random = new Random(count);
+    long[] micros =
+        LongStream.generate(() -> (long) (20_000 * Math.exp(spread * random.nextGaussian())))
+            .limit(count)
+            .sorted()
+            .toArray();
+    Distribution times = distribution(micros);
+    SeriesStats warmUp = new SeriesStats(BUY.with(BUY.outcome(), true), distribution(1), times, 0);
+    List<SeriesStats> series = List.of(new SeriesStats(BUY, times, times, 0), warmUp);
+
+    Request request = export(RunReportBuilder.builder(REPORT).series(series));
+
+    String name = "orca.iterations.response.duration";
+    assertThat(request.metric(name).getUnit()).isEqualTo("s");
+    assertThat(request.histograms(name)).hasSize(1);
+    ExponentialHistogramDataPoint point = request.histograms(name).getFirst();
+    assertThat(Request.map(point.getAttributesList()))
+        .isEqualTo(
+            Map.of(
+                "plan", "shop", "workload", "shoppers", "scenario", "buy", "outcome", "succeeded"));
+    assertThat(point.getCount()).isEqualTo(count);
+    assertThat(point.getSum())
+        .isCloseTo((double) LongStream.of(micros).sum() / 1e6, withinPercentage(0.1));
+    for (double share : new double[] {0.01, 0.5, 0.9, 0.95, 0.99, 0.999, 1}) {
+      int rank = (int) Math.ceil(share * count);
+      assertThat(upperBound(point, rank))
+          .as("quantile %s", share)
+          .isCloseTo((double) micros[rank - 1] / 1e6, withinPercentage(0.7));
+    }
+  }
+
+  @Test
+  void countsZerosApartAndKeepsBoundsInclusive() throws Exception {
+    Map<String, Distribution> sizes = Map.of("cart size", distribution(0, 0, 1, 2, 1024));
+    var point =
+        export(RunReportBuilder.builder(REPORT).distributions(sizes))
+            .histograms("orca.custom.distribution")
+            .getFirst();
+
+    assertThat(point.getZeroCount()).isEqualTo(2);
+    assertThat(List.of(upperBound(point, 3), upperBound(point, 4), upperBound(point, 5)))
+        .containsExactly(1.0, 2.0, 1024.0);
+    assertThat(List.of(point.getMin(), point.getMax())).containsExactly(0.0, 1024.0);
+  }
+
+  @Test
+  void exportsChecksCountersAndThresholds() throws Exception {
+    Request request =
+        export(
+            RunReportBuilder.builder(REPORT)
+                .checks(List.of(new CheckResult("buy", "has total", 7, 2)))
+                .counters(Map.of("orders placed", 12L)));
+
+    assertThat(request.values("orca.checks", Map.of("check", "has total", "outcome", "failed")))
+        .containsExactly(2.0);
+    assertThat(request.values("orca.custom.counter", Map.of("name", "orders placed")))
+        .containsExactly(12.0);
+    assertThat(REPORT.thresholds()).isNotEmpty();
+    for (ThresholdResult threshold : REPORT.thresholds()) {
+      Map<String, String> its =
+          Map.of("threshold", threshold.expression(), "state", word(threshold.state()));
+      assertThat(request.values("orca.threshold.state", its)).containsExactly(1.0);
+    }
+  }
+
+  @Test
+  void summarizesTargetSeriesByTime() throws Exception {
+    TargetMetric pool = new TargetMetric("shop:80", "pending", TargetMetric.Kind.WAITING, "");
+    TargetMetric silent = new TargetMetric("shop:81", "pending", TargetMetric.Kind.WAITING, "");
+    List<TargetSeries.Point> points =
+        List.of(new TargetSeries.Point(0, 3, 2, 5), new TargetSeries.Point(9, 10, 10, 10));
+    Request request =
+        export(
+            RunReportBuilder.builder(REPORT)
+                .targetSeries(
+                    List.of(new TargetSeries(pool, points), new TargetSeries(silent, List.of())))
+                .findings(List.of(new Finding("10 threads waited", pool, 0.8))));
+
+    assertThat(request.values("orca.target.mean", Map.of("metric", "pending")))
+        .containsExactly(4.0);
+    assertThat(request.values("orca.target.max", Map.of("metric", "pending")))
+        .containsExactly(10.0);
+    assertThat(request.values("orca.finding.share", Map.of("finding", "10 threads waited")))
+        .containsExactly(0.8);
+  }
+
+  @Test
+  void retriesWhenCollectorIsBusy() throws Exception {
+    collector.statuses.add(503);
+    sink().ended(REPORT);
+    assertThat(collector.requests).hasSize(2);
+  }
+
+  @Test
+  void reportsRefusalWithoutSecrets() {
+    collector.statuses.add(401);
+    OtlpSink sink = OtlpSink.to(collector.url() + "?key=secret").header("key", "secret").build();
+    assertThatThrownBy(() -> sink.ended(REPORT))
+        .hasNoCause()
+        .hasMessage(
+            "cannot export metrics to %s/v1/metrics: HTTP 401; check OTEL_EXPORTER_OTLP_HEADERS",
+            collector.url());
+  }
+
+  @Test
+  void reportsAbsentCollector() {
+    ResultSink sink = OtlpSink.to("http://127.0.0.1:1").build();
+    assertThatThrownBy(() -> sink.ended(REPORT)).hasMessageContaining("cannot connect");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {FakeCollector.SILENT, FakeCollector.STALLED})
+  void givesUpOnHangingCollector(int behaviour) {
+    collector.statuses.addAll(List.of(behaviour, behaviour, behaviour));
+    OtlpSink sink = OtlpSink.to(collector.url()).timeout(Duration.ofMillis(300)).build();
+    assertThatThrownBy(() -> sink.ended(REPORT))
+        .isInstanceOf(IOException.class)
+        .hasMessageEndingWith("no answer within 300 ms");
+  }
+
+  private Request export(RunReportBuilder report) throws Exception {
+    sink().ended(report.build());
+    return collector.last();
+  }
+
+  /** Returns the upper bound of the bucket with the value of this rank, by the specification. */
+  private static double upperBound(ExponentialHistogramDataPoint point, int rank) {
+    long seen = point.getZeroCount();
+    if (seen >= rank) {
+      return 0;
+    }
+    int next = 0;
+    while (seen < rank) {
+      seen += point.getPositive().getBucketCounts(next++);
+    }
+    return Math.pow(2, (point.getPositive().getOffset() + next) * Math.pow(2, -point.getScale()));
+  }
+
+  private static Distribution distribution(long... values) {
+    DistributionBuilder all = new DistributionBuilder();
+    LongStream.of(values).forEach(all::record);
+    return all.build();
+  }
+
+  private static String word(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
+  }
+}
