@@ -30,6 +30,8 @@ record DataStreams(String namespace) {
     SWARM("metrics", Datasets.SWARM),
     /** The health of one drone in an interval. */
     DRONE("metrics", Datasets.DRONE),
+    /** A metric of the system under test in an interval. */
+    TARGET("metrics", Datasets.TARGET),
     /** The final results of a run or one of its series. */
     SUMMARY("metrics", Datasets.SUMMARY),
     /** An event during a run. */

@@ -6,6 +6,7 @@ import io.orcastrike.result.Progress;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.probe.TargetSeries;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.IntervalSink;
 import java.io.IOException;
@@ -116,6 +117,9 @@ public final class ElasticsearchSink implements IntervalSink {
     BulkBuffer last = Objects.requireNonNull(outbox);
     last.add(new SummaryDocuments(run, report).all());
     last.add(eventDocuments.ended(report));
+    for (TargetSeries series : report.targetSeries()) {
+      last.add(TargetDocuments.of(run, series));
+    }
     last.send();
     counts.ended();
   }

@@ -84,7 +84,11 @@ final class IndexTemplates {
   }
 
   private ObjectNode metrics() {
-    Mapping mapping = common();
+    Mapping mapping =
+        common()
+            .type(Fields.TARGET_MEAN, "double")
+            .type(Fields.TARGET_MAX, "double")
+            .type(Fields.FINDING_SHARE, "double");
     for (String histogram : HISTOGRAMS) {
       mapping.type(histogram, Mapping.HISTOGRAM);
     }

@@ -12,6 +12,7 @@ import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.probe.Finding;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,9 @@ final class SummaryDocuments {
     report.series().forEach(series -> all.add(of(series)));
     for (int i = 0; i < report.thresholds().size(); i++) {
       all.add(of(i, report.thresholds().get(i)));
+    }
+    for (int i = 0; i < report.findings().size(); i++) {
+      all.add(of(i + 1, report.findings().get(i)));
     }
     return all;
   }
@@ -109,5 +113,14 @@ final class SummaryDocuments {
     threshold.observed().ifPresent(observed -> body.put(Fields.THRESHOLD_OBSERVED, observed));
     threshold.firstBreach().ifPresent(second -> body.put(Fields.THRESHOLD_FIRST_BREACH_S, second));
     return run.end(Dataset.SUMMARY, body, "threshold", number);
+  }
+
+  private Document of(int rank, Finding finding) {
+    DocumentBuilder body =
+        TargetDocuments.putMetric(begin(Datasets.SUMMARY_OF_FINDING), finding.metric())
+            .put(Fields.FINDING_RANK, rank)
+            .put(Fields.FINDING_TEXT, finding.text())
+            .put(Fields.FINDING_SHARE, finding.share());
+    return run.end(Dataset.SUMMARY, body, "finding", rank);
   }
 }

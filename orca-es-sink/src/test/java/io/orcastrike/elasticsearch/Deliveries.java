@@ -12,6 +12,9 @@ import io.orcastrike.result.RunInfoBuilder;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.SwarmInterval;
+import io.orcastrike.result.probe.Finding;
+import io.orcastrike.result.probe.TargetMetric;
+import io.orcastrike.result.probe.TargetSeries;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,6 +40,23 @@ final class Deliveries {
   /** Returns a report that differs in its tags only. */
   static RunReport withTags(RunReport report, Map<String, String> tags) {
     return with(report, report.info().runId(), tags);
+  }
+
+  /** Returns the report with a finding, and with one metric from two sources. */
+  static RunReport probed(RunReport report) {
+    List<TargetSeries.Point> points =
+        List.of(new TargetSeries.Point(0, 2, 3, 4), new TargetSeries.Point(8, 9, 0.25, 0.25));
+    return RunReportBuilder.builder(report)
+        .targetSeries(
+            List.of(
+                new TargetSeries(pending("shop:8080"), points),
+                new TargetSeries(pending("shop:8081"), points)))
+        .findings(List.of(new Finding("4 threads were waiting", pending("shop:8080"), 0.75)))
+        .build();
+  }
+
+  static TargetMetric pending(String source) {
+    return new TargetMetric(source, "pending{pool=\"a.b\"}", TargetMetric.Kind.WAITING, "waiting");
   }
 
   private static RunReport with(RunReport report, String runId, Map<String, String> tags) {

@@ -35,7 +35,7 @@ class DocumentFieldsTest {
   @Test
   void fieldsOfARealRunAreInTheSchema() {
     List<JsonNode> documents = new ArrayList<>(RealRun.shared().events());
-    for (String dataset : List.of("series", "swarm", "drone", "summary")) {
+    for (String dataset : List.of("series", "swarm", "drone", "target", "summary")) {
       documents.addAll(RealRun.shared().documents(dataset));
     }
 
@@ -118,7 +118,7 @@ class DocumentFieldsTest {
   }
 
   private static List<JsonNode> madeUp() {
-    RunReport report = SampleReports.failed();
+    RunReport report = Deliveries.probed(SampleReports.failed());
     RunDocuments run =
         new RunDocuments(
             report.info(),
@@ -132,6 +132,7 @@ class DocumentFieldsTest {
     documents.addAll(events.since(SampleReports.progress(report, 20)));
     documents.addAll(events.ended(report));
     documents.addAll(new SummaryDocuments(run, report).all());
+    report.targetSeries().forEach(series -> documents.addAll(TargetDocuments.of(run, series)));
     return documents.stream().map(DocumentFieldsTest::json).toList();
   }
 

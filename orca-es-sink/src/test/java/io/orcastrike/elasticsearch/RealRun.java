@@ -10,12 +10,15 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.spi.Probe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.HdrHistogram.Recorder;
 
 /**
  * A run with three drones whose results went to Elasticsearch; one for all tests of this JVM.
@@ -66,6 +69,7 @@ public record RealRun(
             .maxLag(patient)
             .tag("team.name", "checkout")
             .folder(folder)
+            .probe(new SteadyProbe())
             .sink(sink(api, namespace, folder))
             .start()
             .await();
@@ -78,6 +82,20 @@ public record RealRun(
         .service("shop", "1.2", "staging")
         .folder(run -> folder)
         .build();
+  }
+
+  /** Reports one value for the whole run. */
+  private static final class SteadyProbe implements Probe {
+    @Override
+    public String name() {
+      return "steady";
+    }
+
+    @Override
+    public AutoCloseable start(Recorder recorder) {
+      Instant from = Instant.now();
+      return () -> recorder.set(Deliveries.pending("shop:8080"), from, Instant.now(), 0);
+    }
   }
 
   private static Plan plan() {

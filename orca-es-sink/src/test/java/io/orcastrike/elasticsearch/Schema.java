@@ -57,6 +57,10 @@ public final class Schema {
     iterations(Datasets.DRONE);
     figures(Datasets.DRONE, Fields.DRONE_LAG, Fields.DRONE_PROBE);
 
+    targetMetric(Datasets.TARGET);
+    add(Datasets.TARGET, LONG, Fields.INTERVAL_MS);
+    add(Datasets.TARGET, DOUBLE, Fields.TARGET_MEAN, Fields.TARGET_MAX);
+
     series(Datasets.SUMMARY);
     iterations(Datasets.SUMMARY);
     figures(Datasets.SUMMARY, Fields.LAG);
@@ -71,6 +75,10 @@ public final class Schema {
     add(Datasets.SUMMARY, DOUBLE, Fields.DURATION_S, Fields.SCALE);
     add(Datasets.SUMMARY, DOUBLE, Fields.THRESHOLD_OBSERVED, Fields.THRESHOLD_BOUND);
     add(Datasets.SUMMARY, TEXT, Fields.NOTE, Fields.REASONS);
+    targetMetric(Datasets.SUMMARY);
+    add(Datasets.SUMMARY, LONG, Fields.FINDING_RANK);
+    add(Datasets.SUMMARY, KEYWORD, Fields.FINDING_TEXT);
+    add(Datasets.SUMMARY, DOUBLE, Fields.FINDING_SHARE);
 
     add(Datasets.EVENT, KEYWORD, Fields.ACTION, Fields.LOG_LEVEL, Fields.AGENT_NAME);
     add(Datasets.EVENT, KEYWORD, Fields.ERROR_MESSAGE, Fields.SCENARIO, Fields.STEP);
@@ -99,6 +107,11 @@ public final class Schema {
     add(dataset, LONG, Fields.COUNT);
     add(dataset, HISTOGRAM, Fields.RESPONSE_MS, Fields.SERVICE_MS, Fields.JUDGED_MS);
     figures(dataset, Fields.RESPONSE, Fields.SERVICE, Fields.JUDGED);
+  }
+
+  private static void targetMetric(String dataset) {
+    add(dataset, KEYWORD, Fields.TARGET_SOURCE, Fields.TARGET_METRIC);
+    add(dataset, KEYWORD, Fields.TARGET_KIND, Fields.TARGET_DESCRIPTION);
   }
 
   private static void figures(String dataset, String... of) {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("machine")
 class SecuredNodeTest {
-  private static final RunReport REPORT = SampleReports.failed();
+  private static final RunReport REPORT = Deliveries.probed(SampleReports.failed());
   private static final String PASSWORD = "hush-hush";
   private static final String ROLES =
       """

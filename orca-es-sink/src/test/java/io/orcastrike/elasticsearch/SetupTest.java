@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 @Tag("machine")
 class SetupTest {
-  private static final RunReport REPORT = SampleReports.failed();
+  private static final RunReport REPORT = Deliveries.probed(SampleReports.failed());
   private static RestApi api;
   private static String namespace;
 

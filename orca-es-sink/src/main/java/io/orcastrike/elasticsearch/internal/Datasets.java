@@ -14,7 +14,10 @@ public final class Datasets {
   /** Metrics, per interval and drone: the drone's health. */
   public static final String DRONE = "orca.drone";
 
-  /** Metrics, at the end of a run: its series, its verdict and its thresholds. */
+  /** Metrics, per point and series of the system under test; written at the end of a run. */
+  public static final String TARGET = "orca.target";
+
+  /** Metrics, at the end of a run: its series, its verdict, its thresholds and its findings. */
   public static final String SUMMARY = "orca.summary";
 
   /** Logs: what happened, and errors. */
@@ -28,6 +31,9 @@ public final class Datasets {
 
   /** {@link Fields#SUMMARY_KIND} of a threshold. */
   public static final String SUMMARY_OF_THRESHOLD = "threshold";
+
+  /** {@link Fields#SUMMARY_KIND} of a finding. */
+  public static final String SUMMARY_OF_FINDING = "finding";
 
   /**
    * {@link Fields#ACTION} of an error that appears for the first time in a run; not counted yet.

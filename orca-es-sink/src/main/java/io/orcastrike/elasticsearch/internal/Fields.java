@@ -139,6 +139,24 @@ public final class Fields {
   /** The prefix of the statistics of how late a drone's threads woke. */
   public static final String DRONE_PROBE = "orca.drone.probe";
 
+  // The system under test, per interval; findings name their metric too
+
+  /** Where the metric was read, such as shop:8080. */
+  public static final String TARGET_SOURCE = "orca.target.source";
+
+  /** The metric's name, with its labels. */
+  public static final String TARGET_METRIC = "orca.target.metric";
+
+  /** waiting, running, paused, share, bytes, rate or number. */
+  public static final String TARGET_KIND = "orca.target.kind";
+
+  public static final String TARGET_DESCRIPTION = "orca.target.description";
+
+  public static final String TARGET_MEAN = "orca.target.mean";
+
+  /** The value of the interval's highest second. */
+  public static final String TARGET_MAX = "orca.target.max";
+
   // Summaries
 
   public static final String SUMMARY_KIND = "orca.summary.kind";
@@ -182,6 +200,14 @@ public final class Fields {
   public static final String THRESHOLD_BOUND = "orca.threshold.bound";
 
   public static final String THRESHOLD_FIRST_BREACH_S = "orca.threshold.first_breach_s";
+
+  /** 1 for the most important finding. */
+  public static final String FINDING_RANK = "orca.finding.rank";
+
+  public static final String FINDING_TEXT = "orca.finding.text";
+
+  /** How much of the waiting time a finding could account for, 0 to 1. */
+  public static final String FINDING_SHARE = "orca.finding.share";
 
   // Events
 
