@@ -7,6 +7,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.probe.TargetSeries;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +18,12 @@ import java.util.stream.Collectors;
 /** Updates the meters of a run. */
 final class MeterUpdater {
   private static final Tags NONE = Tags.empty();
+
+  /** Probes may still add to the most recent seconds. */
+  private static final int UNSETTLED_SECONDS = 3;
+
+  /** After this, a target's value is no longer shown. */
+  private static final int STALE_SECONDS = 10;
 
   private MeterUpdater() {}
 
@@ -37,6 +44,7 @@ final class MeterUpdater {
     drones(meters, drones, progress.losses());
     meters.seconds("drones.lag", NONE, worst(drones, drone -> (double) drone.lagP99Micros()));
     meters.gauge("drones.cpu", NONE, worst(drones, drone -> drone.health().cpuShare()));
+    progress.targetSeries().forEach(one -> target(meters, one, progress.elapsed().toSeconds()));
   }
 
   /** Updates the meters from the final report. */
@@ -81,6 +89,18 @@ final class MeterUpdater {
         meters.gauge("threshold.state", with, threshold.state() == state ? 1 : 0);
       }
     }
+  }
+
+  private static void target(Meters meters, TargetSeries series, long now) {
+    double latest = Double.NaN;
+    for (TargetSeries.Point point : series.points()) {
+      long age = now - point.toSecond();
+      if (age >= UNSETTLED_SECONDS && age <= STALE_SECONDS) {
+        latest = point.mean();
+      }
+    }
+    Tags tags = Tags.of("source", series.metric().source(), "metric", series.metric().name());
+    meters.gauge("target", tags, latest);
   }
 
   private static void drones(

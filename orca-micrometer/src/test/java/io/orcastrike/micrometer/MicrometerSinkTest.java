@@ -8,12 +8,17 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.ProgressBuilder;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.probe.TargetMetric;
+import io.orcastrike.result.probe.TargetSeries;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.testkit.ResultSinkContract;
 import io.orcastrike.testkit.SampleReports;
+import java.time.Duration;
+import java.util.List;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -86,6 +91,26 @@ class MicrometerSinkTest extends ResultSinkContract {
 
     assertThat(before).isPositive();
     assertThat(count("orca.iterations.started", Tags.empty())).isEqualTo(before);
+  }
+
+  @Test
+  void showsLatestSettledValueOfTargetUntilItIsStale() {
+    RunReport report = SampleReports.passed();
+    TargetMetric heap = new TargetMetric("shop:8080", "heap", TargetMetric.Kind.BYTES, "heap used");
+    List<TargetSeries.Point> points =
+        List.of(new TargetSeries.Point(1, 2, 7, 7), new TargetSeries.Point(4, 5, 0, 0));
+    ProgressBuilder progress =
+        ProgressBuilder.builder(SampleReports.progress(report, 5))
+            .targetSeries(List.of(new TargetSeries(heap, points)));
+    MicrometerSink sink = MicrometerSink.to(registry);
+    sink.started(report.info());
+    Tags tags = Tags.of("source", "shop:8080", "metric", "heap");
+
+    sink.progressed(progress.build());
+    assertThat(gauge("orca.target", tags)).isEqualTo(7);
+
+    sink.progressed(progress.elapsed(Duration.ofSeconds(16)).build());
+    assertThat(gauge("orca.target", tags)).isNaN();
   }
 
   @Test
