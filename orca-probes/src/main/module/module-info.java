@@ -2,7 +2,9 @@
 module io.orcastrike.probes {
   requires transitive io.orcastrike.core;
   requires java.net.http;
+  requires java.management.rmi;
   requires jdk.attach;
+  requires jdk.management;
   requires jdk.management.jfr;
   requires static org.jspecify;
 

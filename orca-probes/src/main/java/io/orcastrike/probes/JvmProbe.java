@@ -1,0 +1,76 @@
+package io.orcastrike.probes;
+
+import io.orcastrike.probes.internal.jfr.JmxTarget;
+import io.orcastrike.probes.internal.jfr.Session;
+import io.orcastrike.spi.Probe;
+import java.io.IOException;
+import java.util.Map;
+
+/**
+ * Watches a JVM of version 17 or newer with Flight Recorder: where its threads wait and run, its
+ * garbage collections, and its use of the processors. Nothing is installed in the target.
+ *
+ * <p>If the leader dies, the recording in the target stops within two minutes.
+ *
+ * <p>Immutable.
+ */
+public final class JvmProbe implements Probe {
+  private final JmxTarget target;
+
+  private JvmProbe(JmxTarget target) {
+    this.target = target;
+  }
+
+  /**
+   * Returns a probe for a JVM, without connecting to it yet.
+   *
+   * @param target its JMX port, as in {@code shop:9010} or {@code [::1]:9010}, or the id of a
+   *     process of the same user on this machine, which may be this process
+   * @throws IllegalArgumentException if it is neither
+   */
+  public static JvmProbe of(String target) {
+    return new JvmProbe(JmxTarget.parse(target));
+  }
+
+  /**
+   * Returns a probe for a process of the same user on this machine, which may be this process.
+   *
+   * @throws IllegalArgumentException if the id is not positive
+   */
+  public static JvmProbe of(long pid) {
+    return of(Long.toString(pid));
+  }
+
+  /**
+   * Returns a copy that logs in to the JMX port. The user needs {@code readwrite} access. A process
+   * id needs no login, and ignores it.
+   */
+  public JvmProbe credentials(String user, String password) {
+    return new JvmProbe(target.withLogin(user, password));
+  }
+
+  /**
+   * Returns a copy that logs in as the command line does, if {@code ORCA_JVM_USER} and {@code
+   * ORCA_JVM_PASSWORD} are set. With {@code _FILE} appended, a variable names a file that holds the
+   * value.
+   *
+   * @param number of this JVM among several, from 1; if there are variables with the number, such
+   *     as {@code ORCA_JVM_2_USER}, only those are used
+   * @throws IllegalArgumentException if only one of the two is set, or a file cannot be read
+   */
+  public JvmProbe credentials(Map<String, String> environment, int number) {
+    return new CredentialVariables(environment, "ORCA_JVM_", number)
+        .login((user, password) -> credentials(user, password))
+        .orElse(this);
+  }
+
+  @Override
+  public String name() {
+    return target.name();
+  }
+
+  @Override
+  public AutoCloseable start(Recorder recorder) throws IOException, InterruptedException {
+    return Session.start(target, recorder);
+  }
+}

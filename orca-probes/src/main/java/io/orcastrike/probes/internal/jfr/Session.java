@@ -1,0 +1,200 @@
+package io.orcastrike.probes.internal.jfr;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import com.sun.management.OperatingSystemMXBean;
+import io.orcastrike.spi.Probe.Recorder;
+import java.io.Closeable;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.RuntimeMXBean;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import javax.management.MBeanServerConnection;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Watches one JVM for one run.
+ *
+ * <p>JMX calls have no timeout and cannot be interrupted. They are therefore all made by daemon
+ * threads, for which {@link #start} and {@link #close} wait a limited time. A thread that a frozen
+ * target holds cleans up when the target continues or dies.
+ */
+public final class Session implements AutoCloseable {
+  private static final int START_SECONDS = 13;
+  private static final Duration MAX_DRAIN = Duration.ofSeconds(6);
+  private static final Duration MAX_CLEANUP = Duration.ofSeconds(3);
+
+  private final JmxTarget target;
+  private final Recorder recorder;
+  private final Events events;
+  private final Path folder;
+  private final CompletableFuture<Boolean> started = new CompletableFuture<>();
+  private final CountDownLatch closing = new CountDownLatch(1);
+  private final Thread watcher;
+  private volatile String remedy = "";
+  private volatile boolean connected;
+  private volatile @Nullable RemoteRecording recording;
+
+  private Session(JmxTarget target, Recorder recorder) throws IOException {
+    this.target = target;
+    this.recorder = recorder;
+    events = new Events(target.name(), target.isThisProcess(), recorder);
+    folder = Files.createTempDirectory("orca-jfr-"); // only its owner can read it
+    watcher = daemon().unstarted(this::watch);
+  }
+
+  /**
+   * Returns when the target is recording, or has answered and is taking long to start.
+   *
+   * @throws IOException with the reason and a remedy
+   */
+  public static Session start(JmxTarget target, Recorder recorder)
+      throws IOException, InterruptedException {
+    Session session = new Session(target, recorder);
+    session.watcher.start();
+    try {
+      session.started.get(START_SECONDS, SECONDS);
+      return session;
+    } catch (ExecutionException e) {
+      session.abandon();
+      throw new IOException(session.explain(e));
+    } catch (TimeoutException e) {
+      if (session.connected && session.started.complete(true)) {
+        recorder.warn("Flight Recorder was slow to start, so the first seconds may be missing");
+        return session;
+      }
+      session.abandon();
+      throw new IOException("no answer within " + START_SECONDS + " s; " + session.remedy);
+    } catch (InterruptedException e) {
+      session.abandon();
+      throw e;
+    }
+  }
+
+  /** Platform threads, because RMI would pin the carriers that the load runs on. */
+  static Thread.Builder daemon() {
+    return Thread.ofPlatform().daemon().name("orca-jvm-probe");
+  }
+
+  private void watch() {
+    try {
+      JmxTarget.Connection connection = target.connect(text -> remedy = text);
+      try (Closeable ignored = connection.connector()) {
+        record(connection.server());
+      }
+    } catch (IOException | RuntimeException | LinkageError e) {
+      if (!started.completeExceptionally(e) && closing.getCount() > 0) {
+        recorder.warn("the recording ended early, so later seconds are missing: " + reason(e));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      events.end();
+      deleteFolder();
+    }
+  }
+
+  private void record(MBeanServerConnection server) throws IOException, InterruptedException {
+    remedy = "the target needs Java 17 or newer with the module jdk.management.jfr";
+    String version =
+        ManagementFactory.getPlatformMXBean(server, RuntimeMXBean.class).getSpecVersion();
+    if (Double.parseDouble(version) < 17) {
+      throw new IOException("the target runs Java " + version);
+    }
+    OperatingSystemMXBean system =
+        ManagementFactory.getPlatformMXBean(server, OperatingSystemMXBean.class);
+    events.processors(system.getAvailableProcessors());
+    RemoteRecording.requireFlightRecorder(server);
+    connected = true;
+    remedy = "check that the target is not overloaded, and can write to its temporary folder";
+    try (RemoteRecording opened = new RemoteRecording(server, folder)) {
+      recording = opened;
+      opened.start(events);
+      events.clockOffset(opened.clockOffset());
+      started.complete(true);
+      do {
+        events.processTime(Duration.ofNanos(system.getProcessCpuTime()), Instant.now());
+        opened.renew();
+      } while (!closing.await(1, SECONDS));
+    }
+  }
+
+  /** Reads the events that are still on their way, and then ends the recording. */
+  @Override
+  public void close() {
+    try {
+      if (!events.awaitNewerThan(Instant.now(), MAX_DRAIN)) {
+        recorder.warn("the JVM's last events did not arrive in time, so some seconds are missing");
+      }
+      closing.countDown();
+      RemoteRecording open = recording;
+      if (!watcher.join(MAX_CLEANUP) && open != null) {
+        daemon().start(open::close); // stops the reader before it calls the target
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      abandon();
+    }
+  }
+
+  private void abandon() {
+    closing.countDown();
+    events.end();
+    deleteFolder();
+  }
+
+  private synchronized void deleteFolder() {
+    if (!Files.exists(folder)) {
+      return;
+    }
+    try (Stream<Path> files = Files.list(folder)) {
+      for (Path file : files.toList()) {
+        Files.deleteIfExists(file);
+      }
+      Files.delete(folder);
+    } catch (IOException e) {
+      recorder.warn("cannot delete " + folder + ", which may hold the target's secrets: " + e);
+    }
+  }
+
+  private String explain(Throwable failure) {
+    String advice = remedy;
+    if (isCausedBy(failure, SecurityException.class)) {
+      advice =
+          "give the name and password of a JMX user with readwrite access, as in ORCA_JVM_USER and"
+              + " ORCA_JVM_PASSWORD";
+    } else if (isCausedBy(failure, SSLException.class)
+        || isCausedBy(failure, GeneralSecurityException.class)) {
+      advice = "the port uses TLS: name its certificate's store in -Djavax.net.ssl.trustStore";
+    } else if (isCausedBy(failure, LinkageError.class)) {
+      advice = "run Orca on a JDK with the modules jdk.attach and jdk.management.jfr";
+    }
+    return reason(failure) + "; " + advice;
+  }
+
+  static boolean isCausedBy(Throwable failure, Class<? extends Throwable> type) {
+    return causes(failure).stream().anyMatch(type::isInstance);
+  }
+
+  private static String reason(Throwable failure) {
+    Throwable root = causes(failure).getLast();
+    return Objects.requireNonNullElse(root.getMessage(), "the connection failed (" + root + ")");
+  }
+
+  private static List<Throwable> causes(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(20).toList();
+  }
+}

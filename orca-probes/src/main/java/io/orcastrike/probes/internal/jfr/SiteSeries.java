@@ -1,0 +1,109 @@
+package io.orcastrike.probes.internal.jfr;
+
+import io.orcastrike.result.probe.TargetMetric;
+import io.orcastrike.spi.Probe.Recorder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Gives a series to each site that matters. A site's time is held back until enough has added up
+ * within a few seconds. Each new series raises that bar, so that noise cannot use up the series
+ * that a later fault needs.
+ *
+ * <p>Not safe for use by many threads.
+ */
+final class SiteSeries {
+  private static final int MAX_SERIES = 90;
+  private static final double FIRST_BAR_SECONDS = 0.25;
+  private static final double BAR_GROWTH = 1.08;
+  private static final Duration WINDOW = Duration.ofSeconds(10);
+  private static final int MAX_HELD = 200_000;
+  private static final int MAX_DETAILS = 50;
+
+  private final String source;
+  private final Recorder recorder;
+  private final Map<String, Series> series = new HashMap<>();
+  private final Map<String, Candidate> candidates = new HashMap<>();
+  private int held;
+
+  private record Span(Site site, Instant from, Instant to, double threads) {
+    double seconds() {
+      return threads * Duration.between(from, to).toNanos() / 1e9;
+    }
+  }
+
+  private static final class Candidate {
+    final List<Span> spans = new ArrayList<>();
+    final Set<Long> threads = new HashSet<>();
+    double seconds;
+  }
+
+  private final class Series {
+    private final Map<String, Double> details = new HashMap<>();
+    private String commonest = "";
+    private double seconds;
+
+    void record(Span span) {
+      Site site = span.site();
+      seconds += span.seconds();
+      if (details.size() < MAX_DETAILS || details.containsKey(site.detail())) {
+        double sum = details.merge(site.detail(), span.seconds(), Double::sum);
+        commonest = sum > details.getOrDefault(commonest, 0.0) ? site.detail() : commonest;
+      }
+      String detail = details.getOrDefault(commonest, 0.0) > seconds * 2 / 3 ? commonest : "";
+      TargetMetric metric =
+          new TargetMetric(source, site.name(), site.kind(), site.description() + detail);
+      recorder.add(metric, span.from(), span.to(), span.threads());
+    }
+  }
+
+  SiteSeries(String source, Recorder recorder) {
+    this.source = source;
+    this.recorder = recorder;
+  }
+
+  void add(Site site, long threadId, Instant from, Instant to, double threads) {
+    Span span = new Span(site, from, to, threads);
+    Series known = series.get(site.name());
+    if (known != null) {
+      known.record(span);
+    } else if (held < MAX_HELD) {
+      hold(span, threadId);
+    }
+  }
+
+  private void hold(Span span, long threadId) {
+    Site site = span.site();
+    Candidate candidate = candidates.computeIfAbsent(site.name(), name -> new Candidate());
+    candidate.spans.add(span);
+    candidate.threads.add(threadId);
+    candidate.seconds += span.seconds();
+    held++;
+    if (candidate.threads.size() < site.minThreads()
+        || candidate.seconds < FIRST_BAR_SECONDS * Math.pow(BAR_GROWTH, series.size())) {
+      return;
+    }
+    if (series.size() == MAX_SERIES) {
+      recorder.warn("threads waited or ran at over " + MAX_SERIES + " sites; some are left out");
+      return;
+    }
+    Series admitted = new Series();
+    series.put(site.name(), admitted);
+    candidates.remove(site.name());
+    held -= candidate.spans.size();
+    candidate.spans.forEach(admitted::record);
+  }
+
+  /** Forgets the sites that have not reached the bar in time. */
+  void expire(Instant now) {
+    Instant oldest = now.minus(WINDOW);
+    candidates.values().removeIf(candidate -> candidate.spans.getFirst().to().isBefore(oldest));
+    held = candidates.values().stream().mapToInt(candidate -> candidate.spans.size()).sum();
+  }
+}
