@@ -67,15 +67,15 @@ final class HotCode {
     if (counts.getOrDefault(type, 0.0) >= SAMPLES_TO_SETTLE) {
       settled.add(type);
     }
-    Frame method =
-        innermostCommon(
-            frames.stream().filter(frame -> frame.topLevelType().equals(type)).toList(),
-            Frame::label);
+    List<Frame> own = frames.stream().filter(frame -> frame.topLevelType().equals(type)).toList();
+    String method = "." + innermostCommon(own, Frame::label).sourceMethod();
+    String entry = "." + own.getLast().sourceMethod();
+    String caller = stack.callerOf(own.getLast());
     return new Site(
         Site.name("jfr_running", "class", type),
         Kind.RUNNING,
         "running " + Stack.simpleName(type),
-        "." + method.sourceMethod() + stack.callerOf(method),
+        List.of(method + caller, method, entry + caller, entry, caller),
         1);
   }
 

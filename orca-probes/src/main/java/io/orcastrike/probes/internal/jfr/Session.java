@@ -88,6 +88,7 @@ public final class Session implements AutoCloseable {
     return Thread.ofPlatform().daemon().name("orca-jvm-probe");
   }
 
+  @SuppressWarnings("try") // the connector is only closed
   private void watch() {
     try {
       JmxTarget.Connection connection = target.connect(text -> remedy = text);

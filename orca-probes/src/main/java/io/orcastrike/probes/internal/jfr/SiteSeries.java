@@ -5,6 +5,7 @@ import io.orcastrike.spi.Probe.Recorder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -44,22 +45,33 @@ final class SiteSeries {
     double seconds;
   }
 
+  private record Detail(int rank, String text) {}
+
   private final class Series {
-    private final Map<String, Double> details = new HashMap<>();
-    private String commonest = "";
+    private final Map<Detail, Double> details = new HashMap<>();
     private double seconds;
 
     void record(Span span) {
       Site site = span.site();
       seconds += span.seconds();
-      if (details.size() < MAX_DETAILS || details.containsKey(site.detail())) {
-        double sum = details.merge(site.detail(), span.seconds(), Double::sum);
-        commonest = sum > details.getOrDefault(commonest, 0.0) ? site.detail() : commonest;
+      for (int rank = 0; rank < site.details().size(); rank++) {
+        Detail detail = new Detail(rank, site.details().get(rank));
+        if (details.size() < MAX_DETAILS || details.containsKey(detail)) {
+          details.merge(detail, span.seconds(), Double::sum);
+        }
       }
-      String detail = details.getOrDefault(commonest, 0.0) > seconds * 2 / 3 ? commonest : "";
       TargetMetric metric =
-          new TargetMetric(source, site.name(), site.kind(), site.description() + detail);
+          new TargetMetric(source, site.name(), site.kind(), site.description() + usualDetail());
       recorder.add(metric, span.from(), span.to(), span.threads());
+    }
+
+    private String usualDetail() {
+      return details.entrySet().stream()
+          .filter(detail -> detail.getValue() > seconds * 2 / 3)
+          .map(Map.Entry::getKey)
+          .min(Comparator.comparingInt(Detail::rank))
+          .map(Detail::text)
+          .orElse("");
     }
   }
 

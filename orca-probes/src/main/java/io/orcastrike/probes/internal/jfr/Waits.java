@@ -2,6 +2,7 @@ package io.orcastrike.probes.internal.jfr;
 
 import io.orcastrike.probes.internal.jfr.Stack.Frame;
 import io.orcastrike.result.probe.TargetMetric.Kind;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -74,15 +75,15 @@ final class Waits {
         Site.name(reading ? "jfr_socket_read" : "jfr_socket_write", "address", address),
         Kind.WAITING,
         (reading ? "waiting for a response from " : "waiting to send to ") + address,
-        " in " + frame.label() + caller,
+        List.of(" in " + frame.label() + caller, " in " + frame.label()),
         minThreads);
   }
 
   /** The series is the code's, which may use any number of files. */
   Site file(String path) {
     Site site = here("jfr_file_io", "waiting for file I/O");
-    String detail = path.isEmpty() ? caller : " (" + path + ")";
-    return new Site(site.name(), site.kind(), site.description(), detail, minThreads);
+    List<String> details = List.of(path.isEmpty() ? caller : " (" + path + ")", caller);
+    return new Site(site.name(), site.kind(), site.description(), details, minThreads);
   }
 
   private Optional<Site> pool(Stack stack) {
@@ -99,7 +100,7 @@ final class Waits {
                   Site.name("jfr_pool_wait", "pool", name),
                   Kind.WAITING,
                   "waiting for " + what + " from " + name,
-                  stack.callerOf(pool),
+                  List.of(stack.callerOf(pool)),
                   1);
             });
   }
@@ -132,7 +133,11 @@ final class Waits {
     }
     String place = frame.label() + caller;
     return new Site(
-        Site.name(metric, "site", place), Kind.WAITING, activity + " in " + place, "", minThreads);
+        Site.name(metric, "site", place),
+        Kind.WAITING,
+        activity + " in " + place,
+        List.of(),
+        minThreads);
   }
 
   private Site here(String metric, String activity) {
@@ -140,7 +145,7 @@ final class Waits {
         Site.name(metric, "site", frame.label()),
         Kind.WAITING,
         activity + " in " + frame.label(),
-        caller,
+        List.of(caller),
         minThreads);
   }
 }

@@ -116,7 +116,7 @@ class SitesTest {
   private static Optional<String> parked(String frames) {
     return Waits.at(stack(PARK + frames))
         .flatMap(Waits::parked)
-        .map(site -> site.description() + site.detail());
+        .map(site -> site.description() + String.join("", site.details()));
   }
 
   private static Stack stack(String frames) {
