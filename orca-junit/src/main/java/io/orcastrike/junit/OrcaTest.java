@@ -56,6 +56,14 @@ public @interface OrcaTest {
    */
   String[] metrics() default {};
 
+  /**
+   * Returns the target's JVMs to watch with Flight Recorder, each as the {@code HOST:PORT} of JMX
+   * or a process id. Credentials come from the environment as on the command line. If they are
+   * known only at run time, give an {@link OrcaRunner} a run with a {@link
+   * io.orcastrike.probes.JvmProbe}.
+   */
+  String[] jvm() default {};
+
   /** Returns the factor applied to every workload. A smoke run uses its own scale. */
   double scale() default 1;
 

@@ -1,6 +1,7 @@
 package io.orcastrike.junit;
 
 import io.orcastrike.core.Orca;
+import io.orcastrike.probes.JvmProbe;
 import io.orcastrike.probes.PrometheusProbe;
 import java.util.Arrays;
 import java.util.Map;
@@ -33,6 +34,10 @@ final class OrcaTestReader {
     String[] urls = asked.metrics();
     for (int i = 0; i < urls.length; i++) {
       run.probe(PrometheusProbe.of(urls[i]).credentials(environment, i + 1));
+    }
+    String[] jvms = asked.jvm();
+    for (int i = 0; i < jvms.length; i++) {
+      run.probe(JvmProbe.of(jvms[i]).credentials(environment, i + 1));
     }
     return run;
   }

@@ -114,10 +114,11 @@ final class Examples {
   }
 
   static class Watched {
-    @OrcaTest(value = Shop.class, metrics = "http://127.0.0.1:1/metrics")
+    @OrcaTest(value = Shop.class, metrics = "http://127.0.0.1:1/metrics", jvm = "127.0.0.1:1")
     void passesWithWarning(RunReport report) {
       Assertions.assertThat(report.warnings())
-          .anyMatch(warning -> warning.startsWith("http://127.0.0.1:1/metrics: no metrics"));
+          .anyMatch(warning -> warning.startsWith("http://127.0.0.1:1/metrics: no metrics"))
+          .anyMatch(warning -> warning.contains("jmxremote.port=1"));
     }
   }
 

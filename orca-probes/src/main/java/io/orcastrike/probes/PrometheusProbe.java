@@ -2,13 +2,10 @@ package io.orcastrike.probes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.orcastrike.core.TestEnvironment;
 import io.orcastrike.probes.internal.prometheus.Endpoint;
 import io.orcastrike.probes.internal.prometheus.Scraper;
 import io.orcastrike.probes.internal.prometheus.Selector;
 import io.orcastrike.spi.Probe;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -94,19 +91,9 @@ public final class PrometheusProbe implements Probe {
    * @throws IllegalArgumentException if the password is missing or a file cannot be read
    */
   public PrometheusProbe credentials(Map<String, String> environment, int number) {
-    String own = VARIABLES + number + "_";
-    String prefix = new TestEnvironment(environment).named(own).isEmpty() ? VARIABLES : own;
-    String token = variable(environment, prefix + "TOKEN");
-    if (!token.isEmpty()) {
-      return bearer(token);
-    }
-    String user = variable(environment, prefix + "USER");
-    String password = variable(environment, prefix + "PASSWORD");
-    if (user.isEmpty() != password.isEmpty()) {
-      throw new IllegalArgumentException(
-          "only one of %sUSER and %sPASSWORD is set; set both".formatted(prefix, prefix));
-    }
-    return user.isEmpty() ? this : basic(user, password);
+    CredentialVariables variables = new CredentialVariables(environment, VARIABLES, number);
+    String token = variables.get("TOKEN");
+    return token.isEmpty() ? variables.login(this::basic).orElse(this) : bearer(token);
   }
 
   /** Uses a TLS context instead of the JVM's, for a private CA or a client certificate. */
@@ -128,17 +115,5 @@ public final class PrometheusProbe implements Probe {
 
   private PrometheusProbe authorizedBy(String header) {
     return new PrometheusProbe(endpoint.authorizedBy(header), series);
-  }
-
-  private static String variable(Map<String, String> environment, String name) {
-    String file = environment.getOrDefault(name + "_FILE", "");
-    try {
-      return file.isEmpty()
-          ? environment.getOrDefault(name, "")
-          : TestEnvironment.content(Path.of(file));
-    } catch (IOException e) {
-      throw new IllegalArgumentException(
-          "cannot read the file named by " + name + "_FILE: " + e, e);
-    }
   }
 }

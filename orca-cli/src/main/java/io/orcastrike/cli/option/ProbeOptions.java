@@ -4,6 +4,7 @@ import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.Orca;
 import io.orcastrike.elasticsearch.TrustedCertificates;
+import io.orcastrike.probes.JvmProbe;
 import io.orcastrike.probes.PrometheusProbe;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,6 +42,15 @@ public final class ProbeOptions {
       description = "PEM certificates to trust for --metrics instead of the JVM's.")
   @Nullable Path certificates;
 
+  @Option(
+      names = "--jvm",
+      paramLabel = "HOST:PORT|PID",
+      converter = JvmConverter.class,
+      description =
+          "Watch the target's JVM with Flight Recorder, by its JMX port or process id; may be"
+              + " repeated. Credentials come from ORCA_JVM_USER and ORCA_JVM_PASSWORD.")
+  List<String> jvms = new ArrayList<>();
+
   /** Adds the probes to a run. */
   public void applyTo(Orca.Builder builder, Console console) throws CliException {
     if (metrics.isEmpty() && !series.isEmpty()) {
@@ -48,6 +58,13 @@ public final class ProbeOptions {
     }
     for (int i = 0; i < metrics.size(); i++) {
       builder.probe(prometheus(metrics.get(i), i + 1, console));
+    }
+    for (int i = 0; i < jvms.size(); i++) {
+      try {
+        builder.probe(JvmProbe.of(jvms.get(i)).credentials(console.environment(), i + 1));
+      } catch (IllegalArgumentException e) {
+        throw LoadOptions.slip(String.valueOf(e.getMessage()), "orca run --help");
+      }
     }
   }
 
@@ -76,6 +93,19 @@ public final class ProbeOptions {
   /** Returns all of them, as a command elsewhere takes them. */
   public List<String> words() {
     return Flags.words(this, new ProbeOptions());
+  }
+
+  /** Rejects an address with a password before anything can print it. */
+  static final class JvmConverter implements ITypeConverter<String> {
+    @Override
+    public String convert(String target) {
+      try {
+        JvmProbe.of(target);
+        return target;
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(String.valueOf(e.getMessage()));
+      }
+    }
   }
 
   /** Rejects a URL with a password before anything can print it. */
