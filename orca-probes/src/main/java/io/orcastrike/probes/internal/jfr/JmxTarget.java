@@ -80,6 +80,7 @@ public final class JmxTarget {
    *
    * @param remedy told before each step what to do if that step fails or hangs
    */
+  @SuppressWarnings("BanJNDI") // a local agent's URL holds a stub, and names nothing to look up
   Connection connect(Consumer<String> remedy) throws IOException {
     if (isThisProcess()) {
       return new Connection(ManagementFactory.getPlatformMBeanServer(), () -> {});
