@@ -18,7 +18,11 @@ import java.util.regex.Pattern;
  * @param state the outcome
  * @param observed the evaluated value, in the bound's unit; with windows, the worst one
  * @param bound the bound
- * @param firstBreach the second of the run at which it first failed
+ * @param firstBreach the second of the run at which it first failed: the end of the first failing
+ *     window or, without windows, of the second from which its own values failed, disregarding
+ *     brief spikes
+ * @param loadAtBreach the planned load of all workloads at that time, such as {@code 120/s} or
+ *     {@code 40 users}; may be empty
  * @param explanation the reason for the state, if the numbers do not show it; may be empty
  */
 public record ThresholdResult(
@@ -27,6 +31,7 @@ public record ThresholdResult(
     OptionalDouble observed,
     double bound,
     OptionalLong firstBreach,
+    String loadAtBreach,
     String explanation) {
 
   private static final int MAX_DIGITS = 9;
@@ -47,6 +52,22 @@ public record ThresholdResult(
     UNDECIDED,
     /** Data was lost that could change it. */
     INCONCLUSIVE
+  }
+
+  /** Creates a result without the load at its first breach. */
+  public ThresholdResult(
+      String expression,
+      State state,
+      OptionalDouble observed,
+      double bound,
+      OptionalLong firstBreach,
+      String explanation) {
+    this(expression, state, observed, bound, firstBreach, "", explanation);
+  }
+
+  /** Returns the same result with this load at its first breach. */
+  public ThresholdResult withLoadAtBreach(String load) {
+    return new ThresholdResult(expression, state, observed, bound, firstBreach, load, explanation);
   }
 
   /**

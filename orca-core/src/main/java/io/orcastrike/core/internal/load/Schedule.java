@@ -178,6 +178,13 @@ public final class Schedule {
     };
   }
 
+  /** Returns the {@linkplain #target target} with steering applied, disregarding pauses. */
+  public double targetAt(double seconds) {
+    long nanos = (long) (seconds * 1e9);
+    double factor = profile instanceof ArrivalRate ? time.factorAt(nanos) : 1;
+    return factor * target(time.profileAt(nanos) / 1e9);
+  }
+
   /** Returns the rate over time, of profiles that have one. */
   Stream<RateCurve> curve() {
     return switch (profile) {

@@ -76,6 +76,11 @@ public final class SteeredTime {
     return pieceAt(nanos).paused;
   }
 
+  /** Returns f(t). */
+  double factorAt(long nanos) {
+    return pieceAt(nanos).factor;
+  }
+
   /** Returns τ(t). */
   public long profileAt(long nanos) {
     return pieceAt(nanos).profileAt(nanos);

@@ -8,6 +8,7 @@ import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -78,6 +79,21 @@ final class FailedTimeReader implements MetricReader {
                 Math.min(1, (sample.count - sample.excused) / sample.total),
                 share,
                 failures));
+  }
+
+  @Override
+  public Optional<MetricReading> readSecond(Sample sample, RunPlan plan, int second) {
+    double users = Math.max(1, Selection.workload(plan, workload).targetAt(second + 0.5));
+    double share = Math.min(1, sample.count / users);
+    return Optional.of(new MetricReading(share, share, share, sample.count));
+  }
+
+  @Override
+  public OptionalLong onset(Measurements run) {
+    Schedule schedule = Selection.workload(run.plan(), workload);
+    return stalls.seconds(run, schedule) / run.seconds(schedule) >= HANG
+        ? stalls.start(workload)
+        : OptionalLong.empty();
   }
 
   @Override

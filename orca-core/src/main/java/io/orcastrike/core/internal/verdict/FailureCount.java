@@ -2,6 +2,8 @@ package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.IterationOutcome;
@@ -23,9 +25,16 @@ import java.util.OptionalLong;
 record FailureCount(String name, Optional<Threshold> byDefault, long failed, long all) {
   /** Returns the steps and checks that failed at least three times. */
   static List<FailureCount> of(Measurements run) {
-    DefaultThresholds defaults = new DefaultThresholds(run.plan().plan());
+    return of(run.plan(), run.whole()).stream()
+        .filter(count -> count.failed >= ThresholdTracker.MIN_BEYOND)
+        .toList();
+  }
+
+  /** Returns the steps and checks that failed in a part of the run. */
+  static List<FailureCount> of(RunPlan plan, MetricsAggregator part) {
+    DefaultThresholds defaults = new DefaultThresholds(plan.plan());
     List<FailureCount> counts = new ArrayList<>();
-    run.whole().counts().stream()
+    part.counts().stream()
         .map(SeriesCount::key)
         .filter(
             key ->
@@ -37,14 +46,13 @@ record FailureCount(String name, Optional<Threshold> byDefault, long failed, lon
             of -> {
               String scenario = of.scenario().orElseThrow();
               String step = of.step().orElseThrow();
-              long failed = run.whole().count(Selection.series(of, IterationOutcome.FAILED));
-              long all =
-                  failed + run.whole().count(Selection.series(of, IterationOutcome.SUCCEEDED));
+              long failed = part.count(Selection.series(of, IterationOutcome.FAILED));
+              long all = failed + part.count(Selection.series(of, IterationOutcome.SUCCEEDED));
               counts.add(
                   new FailureCount(
                       Selection.name(scenario, step), defaults.step(scenario, step), failed, all));
             });
-    for (CheckResult check : run.whole().checks()) {
+    for (CheckResult check : part.checks()) {
       counts.add(
           new FailureCount(
               "check \"%s\" of \"%s\"".formatted(check.name(), check.scenario()),
@@ -52,12 +60,12 @@ record FailureCount(String name, Optional<Threshold> byDefault, long failed, lon
               check.failed(),
               check.failed() + check.passed()));
     }
-    counts.removeIf(count -> count.failed < ThresholdTracker.MIN_BEYOND);
+    counts.removeIf(count -> count.failed == 0);
     return counts;
   }
 
   /** Returns the result of the default threshold, if that failed. */
-  Optional<ThresholdResult> failure() {
+  Optional<ThresholdResult> failure(OptionalLong firstBreach) {
     return byDefault.flatMap(
         threshold -> {
           double share =
@@ -70,14 +78,19 @@ record FailureCount(String name, Optional<Threshold> byDefault, long failed, lon
                       ThresholdResult.State.FAILED,
                       OptionalDouble.of(share),
                       threshold.bound(),
-                      OptionalLong.empty(),
+                      firstBreach,
                       text()));
         });
   }
 
+  /** Tells whether the default threshold failed. */
+  boolean fails() {
+    return failure(OptionalLong.empty()).isPresent();
+  }
+
   /** Returns a warning if it failed more often than not, and no threshold says so. */
   Optional<String> warning() {
-    return failed * 2 > all && byDefault.isPresent() && failure().isEmpty()
+    return failed * 2 > all && byDefault.isPresent() && !fails()
         ? Optional.of(text())
         : Optional.empty();
   }

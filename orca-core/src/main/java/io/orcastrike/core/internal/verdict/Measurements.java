@@ -1,11 +1,14 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.probe.TargetHistory;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -63,6 +66,38 @@ public record Measurements(
       sum += step * workload.target(start(workload) + (i + 0.5) * step);
     }
     return sum;
+  }
+
+  /**
+   * Describes the load of all workloads in the second that ends at a time, such as {@code 120/s and
+   * 40 users}. After the load, it is that of its last second.
+   */
+  String loadAt(long second) {
+    double last = plan.schedules().stream().mapToDouble(this::stoppedAt).max().orElse(0);
+    double at = Math.max(0, Math.min((double) second, last) - 0.5);
+    double rate = 0;
+    long users = 0;
+    for (Schedule workload : plan.schedules()) {
+      double target = at < stoppedAt(workload) ? workload.targetAt(at) : 0;
+      if (workload.profile() instanceof ArrivalRate) {
+        rate += target;
+      } else {
+        users += Math.round(target);
+      }
+    }
+    List<String> parts = new ArrayList<>();
+    if (rate > 0) {
+      String format = rate >= 10 || rate == Math.rint(rate) ? "%,.0f/s" : "%.2g/s";
+      parts.add(String.format(Locale.ROOT, format, rate));
+    }
+    if (users > 0) {
+      parts.add(String.format(Locale.ROOT, users == 1 ? "%d user" : "%,d users", users));
+    }
+    return String.join(" and ", parts);
+  }
+
+  private double stoppedAt(Schedule workload) {
+    return Math.min(workload.end() / 1e9, stopped.applyAsDouble(workload.workload().name()));
   }
 
   /** Rounds to nanoseconds, so that 0.4 s to 1.4 s is exactly one second. */

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.core.internal.load.RunPlan;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Reads the metric of one threshold, excluding warm-up.
@@ -32,6 +33,16 @@ interface MetricReader {
   /** Returns the sample of the whole run, given the sum of its seconds. */
   default Sample whole(Sample seconds, Measurements run) {
     return seconds;
+  }
+
+  /** Computes the metric of the latest second alone, to find when a breach began. */
+  default Optional<MetricReading> readSecond(Sample sample, RunPlan plan, int second) {
+    return accepts(second) ? read(sample, 0) : Optional.empty();
+  }
+
+  /** Returns the second at which a breach began, if single seconds do not show it. */
+  default OptionalLong onset(Measurements run) {
+    return OptionalLong.empty();
   }
 
   /** Tells whether a window that ends with the latest second can be evaluated. */

@@ -19,6 +19,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +38,9 @@ public final class RunEvaluator {
   private final List<Threshold> planned;
   private final List<ThresholdTracker> thresholds;
   private final List<ThresholdTracker> defaults;
+
+  /** By step or check, the end of the first second in which its default failed. */
+  private final Map<String, OptionalLong> firstFailures = new HashMap<>();
 
   /** Tells whether most iterations failed. That fails even a run whose load was not as planned. */
   private final ThresholdTracker mostSucceed = tracker(Metric.errorRate().atMost(0.5));
@@ -102,6 +106,9 @@ public final class RunEvaluator {
     mostSucceed.add(plan, lag);
     thresholds.forEach(tracker -> tracker.add(plan, lag));
     defaults.forEach(tracker -> tracker.add(plan, lag));
+    FailureCount.of(plan, second.counts()).stream()
+        .filter(FailureCount::fails)
+        .forEach(count -> firstFailures.putIfAbsent(count.name(), OptionalLong.of(second.end())));
   }
 
   /** Returns the first threshold that demands the run to end now. */
@@ -128,9 +135,20 @@ public final class RunEvaluator {
     }
     Stream.concat(
             defaults.stream().flatMap(tracker -> defaultResult(tracker, run, missing).stream()),
-            FailureCount.of(run).stream().flatMap(count -> count.failure().stream()))
+            FailureCount.of(run).stream().flatMap(count -> failure(count).stream()))
         .forEach(result -> results.add(markAsDefault(result)));
+    results.replaceAll(result -> withLoad(result, run));
     return results;
+  }
+
+  private Optional<ThresholdResult> failure(FailureCount count) {
+    return count.failure(firstFailures.getOrDefault(count.name(), OptionalLong.empty()));
+  }
+
+  private static ThresholdResult withLoad(ThresholdResult result, Measurements run) {
+    return result.firstBreach().isEmpty()
+        ? result
+        : result.withLoadAtBreach(run.loadAt(result.firstBreach().getAsLong()));
   }
 
   /** Returns the result of a default, if it applies to this run and is worth showing. */

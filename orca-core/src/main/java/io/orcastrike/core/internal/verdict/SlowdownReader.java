@@ -55,6 +55,11 @@ record SlowdownReader(Slowdowns slowdowns, Function<SeriesKey, OptionalLong> flo
   }
 
   @Override
+  public OptionalLong onset(Measurements run) {
+    return slowdowns.worst(floorMicros).stream().mapToLong(slowdowns::onset).findAny();
+  }
+
+  @Override
   public String explain(Sample whole, Measurements run, boolean passed) {
     return passed ? "" : slowdowns.worst(floorMicros).map(SlowdownReader::describe).orElse("");
   }

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -86,6 +87,11 @@ final class Slowdowns {
         .max(
             Comparator.comparingDouble(StepHistory.Slowdown::atLeast)
                 .thenComparingDouble(StepHistory.Slowdown::factor));
+  }
+
+  /** Returns the second from which the calls of a slowdown's step were slow. */
+  int onset(StepHistory.Slowdown slowdown) {
+    return Objects.requireNonNull(histories.get(slowdown.step())).onset(slowdown);
   }
 
   /** Returns the selected workloads. For a step, those in which it occurred, if there are any. */

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -65,6 +66,11 @@ final class StallDetector {
                     && stall.step.outcome() == IterationOutcome.SUCCEEDED)
         .mapToDouble(stall -> Math.min(stall.to, workload.end() / 1e9) - stall.from)
         .sum();
+  }
+
+  /** Returns the second at which a workload's longest stall began. */
+  OptionalLong start(String workload) {
+    return Stream.ofNullable(longest.get(workload)).mapToLong(Stall::from).findAny();
   }
 
   private Stream<Stall> unusual(Measurements run) {

@@ -147,6 +147,19 @@ final class StepHistory {
             .build());
   }
 
+  /** Returns the second from which most calls were slow; a slowdown only knows the tenth. */
+  int onset(Slowdown slowdown) {
+    double limit = slowdown.micros() * Math.min(1, BEHIND / slowdown.factor());
+    int onset = slowdown.from();
+    for (Calls slot : slots.headMap(onset / secondsPerSlot, false).descendingMap().values()) {
+      if (slot.started > 0 && slot.percentile(slot.times, 50) < limit) {
+        break;
+      }
+      onset = slot.started > 0 ? slot.from : onset;
+    }
+    return onset;
+  }
+
   /** Returns the longest time that the last group reaches, or two groups in a row. */
   private static long slowest(List<Calls> groups, ToLongFunction<Calls> time) {
     long slowest = time.applyAsLong(groups.getLast());

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Metric;
+import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.Second;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /**
  * Evaluates one threshold, each second during the run and at the end.
@@ -38,6 +40,8 @@ final class ThresholdTracker {
 
   /** All breaches, including those that the drones may have caused or hidden. */
   private final BreachTracker possible;
+
+  private final BreachOnset onset = new BreachOnset();
 
   private boolean nextStartsExactly = true;
   private OptionalDouble worstBreach = OptionalDouble.empty();
@@ -91,6 +95,7 @@ final class ThresholdTracker {
     // earlier.
     long began = second.end() - (window > 0 ? Math.max(0, breaches.size() - 1L) : 0);
     seconds.add(sample);
+    watchOnset(plan, second, sample);
     Optional<Sample> evaluated =
         window > 0 ? slide(plan, second, sample, Sample.sum(breaches.stream())) : runSoFar();
     evaluated
@@ -102,6 +107,35 @@ final class ThresholdTracker {
               certain.observe(isBreach(reading, it -> it.best(threshold)), second.end(), began);
               possible.observe(isBreach(reading, it -> it.worst(threshold)), second.end(), began);
             });
+  }
+
+  private void watchOnset(RunPlan plan, Second second, Sample sample) {
+    boolean isCounter = threshold.metric() instanceof Metric.Counter;
+    if (isCounter && threshold.comparison().isMinimum()) {
+      return; // too low a total has no time
+    }
+    Optional<MetricReading> read =
+        reader.readSecond(isCounter ? seconds : sample, plan, second.number());
+    if (read.isEmpty()) {
+      return;
+    }
+    if (passes(read.get().value())) {
+      onset.passed();
+    } else {
+      double events = isTotal() ? MIN_BEYOND : read.get().beyond();
+      onset.failed(second.end(), failsAtOnce() ? 0 : events);
+    }
+  }
+
+  /** Tells whether a single event beyond the bound fails the whole run. */
+  private boolean failsAtOnce() {
+    return !tolerates()
+        && switch (threshold.metric()) {
+          case Metric.Latency latency -> latency.statistic() instanceof Statistic.Max;
+          case Metric.Distribution values -> values.statistic() instanceof Statistic.Max;
+          case Metric.CheckRate rate -> threshold.bound() == 1;
+          default -> threshold.bound() == 0;
+        };
   }
 
   /** Moves the window, and returns its sum if it can be evaluated. */
@@ -171,15 +205,19 @@ final class ThresholdTracker {
     Sample judged = tolerates() && reader.read(rest(whole), 0).isEmpty() ? whole : rest(whole);
     Optional<MetricReading> read = reader.read(judged, 0);
     if (read.isEmpty()) {
-      return result(State.NO_DATA, OptionalDouble.empty(), "nothing was measured for this metric");
+      return result(
+          State.NO_DATA, OptionalDouble.empty(), run, "nothing was measured for this metric");
     }
     State state = state(read.get());
     double observed = observed(state, read.get());
     if (missing > 0 && state(reader.read(judged, missing).orElseThrow()) != state) {
       return result(
-          State.INCONCLUSIVE, OptionalDouble.of(observed), "missing data could change the result");
+          State.INCONCLUSIVE,
+          OptionalDouble.of(observed),
+          run,
+          "missing data could change the result");
     }
-    return result(state, OptionalDouble.of(observed), explain(state, observed, whole, run));
+    return result(state, OptionalDouble.of(observed), run, explain(state, observed, whole, run));
   }
 
   private State state(MetricReading whole) {
@@ -227,14 +265,25 @@ final class ThresholdTracker {
         : reader.explain(whole, run, state == State.PASSED);
   }
 
-  private ThresholdResult result(State state, OptionalDouble observed, String explanation) {
+  private ThresholdResult result(
+      State state, OptionalDouble observed, Measurements run, String explanation) {
     return new ThresholdResult(
         threshold.toString(),
         state,
         observed.stream().filter(Double::isFinite).findAny(),
         threshold.bound(),
-        state == State.PASSED ? OptionalLong.empty() : possible.first(),
+        state == State.PASSED ? OptionalLong.empty() : firstBreach(state, run),
         explanation);
+  }
+
+  /** Returns the end of the first window that failed or, without one, the onset. */
+  private OptionalLong firstBreach(State state, Measurements run) {
+    if (possible.held() ? window > 0 : state != State.FAILED) {
+      return possible.first();
+    }
+    return Stream.of(reader.onset(run), onset.second(), possible.first())
+        .flatMapToLong(OptionalLong::stream)
+        .min();
   }
 
   private boolean isBreach(MetricReading reading, ToDoubleFunction<MetricReading> value) {

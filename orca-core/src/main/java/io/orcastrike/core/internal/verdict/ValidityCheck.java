@@ -240,7 +240,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
       warnings.add(
           String.format(
               Locale.ROOT,
-              "spent up to %.0f%% of its time in garbage collection",
+              "spent up to %.0f%% of its time in garbage collection (Orca's own, not the target's)",
               sum.worst().gcShare() * 100));
     }
     if (sum.namesOverflowed()) {

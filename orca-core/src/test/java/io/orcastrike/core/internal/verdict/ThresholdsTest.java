@@ -129,9 +129,9 @@ class ThresholdsTest {
 
   @Test
   void skipsWindowsOverlappingWarmUp() {
-    ScriptedRun run = new ScriptedRun(Slices.plan(ofSeconds(5), WINDOWED), 1);
+    ScriptedRun run = new ScriptedRun(Slices.plan(ofSeconds(5), WINDOWED.abort()), 1);
 
-    assertThat(run.seconds(7, SLOW).result().firstBreach()).isEmpty();
+    assertThat(run.seconds(7, SLOW).aborts()).isFalse();
     assertThat(run.second(SLOW).result().firstBreach()).hasValue(8);
   }
 

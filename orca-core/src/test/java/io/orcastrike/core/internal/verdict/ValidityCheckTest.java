@@ -159,7 +159,7 @@ class ValidityCheckTest {
     assertThat(ValidityCheck.warnings(received().getFirst()))
         .containsExactly(
             "reached 95% CPU usage",
-            "spent up to 20% of its time in garbage collection",
+            "spent up to 20% of its time in garbage collection (Orca's own, not the target's)",
             "recorded more than 400 step names; the rest are grouped under \"%s\", and names first seen late have incomplete data"
                 .formatted(SeriesKey.OTHER));
     assertThat(
