@@ -1,7 +1,7 @@
 package io.orcastrike.cli.terminal;
 
 import io.orcastrike.report.compare.Comparison;
-import io.orcastrike.report.internal.format.NumberFormatter;
+import io.orcastrike.report.internal.format.ThresholdFormatter;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.report.internal.text.ThresholdMark;
 import io.orcastrike.result.Delivery;
@@ -86,10 +86,8 @@ public final class GitHubAnnotations {
 
   private static String text(ThresholdResult threshold) {
     ThresholdMark judged = new ThresholdMark(threshold);
-    String since =
-        threshold.firstBreach().isPresent()
-            ? ", first failed at " + NumberFormatter.clock(threshold.firstBreach().getAsLong())
-            : "";
+    String breach = new ThresholdFormatter(threshold).breachText();
+    String since = breach.isEmpty() ? "" : ", " + breach;
     String why =
         threshold.explanation().isEmpty() ? "" : " (%s)".formatted(threshold.explanation());
     return "%s: %s%s%s".formatted(threshold.expression(), judged.observed(), since, why);

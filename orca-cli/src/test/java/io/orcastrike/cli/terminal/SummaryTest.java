@@ -27,7 +27,7 @@ class SummaryTest {
         .containsSubsequence(
             "FAILED  shop  run 20261122-150000-7f3a  72.1 s, 2 drones",
             "threshold p99.9 < 200 ms failed",
-            "drones  0 of 1 complete  lag p99 0.99 ms  cpu max 61%  gc max 0.3%  →"
+            "drones  0 of 1 complete  lag p99 0.99 ms  Orca's cpu max 61%, gc 0.3%  →"
                 + " data is missing",
             "time   ",
             "thresholds",

@@ -7,6 +7,8 @@ import static io.orcastrike.report.internal.format.NumberFormatter.millis;
 import static io.orcastrike.report.internal.format.NumberFormatter.percent;
 import static io.orcastrike.report.internal.format.NumberFormatter.threeDigits;
 
+import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.format.ThresholdFormatter;
 import io.orcastrike.report.internal.format.ThresholdList;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ErrorGroup;
@@ -47,9 +49,7 @@ record MarkdownTables(RunReport report) {
               threshold.observed().isPresent()
                   ? figure(threshold.observed().getAsDouble(), threshold.unit())
                   : "",
-              threshold.firstBreach().isPresent()
-                  ? threshold.firstBreach().getAsLong() + " s"
-                  : ""));
+              plain(new ThresholdFormatter(threshold).breach())));
     }
     if (!thresholds.folded().isEmpty()) {
       table.append(row("✅", thresholds.foldedText(), "", ""));
@@ -83,13 +83,17 @@ record MarkdownTables(RunReport report) {
           row(
               place(series.key().scenario(), series.key().step()),
               all,
-              percent((double) failed / all),
+              errorRate((double) failed / all),
               millis(judged.percentile(50)),
               millis(judged.percentile(95)),
               millis(judged.percentile(99)),
               millis(judged.max())));
     }
     return table.toString();
+  }
+
+  private static String errorRate(double share) {
+    return StatusStyle.isHighErrorRate(share) ? "**" + percent(share) + "**" : percent(share);
   }
 
   private long failed(SeriesKey of) {

@@ -14,6 +14,7 @@ import io.orcastrike.result.TimeShare;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.probe.Finding;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,6 +54,7 @@ public final class SummaryMarkdown implements ResultSink {
     document.append("## %s %s\n\n".formatted(mark(report.verdict()), title(report)));
     document.append(facts(report)).append("\n");
     addTexts(document, "", report.reasons());
+    addTexts(document, "In the target", report.findings().stream().map(Finding::text).toList());
     document.append(tables.thresholds());
     document.append(timeBreakdown(report));
     document.append(tables.slowest());

@@ -94,7 +94,7 @@ final class CapacitySection {
       table.millis(trial.p50Micros());
       table.millis(trial.p95Micros());
       table.millis(trial.p99Micros());
-      table.share(trial.errorRate());
+      table.errorRate(trial.errorRate());
       String outcome =
           switch (trial.outcome()) {
             case PASSED -> "passed";

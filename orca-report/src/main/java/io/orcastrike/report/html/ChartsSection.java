@@ -4,6 +4,7 @@ import io.orcastrike.report.internal.chart.Chart;
 import io.orcastrike.report.internal.chart.ChartColor;
 import io.orcastrike.report.internal.chart.ChartTimeline;
 import io.orcastrike.report.internal.chart.HeatMap;
+import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.chart.PercentileCurve;
 import io.orcastrike.report.internal.chart.StaticCharts;
 import io.orcastrike.report.internal.format.HtmlWriter;
@@ -50,6 +51,10 @@ final class ChartsSection {
     figure(Chart.ERRORS, errors(report), charts.errors());
     html.end();
     marks(timeline.marks());
+    Lanes lanes = Lanes.of(report);
+    beginLanes(lanes.all().isEmpty());
+    lanes.all().subList(0, lanes.open()).forEach(lane -> lane(lane, charts.lane(lanes, lane)));
+    html.end().end();
     html.end();
   }
 
@@ -62,7 +67,29 @@ final class ChartsSection {
     for (Chart chart : Chart.values()) {
       places.figure(chart, chart.text(), new HtmlWriter());
     }
-    html.end().end();
+    html.end();
+    places.beginLanes(true);
+    html.end().end().end();
+  }
+
+  /** Opens the part on the target, and the place for its lanes, which the scripts fill anew. */
+  private void beginLanes(boolean isHidden) {
+    html.begin("div", "id", "target", "hidden", isHidden ? "hidden" : "");
+    html.element("h2", "Inside the target");
+    html.element(
+        "p",
+        "What the probes measured. Series that are always zero are left out.",
+        "class",
+        "quiet");
+    html.begin("div", "id", "lanes", "class", "charts");
+  }
+
+  private void lane(Lanes.Lane lane, HtmlWriter drawn) {
+    html.begin("figure", "id", "chart-" + lane.id());
+    html.begin("figcaption").element("h3", lane.title(), "dir", "auto");
+    String text = "max %s · %s".formatted(lane.peak(), lane.metric().source());
+    html.element("p", text, "class", "quiet", "dir", "auto").end();
+    html.add(drawn).end();
   }
 
   private static String errors(RunReport report) {
@@ -111,6 +138,7 @@ final class ChartsSection {
     second("from", from);
     second("to", to);
     html.element("button", "Whole run", "type", "button", "id", "whole");
+    html.begin("label").text("show ").element("select", "", "id", "filter").end();
     html.element("span", "Drag over a chart to zoom; Esc shows the whole run.", "class", "quiet");
     html.end();
   }

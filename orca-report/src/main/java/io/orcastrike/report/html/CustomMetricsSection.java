@@ -40,7 +40,7 @@ final class CustomMetricsSection {
       table.row().cell(check.scenario()).cell(check.name());
       table.count(check.passed());
       table.count(check.failed());
-      table.share(check.failed() / all);
+      table.errorRate(check.failed() / all);
       table.endRow();
     }
     table.end();

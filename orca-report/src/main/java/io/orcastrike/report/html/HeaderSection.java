@@ -1,5 +1,6 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.report.internal.format.StatusStyle;
@@ -7,6 +8,7 @@ import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.probe.Finding;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +35,7 @@ final class HeaderSection {
     ValiditySummary.of(report).write(html, ValiditySummary.machines(report));
     TimeBreakdownSection.write(html, TimeBreakdown.of(rows));
     html.end();
+    findings();
     facts(report.info());
     html.end();
   }
@@ -60,6 +63,24 @@ final class HeaderSection {
     html.element("p", words(report.verdict()));
     TextList.write(html, report.reasons());
     html.end();
+  }
+
+  private void findings() {
+    if (report.findings().isEmpty()) {
+      return;
+    }
+    Lanes lanes = report.timeline().isEmpty() ? Lanes.NONE : Lanes.of(report);
+    html.begin("section", "class", "answer doubtful", "id", "findings");
+    html.element("h2", "What coincided with slow responses in the target?", "class", "asked");
+    html.begin("ol");
+    for (Finding finding : report.findings()) {
+      html.begin("li", "dir", "auto").text(finding.text() + " ");
+      lanes
+          .find(finding.metric())
+          .ifPresent(lane -> html.element("a", "Show", "href", "#chart-" + lane.id()));
+      html.end();
+    }
+    html.end().end();
   }
 
   private void facts(RunInfo info) {

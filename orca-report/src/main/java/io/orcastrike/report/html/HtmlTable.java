@@ -2,6 +2,7 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.NumberFormatter;
+import io.orcastrike.report.internal.format.StatusStyle;
 import java.util.List;
 
 /**
@@ -118,6 +119,22 @@ final class HtmlTable {
   /** Adds a share as percent. */
   HtmlTable share(double share) {
     return number(NumberFormatter.percentNumber(share), share);
+  }
+
+  /** Adds a share of failures as percent. A high one stands out. */
+  HtmlTable errorRate(double share) {
+    column++;
+    String style = StatusStyle.isHighErrorRate(share) ? "high" : "";
+    html.element(
+        "td",
+        NumberFormatter.percentNumber(share),
+        "align",
+        "right",
+        "data-v",
+        Double.isFinite(share) ? number(share) : "",
+        "class",
+        style);
+    return this;
   }
 
   HtmlTable endRow() {

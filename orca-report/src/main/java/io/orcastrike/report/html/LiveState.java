@@ -1,6 +1,7 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.report.internal.chart.ChartTimeline;
+import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.chart.PackedTimeSeries;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StepSummary;
@@ -29,6 +30,7 @@ final class LiveState {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final LiveHistory history = new LiveHistory(MAX_MOMENTS);
+  private final LiveTargetHistory target = new LiveTargetHistory();
   private final double share;
   private long notBefore = System.nanoTime();
   private long version;
@@ -56,6 +58,7 @@ final class LiveState {
         () -> {
           progress = now;
           history.add(now.recent());
+          target.add(now.targetSeries());
         });
   }
 
@@ -156,7 +159,8 @@ final class LiveState {
             rows,
             PackedTimeSeries.whole(progress.series(), rows, seconds),
             history.moments(),
-            ChartTimeline.marks(progress.losses(), progress.thresholds()));
+            ChartTimeline.marks(progress.losses(), progress.thresholds()),
+            Lanes.of(target.series(), List.of(), progress.thresholds()));
     double factor = progress.steering().factor();
     return LiveMessage.of(version, LiveMessage.Kind.RUNNING, factor, main, data);
   }

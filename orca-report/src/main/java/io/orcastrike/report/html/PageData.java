@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import io.orcastrike.report.internal.chart.ChartPoint;
 import io.orcastrike.report.internal.chart.ChartTimeline;
 import io.orcastrike.report.internal.chart.HeatMap;
+import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.chart.PackedTimeSeries;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StepSummary;
@@ -17,6 +18,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -51,7 +54,8 @@ final class PageData {
         rows,
         PackedTimeSeries.of(report, rows),
         timeline.moments(),
-        timeline.marks());
+        timeline.marks(),
+        Lanes.of(report));
   }
 
   /** Returns the data to overlay on another run's page, without a timeline. */
@@ -65,7 +69,8 @@ final class PageData {
         rows,
         PackedTimeSeries.whole(report.series(), rows, seconds),
         List.of(),
-        List.of());
+        List.of(),
+        Lanes.NONE);
   }
 
   /**
@@ -81,7 +86,8 @@ final class PageData {
       List<StepSummary> rows,
       PackedTimeSeries timeSeries,
       List<ChartPoint> moments,
-      List<ChartTimeline.Mark> marks) {
+      List<ChartTimeline.Mark> marks,
+      Lanes lanes) {
     try {
       PageData data = new PageData();
       try (JsonGenerator json = data.json) {
@@ -97,6 +103,7 @@ final class PageData {
         data.writeTime(moments);
         data.writeHeat(HeatMap.of(moments));
         data.writeMarks(marks);
+        data.writeLanes(lanes);
         json.writeEndObject();
       }
       return data.text.toString();
@@ -112,6 +119,7 @@ final class PageData {
       json.writeStringField("workload", HtmlWriter.brief(row.workload()));
       json.writeStringField("scenario", HtmlWriter.brief(row.scenario()));
       json.writeStringField("step", HtmlWriter.brief(row.step()));
+      json.writeBooleanField("isPhase", row.isPhase());
       json.writeEndObject();
     }
     json.writeEndArray();
@@ -185,7 +193,43 @@ final class PageData {
       json.writeStartObject();
       json.writeNumberField("at", mark.second());
       json.writeStringField("ink", mark.ink().word());
+      json.writeStringField("label", HtmlWriter.brief(mark.label()));
       json.writeEndObject();
+    }
+    json.writeEndArray();
+  }
+
+  private void writeLanes(Lanes lanes) throws IOException {
+    json.writeObjectFieldStart("lanes");
+    json.writeNumberField("step", lanes.step());
+    json.writeNumberField("open", lanes.open());
+    json.writeNumberField("omitted", lanes.omitted());
+    json.writeArrayFieldStart("all");
+    for (Lanes.Lane lane : lanes.all()) {
+      json.writeStartObject();
+      json.writeStringField("id", lane.id());
+      json.writeStringField("title", HtmlWriter.brief(lane.title()));
+      json.writeStringField("source", HtmlWriter.brief(lane.metric().source()));
+      json.writeStringField("name", HtmlWriter.brief(lane.metric().name()));
+      json.writeBooleanField("isDelay", lane.metric().kind().isDelay());
+      json.writeStringField("unit", lane.unit());
+      json.writeStringField("peak", lane.peak());
+      writeValues(lanes.values(lane));
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+    json.writeEndObject();
+  }
+
+  /** Writes values with four digits, or null where there is none. */
+  private void writeValues(double[] values) throws IOException {
+    json.writeArrayFieldStart("values");
+    for (double value : values) {
+      if (Double.isFinite(value)) {
+        json.writeNumber(new BigDecimal(value, new MathContext(4)));
+      } else {
+        json.writeNull();
+      }
     }
     json.writeEndArray();
   }

@@ -23,6 +23,8 @@ final class PageFiles {
           "charts",
           "heatmap",
           "curve",
+          "filter",
+          "lanes",
           "tables",
           "zoom",
           "overlay",

@@ -6,6 +6,7 @@ import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Rates;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The table of scenarios and their steps. */
 final class StepsSection {
@@ -25,25 +26,51 @@ final class StepsSection {
         "covered",
         "class",
         "quiet");
-    HtmlTable table =
-        HtmlTable.begin(
-            html,
-            "steps-table",
-            "Latency by scenario and step",
-            HtmlTable.Column.text("scenario"),
-            HtmlTable.Column.text("step"),
-            HtmlTable.Column.text("time"),
-            HtmlTable.Column.number("count"),
-            HtmlTable.Column.number("per s"),
-            HtmlTable.Column.number("errors %"),
-            HtmlTable.Column.number("p50 ms"),
-            HtmlTable.Column.number("p90 ms"),
-            HtmlTable.Column.number("p95 ms"),
-            HtmlTable.Column.number("p99 ms"),
-            HtmlTable.Column.number("p99.9 ms"),
-            HtmlTable.Column.number("max ms"));
+    List<Integer> steps = numbers(rows, false, MAX_ROWS);
+    List<Integer> phases = numbers(rows, true, MAX_ROWS - steps.size());
+    write(table(html, "steps-table", "Latency by scenario and step"), rows, steps, rates);
+    if (!phases.isEmpty()) {
+      html.begin("details", "id", "phases");
+      html.element("summary", "Phases of the steps, such as connect and first byte");
+      write(table(html, "phases-table", "Latency by phase"), rows, phases, rates);
+      html.end();
+    }
+    if (rows.size() > MAX_ROWS) {
+      html.element("p", "%s more in result.json.".formatted(rows.size() - MAX_ROWS));
+    }
+    html.end();
+  }
 
-    for (int i = 0; i < Math.min(MAX_ROWS, rows.size()); i++) {
+  private static List<Integer> numbers(List<StepSummary> rows, boolean isPhase, int max) {
+    return IntStream.range(0, rows.size())
+        .filter(i -> rows.get(i).isPhase() == isPhase)
+        .limit(max)
+        .boxed()
+        .toList();
+  }
+
+  private static HtmlTable table(HtmlWriter html, String id, String caption) {
+    return HtmlTable.begin(
+        html,
+        id,
+        caption,
+        HtmlTable.Column.text("scenario"),
+        HtmlTable.Column.text("step"),
+        HtmlTable.Column.text("time"),
+        HtmlTable.Column.number("count"),
+        HtmlTable.Column.number("per s"),
+        HtmlTable.Column.number("errors %"),
+        HtmlTable.Column.number("p50 ms"),
+        HtmlTable.Column.number("p90 ms"),
+        HtmlTable.Column.number("p95 ms"),
+        HtmlTable.Column.number("p99 ms"),
+        HtmlTable.Column.number("p99.9 ms"),
+        HtmlTable.Column.number("max ms"));
+  }
+
+  private static void write(
+      HtmlTable table, List<StepSummary> rows, List<Integer> numbers, Rates rates) {
+    for (int i : numbers) {
       StepSummary row = rows.get(i);
       if (row.isIteration()) {
         write(table, row, i, "response", rates);
@@ -51,10 +78,6 @@ final class StepsSection {
       write(table, row, i, row.isWaiting() ? "waiting" : "service", rates);
     }
     table.end();
-    if (rows.size() > MAX_ROWS) {
-      html.element("p", "%s more in result.json.".formatted(rows.size() - MAX_ROWS));
-    }
-    html.end();
   }
 
   private static void write(
@@ -65,8 +88,7 @@ final class StepsSection {
     table.count(row.count());
     double rate = rates.perSecond(row.workload(), row.count());
     table.number(NumberFormatter.threeDigits(rate), rate);
-    double errors = row.count() == 0 ? 0 : (double) row.failed() / row.count();
-    table.share(errors);
+    table.errorRate(row.errorRate());
     for (double percent : PERCENTS) {
       double millis = times.isEmpty() ? Double.NaN : times.percentile(percent) / 1e3;
       table.number(NumberFormatter.threeDigits(millis), millis);

@@ -2,7 +2,6 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.report.internal.chart.ChartColor;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.report.internal.format.ThresholdFormatter;
 import io.orcastrike.report.internal.format.ThresholdList;
 import io.orcastrike.result.ThresholdResult;
@@ -46,8 +45,7 @@ final class ThresholdSection {
     html.end();
     bar(html, judged);
     if (threshold.firstBreach().isPresent()) {
-      String at = NumberFormatter.clock(threshold.firstBreach().getAsLong());
-      html.element("p", "first failed at " + at, "class", "quiet");
+      html.element("p", judged.breachText());
     }
     if (!threshold.explanation().isEmpty()) {
       html.element("p", threshold.explanation(), "class", "quiet", "dir", "auto");

@@ -38,7 +38,7 @@ record ValiditySummary(StatusStyle tone, String headline, List<String> remarks) 
     tone.write(html, 26);
     html.element("strong", headline).end();
     if (!machines.isEmpty()) {
-      html.element("p", machines);
+      html.element("p", "Orca itself, not the target. " + machines);
     }
     TextList.write(html, remarks);
     html.end();

@@ -56,7 +56,7 @@ class ChartsInBrowserTest {
       browser.await("document.querySelector('#chart-%s canvas')".formatted(chart));
       assertThat((long) browser.run(COLORED, chart))
           .as(chart)
-          .isGreaterThan(chart.equals("heat") ? 5_000 : 400);
+          .isGreaterThan(chart.equals("heat") ? 5_000 : chart.equals("throughput") ? 200 : 400);
       assertThat(browser.isShown("#chart-" + chart + " svg.static")).as(chart).isFalse();
     }
     assertThat(browser.complaints()).isEmpty();
@@ -152,7 +152,7 @@ class ChartsInBrowserTest {
   void drawsCurveOfSelectedSeries() {
     assertThat(browser.text("#chart-curve .u-legend")).contains("response");
     browser.run(
-        "const of = document.getElementById('curve-of'); of.value = '1';"
+        "const of = document.getElementById('filter'); of.value = '1';"
             + "of.dispatchEvent(new Event('change'))");
     assertThat(browser.text("#chart-curve .u-legend"))
         .contains("service")

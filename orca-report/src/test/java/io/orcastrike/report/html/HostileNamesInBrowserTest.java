@@ -49,7 +49,7 @@ class HostileNamesInBrowserTest {
     browser.run(
         "document.querySelectorAll('th button').forEach((one) => one.click());"
             + "document.querySelectorAll('details').forEach((one) => { one.open = true; });"
-            + "const of = document.getElementById('curve-of');"
+            + "const of = document.getElementById('filter');"
             + "for (const option of of.options) {"
             + " of.value = option.value; of.dispatchEvent(new Event('change')); }"
             + "for (const one of document.querySelectorAll('*')) {"

@@ -13,7 +13,8 @@ public enum Chart {
   CURVE("Percentile curve, ms", "Successful iterations only."),
   THROUGHPUT(
       "Throughput vs. latency",
-      "One dot per interval. Dots that rise on the right show where the target saturates."),
+      "Successes only, one dot per interval. Dots that rise on the right show where the target"
+          + " saturates."),
   ERRORS("Errors over time", "Failed and dropped iterations per second.");
 
   private final String title;

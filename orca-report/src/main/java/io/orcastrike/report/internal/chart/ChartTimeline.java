@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.chart;
 
+import io.orcastrike.report.internal.format.ThresholdFormatter;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.Interval;
@@ -12,15 +13,19 @@ import java.util.function.ToDoubleFunction;
 
 /** How a run went over time, as charts show it. */
 public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
-  /** An event that is marked in the charts. */
-  public record Mark(long second, ChartColor ink, String text) {}
+  /**
+   * An event that is marked in the charts.
+   *
+   * @param label a few words to write beside the mark; may be empty
+   */
+  public record Mark(long second, ChartColor ink, String text, String label) {}
 
   public static ChartTimeline of(RunReport report) {
     List<Mark> marks = marks(report.losses(), report.thresholds());
     for (SteeringEvent steering : report.steering()) {
       String came = "%s, by %s: %s".formatted(steering.command(), steering.by(), steering.text());
       String label = steering.accepted() ? came : "refused: " + came;
-      marks.add(new Mark(steering.second(), ChartColor.PURPLE, label));
+      marks.add(new Mark(steering.second(), ChartColor.PURPLE, label, ""));
     }
     return new ChartTimeline(report.timeline(), marks);
   }
@@ -29,16 +34,15 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
     List<Mark> marks = new ArrayList<>();
     for (DroneLoss loss : losses) {
       String text = "drone %s lost: %s".formatted(loss.drone(), loss.reason());
-      marks.add(new Mark(loss.second(), ChartColor.RED, text));
+      marks.add(new Mark(loss.second(), ChartColor.RED, text, ""));
     }
     for (ThresholdResult threshold : thresholds) {
+      String load = threshold.loadAtBreach().isEmpty() ? "" : " at " + threshold.loadAtBreach();
+      String text = "first failed%s: %s".formatted(load, threshold.expression());
+      String label = "failed at " + new ThresholdFormatter(threshold).breach();
       threshold
           .firstBreach()
-          .ifPresent(
-              second ->
-                  marks.add(
-                      new Mark(
-                          second, ChartColor.ORANGE, "first failed: " + threshold.expression())));
+          .ifPresent(second -> marks.add(new Mark(second, ChartColor.ORANGE, text, label)));
     }
     return marks;
   }

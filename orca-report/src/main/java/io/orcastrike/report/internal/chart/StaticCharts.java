@@ -89,17 +89,17 @@ public final class StaticCharts {
   }
 
   public HtmlWriter throughput() {
-    double[] rates = timeline.perSecond(interval -> interval.succeeded() + interval.failed());
+    double[] rates = timeline.perSecond(Interval::succeeded);
     double[] p99 = timeline.millis(99, true);
     double[] p50 = timeline.millis(50, true);
     Axis rate = Axis.upTo(max(rates));
     SvgChart plot =
         new SvgChart(
                 "Throughput vs. latency: one dot per interval; response p50 and p99 in"
-                    + " milliseconds, logarithmic, by iterations finished per second",
+                    + " milliseconds, logarithmic, by successful iterations per second",
                 rate,
                 Axis.latency(min(p50), max(p99)))
-            .legend("response p99 vs. iterations/s", ChartColor.RED)
+            .legend("response p99 vs. succeeded /s", ChartColor.RED)
             .legend("response p50", ChartColor.BLUE);
     for (int i = 0; i < rates.length; i++) {
       if (Double.isFinite(p99[i])) {
@@ -125,6 +125,12 @@ public final class StaticCharts {
       }
     }
     return marked(plot.boxes(ChartColor.RED, 0.8, bars.toString()));
+  }
+
+  public HtmlWriter lane(Lanes lanes, Lanes.Lane lane) {
+    double[] values = lanes.values(lane);
+    SvgChart plot = new SvgChart(lane.title() + " over time", time, Axis.upTo(max(values)));
+    return marked(plot.line(lane.unit().strip(), ChartColor.BLUE, false, lanes.middles(), values));
   }
 
   private HtmlWriter marked(SvgChart plot) {

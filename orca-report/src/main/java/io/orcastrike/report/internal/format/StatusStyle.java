@@ -26,6 +26,13 @@ public enum StatusStyle {
     };
   }
 
+  /**
+   * Tells whether a share of failures, 0 to 1, stands out in tables. tables.js has the same rule.
+   */
+  public static boolean isHighErrorRate(double share) {
+    return share >= 0.01;
+  }
+
   /** Returns its class in the style sheet. */
   public String styled() {
     return name;

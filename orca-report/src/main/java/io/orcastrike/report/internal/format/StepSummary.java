@@ -56,6 +56,11 @@ public record StepSummary(
     return step.isEmpty();
   }
 
+  /** Returns the share that failed, 0 to 1. */
+  public double errorRate() {
+    return count == 0 ? 0 : (double) failed / count;
+  }
+
   /** Tells whether this is a sub-step, whose time is included in another step. */
   public boolean isPart() {
     return SeriesKey.isPart(step);

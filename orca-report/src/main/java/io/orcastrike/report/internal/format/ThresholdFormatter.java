@@ -16,6 +16,22 @@ public record ThresholdFormatter(ThresholdResult result) {
     return result.marginText();
   }
 
+  /** Returns when it first failed, such as {@code 00:41 (120/s)}; empty if that is not known. */
+  public String breach() {
+    if (result.firstBreach().isEmpty()) {
+      return "";
+    }
+    String time = NumberFormatter.clock(result.firstBreach().getAsLong());
+    return result.loadAtBreach().isEmpty()
+        ? time
+        : "%s (%s)".formatted(time, result.loadAtBreach());
+  }
+
+  /** Returns {@link #breach} as a phrase. */
+  public String breachText() {
+    return breach().isEmpty() ? "" : "first failed at " + breach();
+  }
+
   public StatusStyle tone() {
     return switch (result.state()) {
       case PASSED -> StatusStyle.GOOD;

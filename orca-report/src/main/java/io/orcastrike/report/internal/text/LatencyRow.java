@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.text;
 
+import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Rates;
@@ -42,6 +43,10 @@ record LatencyRow(StepSummary summary, Rates rates) {
     return rows.stream().filter(slowest::contains).toList();
   }
 
+  private boolean failsOften() {
+    return StatusStyle.isHighErrorRate(summary.errorRate());
+  }
+
   private Distribution judged() {
     return summary.isIteration() ? summary.response() : summary.service();
   }
@@ -74,11 +79,11 @@ record LatencyRow(StepSummary summary, Rates rates) {
     List<String> cells = new ArrayList<>(List.of(name, kind));
     cells.add(first ? TerminalText.count(count) : "");
     cells.add(first ? TerminalText.threeDigits(rates.perSecond(summary.workload(), count)) : "");
-    cells.add(
-        first ? TerminalText.percent(count == 0 ? 0 : (double) summary.failed() / count) : "");
+    cells.add(first ? TerminalText.percent(summary.errorRate()) : "");
     for (double percent : PERCENTS) {
       cells.add(values.isEmpty() ? "-" : TerminalText.millis(values.percentile(percent)));
     }
-    table.row(TextStyle.PLAIN, cells.toArray(String[]::new));
+    table.row(
+        first && failsOften() ? TextStyle.BAD : TextStyle.PLAIN, cells.toArray(String[]::new));
   }
 }

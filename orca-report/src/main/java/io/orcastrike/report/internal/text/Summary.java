@@ -1,6 +1,6 @@
 package io.orcastrike.report.internal.text;
 
-import io.orcastrike.report.internal.format.NumberFormatter;
+import io.orcastrike.report.internal.format.ThresholdFormatter;
 import io.orcastrike.report.internal.format.ThresholdList;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Rates;
@@ -43,6 +43,7 @@ public final class Summary {
     Summary summary = new Summary(report, capabilities);
     SummaryHead head = new SummaryHead(report, capabilities);
     summary.lines.addAll(head.verdict());
+    summary.lines.addAll(head.findings());
     summary.lines.addAll(head.drones());
     summary.lines.addAll(head.setup());
     summary.lines.addAll(head.timeShares());
@@ -90,10 +91,7 @@ public final class Summary {
     ThresholdList thresholds = new ThresholdList(report.thresholds());
     for (ThresholdResult threshold : thresholds.shown()) {
       ThresholdMark mark = new ThresholdMark(threshold);
-      String breach =
-          threshold.firstBreach().isPresent()
-              ? "first failed at " + NumberFormatter.clock(threshold.firstBreach().getAsLong())
-              : "";
+      String breach = new ThresholdFormatter(threshold).breachText();
       boolean isReason =
           report.reasons().stream().anyMatch(reason -> reason.contains(threshold.expression()));
       table.row(

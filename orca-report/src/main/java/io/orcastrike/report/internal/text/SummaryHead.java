@@ -34,6 +34,12 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
     return lines;
   }
 
+  /** What coincided with slow responses in the target. */
+  List<String> findings() {
+    List<String> texts = report.findings().stream().map(each -> "target  " + each.text()).toList();
+    return texts(texts, TextStyle.BOLD, capabilities);
+  }
+
   /** Returns one line per text, up to a limit. */
   static List<String> texts(
       List<String> texts, TextStyle paint, TerminalCapabilities capabilities) {
@@ -62,7 +68,7 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
     String figures =
         String.format(
             Locale.ROOT,
-            "  drones  %s of %s complete  lag p99 %s ms  cpu max %.0f%%  gc max %.1f%%",
+            "  drones  %s of %s complete  lag p99 %s ms  Orca's cpu max %.0f%%, gc %.1f%%",
             complete,
             report.drones().size(),
             TerminalText.millis(lag),

@@ -17,6 +17,7 @@ function draw(page, name, options, data) {
   box.querySelectorAll('.uplot').forEach((one) => one.remove());
   box.classList.add('live');
   const plot = new uPlot({ width: box.clientWidth, height: HEIGHT, ...options }, data, box);
+  plot.isOverTime = options.isOverTime;
   plot.root.setAttribute('role', 'img');
   const title = box.querySelector('svg.static') || figure.querySelector('h3');
   plot.root.setAttribute('aria-label', title.getAttribute('aria-label') || title.textContent);
@@ -93,10 +94,16 @@ function selected(page, plot) {
   if (width < 4) return;
   const range = { from: plot.posToVal(left, 'x'), to: plot.posToVal(left + width, 'x') };
   plot.setSelect({ left: 0, top: 0, width: 0, height: 0 }, false);
-  page.zoom(range);
+  // Every chart that shares the cursor reports the same selection.
+  if (page.isZooming) return;
+  page.isZooming = true;
+  queueMicrotask(() => {
+    page.isZooming = false;
+    page.zoom(range);
+  });
 }
 
-function drawMarks(page, plot) {
+function drawMarks(page, plot, isLabelled = true) {
   const { ctx, bbox } = plot;
   ctx.save();
   ctx.setLineDash([3, 4]);
@@ -110,7 +117,29 @@ function drawMarks(page, plot) {
     ctx.lineTo(x, bbox.top + bbox.height);
     ctx.stroke();
   }
+  if (isLabelled) labelMarks(page, plot);
   ctx.restore();
+}
+
+/** Labels the earliest marks, one below the other. */
+function labelMarks(page, plot) {
+  const { ctx, bbox } = plot;
+  const line = 14 * devicePixelRatio;
+  const marks = page.data.marks.filter((mark) => mark.label && mark.at >= page.range.from && mark.at <= page.range.to);
+  const labels = new Map(marks.sort((a, b) => a.at - b.at).map((mark) => [mark.label, mark.at]));
+  Object.assign(ctx, {
+    font: `600 ${11 * devicePixelRatio}px sans-serif`, textBaseline: 'top', lineJoin: 'round',
+    fillStyle: ink('ink'), strokeStyle: ink('paper'), lineWidth: 3 * devicePixelRatio,
+  });
+  ctx.setLineDash([]);
+  [...labels].slice(0, 3).forEach(([label, at], i) => {
+    const x = plot.valToPos(at, 'x', true);
+    const fitsLeft = x - line / 3 - ctx.measureText(label).width > bbox.left;
+    ctx.textAlign = fitsLeft ? 'right' : 'left';
+    const place = [x + (fitsLeft ? -line : line) / 3, bbox.top + line * (i + 0.2)];
+    ctx.strokeText(label, ...place);
+    ctx.fillText(label, ...place);
+  });
 }
 
 const inMillis = (micros) => micros.map((value) => value === null ? null : Math.max(value, 1) / 1000);
@@ -124,8 +153,9 @@ function middles(time) {
 }
 
 function drawLoad(page) {
-  const time = page.data.time;
+  const time = page.time;
   const format = (value) => value === null ? '–' : threeDigits(value);
+  if (page.isFiltered()) return drawRowLoad(page, format);
   return draw(page, 'load', overTime(page, countScale(), [
     series('in flight', 'grey', format),
     series('target /s', 'orange', format, { dash: [6, 4] }),
@@ -137,37 +167,53 @@ function drawLoad(page) {
   ]);
 }
 
+/** Starts are only known for the whole run, so a row shows what ended. */
+function drawRowLoad(page, format) {
+  const time = page.time;
+  const ended = time.succeeded.map((value, i) => value + time.failed[i]);
+  return draw(page, 'load', overTime(page, countScale(), [
+    series('finished /s', 'blue', format), series('succeeded /s', 'green', format, { dash: [6, 4] }),
+  ]), [middles(time), perSecond(time, ended), perSecond(time, time.succeeded)]);
+}
+
+/** Tells whether the charts show a step, which has only a service time. */
+const isStep = (page) => page.isFiltered() && page.data.rows[page.row].step !== '';
+
+const timeKind = (page) => isStep(page) ? 'service' : 'response';
+
 function drawLatency(page) {
-  const time = page.data.time;
+  const time = page.time;
+  const lines = isStep(page) ? 4 : 5;
   return draw(page, 'latency', overTime(page, latencyScale(), [
-    series('response max', 'grey', threeDigits, { dash: [1, 3] }),
+    series(timeKind(page) + ' max', 'grey', threeDigits, { dash: [1, 3] }),
     series('p99', 'red', threeDigits),
     series('p95', 'orange', threeDigits),
     series('p50', 'blue', threeDigits),
     series('service p99', 'green', threeDigits, { dash: [6, 4] }),
-  ]), [
+  ].slice(0, lines)), [
     middles(time), inMillis(time.response100), inMillis(time.response99), inMillis(time.response95),
     inMillis(time.response50), inMillis(time.service99),
-  ]);
+  ].slice(0, lines + 1));
 }
 
 function drawErrors(page) {
-  const time = page.data.time;
+  const time = page.time;
   const format = (value) => value === null ? '–' : threeDigits(value);
   const bars = { paths: uPlot.paths.bars({ size: [1, 100] }), fill: ink('red'), width: 0 };
+  const counts = time.dropped ? [time.failed, time.dropped] : [time.failed];
   return draw(page, 'errors', overTime(page, countScale(), [
     series('failed /s', 'red', format, bars), series('dropped /s', 'purple', format),
-  ]), [middles(time), perSecond(time, time.failed), perSecond(time, time.dropped)]);
+  ].slice(0, counts.length)), [middles(time), ...counts.map((each) => perSecond(time, each))]);
 }
 
 /** Each dot an interval of what is shown. */
 function drawThroughput(page) {
-  const time = page.data.time;
-  const ended = perSecond(time, time.succeeded.map((value, i) => value + time.failed[i]));
-  const shown = ended.map((_, i) => i)
+  const time = page.time;
+  const rates = perSecond(time, time.succeeded);
+  const shown = rates.map((_, i) => i)
     .filter((i) => time.to[i] > page.range.from && time.from[i] < page.range.to)
     .filter((i) => time.response99[i] !== null)
-    .sort((a, b) => ended[a] - ended[b]);
+    .sort((a, b) => rates[a] - rates[b]);
   const pick = (values) => shown.map((i) => values[i]);
   const dots = (color) => ({
     paths: () => null, points: { show: true, size: 6, width: 0, fill: ink(color), stroke: ink(color) },
@@ -176,10 +222,10 @@ function drawThroughput(page) {
     scales: { x: { time: false, range: (_, low, high) => [0, high * 1.05 || 1] }, y: latencyScale() },
     axes: [axis({ size: 26, values: (_, at) => at.map((value) => short(value) + ' /s') }), latencyAxis()],
     series: [
-      { label: 'ended /s', value: (_, value) => threeDigits(value) },
-      series('response p99', 'red', threeDigits, dots('red')),
+      { label: 'succeeded /s', value: (_, value) => threeDigits(value) },
+      series(timeKind(page) + ' p99', 'red', threeDigits, dots('red')),
       series('p50', 'blue', threeDigits, dots('blue')),
     ],
     cursor: { drag: { x: false, y: false } },
-  }, [pick(ended), inMillis(pick(time.response99)), inMillis(pick(time.response50))]);
+  }, [pick(rates), inMillis(pick(time.response99)), inMillis(pick(time.response50))]);
 }

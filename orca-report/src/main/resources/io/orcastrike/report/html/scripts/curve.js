@@ -57,30 +57,3 @@ function drawCurve(page) {
     cursor: { drag: { x: false, y: false } },
   }, [x, ...lines.map((line) => curve(line[2]))]);
 }
-
-/** Lets a reader choose of what the curve is. */
-function startCurve(page) {
-  const caption = document.querySelector('#chart-curve figcaption h3');
-  document.getElementById('curve-of')?.remove();
-  if (!caption) return;
-  const select = document.createElement('select');
-  select.id = 'curve-of';
-  select.className = 'scripted';
-  select.setAttribute('aria-label', 'Series shown in the percentile curve');
-  const option = (value, text) => {
-    const one = document.createElement('option');
-    one.value = value;
-    one.textContent = text.length > 60 ? text.slice(0, 59) + '…' : text;
-    select.append(one);
-  };
-  option('', 'all iterations');
-  page.courses.rows.forEach((row, i) => {
-    option(String(i), row.step === '' ? row.scenario : row.scenario + ' › ' + row.step);
-  });
-  select.addEventListener('change', () => {
-    page.row = select.value === '' ? null : Number(select.value);
-    page.redraw(['curve']);
-  });
-  select.value = page.row === null ? '' : String(page.row);
-  caption.after(select);
-}

@@ -1,20 +1,20 @@
 // How many iterations took how long, over time: the darker, the more.
 
 function drawHeat(page) {
-  const heat = page.data.heat;
-  if (heat.most === 0) return null;
+  const heat = page.heat;
+  if (page.data.heat.most === 0) return null;
   if (!heat.read) {
     const reader = new Reader(bytesOf(heat.columns));
     heat.read = heat.from.map(() => reader.buckets());
   }
   const low = heat.lowest / 1000;
-  const edges = () => [page.data.heat.lowest / 1000, Math.max(page.data.heat.highest, page.data.heat.lowest * 2) / 1000];
+  const edges = () => [page.heat.lowest / 1000, Math.max(page.heat.highest, page.heat.lowest * 2) / 1000];
   const at = heat.from.map((from, i) => (from + heat.to[i]) / 2);
   const most = heat.read.map((pairs) => largest(pairs));
   const options = overTime(page, { distr: 3, range: edges }, [
-    { label: 'most frequent, ms', stroke: 'transparent', points: { show: false }, value: (_, __, ___, i) => busiestRange(page.data.heat, i) },
+    { label: 'most frequent, ms', stroke: 'transparent', points: { show: false }, value: (_, __, ___, i) => busiestRange(page.heat, i) },
   ]);
-  options.hooks.draw.unshift((plot) => drawCells(page.data.heat, plot));
+  options.hooks.draw.unshift((plot) => drawCells(page.heat, plot));
   return draw(page, 'heat', options, [at, most.map(() => low)]);
 }
 

@@ -112,7 +112,7 @@ function startLive() {
     }
     page.take(message.data);
     page.draw();
-    startCurve(page);
+    fillFilter(page);
     showRange(page);
   });
 }

@@ -16,12 +16,28 @@ class Page {
   /** Takes what is known of the run; shows all of it, or the part that was shown before. */
   take(data) {
     const part = this.data && !this.isWhole() ? this.range : null;
+    const row = this.row === null ? -1 : same(data.rows, this.data.rows[this.row]);
+    this.row = row < 0 ? null : row;
     this.data = data;
     this.courses = new Courses(data);
     const time = data.time;
     this.full = { from: time.from[0] || 0, to: time.to[time.to.length - 1] || 1 };
     this.range = within(this.full, part);
     this.look();
+    this.filter();
+  }
+
+  /** Computes what the charts over time show: the chosen row, or all iterations. */
+  filter() {
+    const spans = this.isFiltered() ? spansOf(this.courses, this.row) : null;
+    this.time = spans ? timeOf(spans) : this.data.time;
+    this.heat = spans ? heatOf(spans) : this.data.heat;
+    showFilter(this);
+  }
+
+  /** Tells whether a row is chosen and has blocks over time, which a live page lacks. */
+  isFiltered() {
+    return this.row !== null && this.data.grid.from.length > 1;
   }
 
   look() {
@@ -43,18 +59,18 @@ class Page {
     this.range = within(this.full, wanted);
     this.look();
     document.documentElement.classList.toggle('zoomed', !this.isWhole());
-    for (const name of ['load', 'latency', 'heat', 'errors']) {
-      const plot = this.plots[name];
-      if (plot) plot.setScale('x', { min: this.range.from, max: this.range.to });
+    for (const plot of Object.values(this.plots)) {
+      if (plot?.isOverTime) plot.setScale('x', { min: this.range.from, max: this.range.to });
     }
     this.redraw(['curve', 'throughput']);
     fillSteps(this);
     showRange(this);
   }
 
-  redraw(names = Object.keys(DRAWN)) {
+  /** Draws the named charts anew; without names, all charts and lanes. */
+  redraw(names) {
     if (this.data.time.from.length === 0) return;
-    for (const name of names) {
+    for (const name of names || Object.keys(this.plots)) {
       if (this.plots[name]) this.plots[name].destroy();
       delete this.plots[name];
     }
@@ -62,15 +78,16 @@ class Page {
   }
 
   /** Gives the charts the data that there is now. */
-  draw(names = Object.keys(DRAWN)) {
+  draw(names) {
     if (this.data.time.from.length === 0) return;
-    for (const name of names) this.plots[name] = DRAWN[name](this);
+    for (const name of names || Object.keys(DRAWN)) this.plots[name] = DRAWN[name](this);
+    if (!names) drawLanes(this);
   }
 
   fit() {
     for (const plot of Object.values(this.plots)) {
       const width = plot ? plot.root.parentElement.clientWidth : 0;
-      if (plot && width > 0 && width !== plot.width) plot.setSize({ width, height: HEIGHT });
+      if (plot && width > 0 && width !== plot.width) plot.setSize({ width, height: plot.height });
     }
   }
 }
@@ -96,7 +113,8 @@ function startWith(data) {
 /** Starts what stands in the main part, which a live page gets anew. */
 function startMain(page) {
   startTables(document.querySelector('main'));
-  startCurve(page);
+  startFilter(page);
+  startFindings();
   startZoom(page);
   if (document.getElementById('range')) showRange(page);
 }

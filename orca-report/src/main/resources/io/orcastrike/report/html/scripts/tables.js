@@ -65,13 +65,19 @@ function restore(cell) {
   else cell.dataset.v = value;
 }
 
+/** The same rule as StatusStyle.isHighErrorRate in Java. */
+function markErrors(cell) {
+  cell.classList.toggle('high', Number(cell.dataset.v) >= 0.01);
+}
+
 /** The exact figures of the whole run, or those of the part that is shown. */
 function fillSteps(page) {
   const seconds = page.covered.to - page.covered.from;
-  document.querySelectorAll('#steps-table tbody tr').forEach((line) => {
+  document.querySelectorAll('#steps tbody tr').forEach((line) => {
     const cells = [...line.cells];
     if (page.isTableWhole()) {
       cells.forEach(restore);
+      markErrors(cells[FIRST_FIGURE + 2]);
       return;
     }
     const sum = page.sums[Number(line.dataset.row)];
@@ -81,6 +87,7 @@ function fillSteps(page) {
     setCell(cells[FIRST_FIGURE], count(sum.count), sum.count);
     setCell(cells[FIRST_FIGURE + 1], threeDigits(rate), rate);
     setCell(cells[FIRST_FIGURE + 2], percentNumber(errors), errors);
+    markErrors(cells[FIRST_FIGURE + 2]);
     PERCENTS.forEach((percent, i) => {
       const micros = times.percentile(percent);
       setCell(cells[FIRST_FIGURE + 3 + i], millis(micros), micros === null ? null : micros / 1000);

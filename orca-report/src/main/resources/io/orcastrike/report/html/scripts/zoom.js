@@ -9,11 +9,13 @@ function startZoom(page) {
   const typed = () => page.zoom({ from: Number(from.value), to: Number(to.value) });
   from.addEventListener('change', typed);
   to.addEventListener('change', typed);
-  document.querySelectorAll('figure[data-chart]').forEach((figure) => {
-    figure.tabIndex = 0;
-    figure.addEventListener('keydown', (event) => {
-      if (event.target === figure) byKey(page, event);
-    });
+  document.querySelectorAll('figure[data-chart]').forEach((figure) => zoomByKeys(page, figure));
+}
+
+function zoomByKeys(page, figure) {
+  figure.tabIndex = 0;
+  figure.addEventListener('keydown', (event) => {
+    if (event.target === figure) byKey(page, event);
   });
 }
 

@@ -1,0 +1,78 @@
+package io.orcastrike.report.html;
+
+import io.orcastrike.api.Iteration;
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.RunReportBuilder;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.probe.Finding;
+import io.orcastrike.result.probe.TargetMetric;
+import io.orcastrike.result.probe.TargetMetric.Kind;
+import io.orcastrike.result.probe.TargetSeries;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+
+/** A made-up run of a minute with a finding, the target's series, and a phase. */
+final class ProbedRun {
+  static final String FINDING =
+      "while p95 was above 1 s, 38 threads were waiting for a connection from <main>";
+
+  private ProbedRun() {}
+
+  /** Returns the run, with a further series for each name. */
+  static RunReport of(List<String> names) {
+    RunReport run = MadeUpRun.of(60);
+    List<TargetSeries> target = new ArrayList<>();
+    target.add(series("idle", Kind.NUMBER, "always zero", 60, second -> 0));
+    target.add(
+        series("heap", Kind.BYTES, "heap used", 60, second -> (100 + second % 10 * 20) << 20));
+    target.add(series("cpu", Kind.SHARE, "process CPU", 60, second -> 0.2 + second / 200.0));
+    target.add(
+        series(
+            "gc",
+            Kind.PAUSED,
+            "paused for garbage collection",
+            60,
+            second -> second % 10 == 0 ? 0.04 : 0));
+    target.add(
+        series(
+            "pending",
+            Kind.WAITING,
+            "waiting for a connection from <main>",
+            60,
+            second -> second >= 30 && second < 33 ? 38 : 0));
+    Finding finding = new Finding(FINDING, target.getLast().metric(), 0.9);
+    names.forEach(name -> target.add(series(name, Kind.RATE, name, 60, second -> second)));
+    List<SeriesStats> series = new ArrayList<>(run.series());
+    SeriesStats step = series.get(2);
+    SeriesKey phase =
+        new SeriesKey(
+            "load",
+            "browse",
+            step.key().step() + Iteration.PART + "connect",
+            IterationOutcome.SUCCEEDED,
+            false);
+    series.add(new SeriesStats(phase, step.response(), step.service(), 0));
+    return RunReportBuilder.builder(run)
+        .series(series)
+        .thresholds(List.of(run.thresholds().getFirst().withLoadAtBreach("120/s")))
+        .targetSeries(target)
+        .findings(List.of(finding))
+        .build();
+  }
+
+  static TargetSeries series(
+      String name, Kind kind, String description, int seconds, IntToDoubleFunction value) {
+    return new TargetSeries(
+        new TargetMetric("shop:8080", name, kind, description),
+        IntStream.range(0, seconds)
+            .mapToObj(
+                i ->
+                    new TargetSeries.Point(
+                        i, i + 1, value.applyAsDouble(i), value.applyAsDouble(i)))
+            .toList());
+  }
+}
