@@ -84,7 +84,8 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
     double spanning = 0;
     for (Interval interval : load.reversed()) {
       Second own = measure(interval);
-      double latency = Math.max(own.latency, began < interval.toSecond() ? spanning : 0);
+      boolean spanned = began < interval.toSecond() - 0.25; // more than its very end
+      double latency = Math.max(own.latency, spanned ? spanning : 0);
       double ownBegan = (interval.fromSecond() + interval.toSecond()) / 2.0 - own.latency;
       if (ownBegan < began) {
         began = ownBegan;

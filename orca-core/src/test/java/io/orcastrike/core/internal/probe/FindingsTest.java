@@ -1,0 +1,182 @@
+package io.orcastrike.core.internal.probe;
+
+import static io.orcastrike.result.probe.TargetMetric.Kind.PAUSED;
+import static io.orcastrike.result.probe.TargetMetric.Kind.RUNNING;
+import static io.orcastrike.result.probe.TargetMetric.Kind.SHARE;
+import static io.orcastrike.result.probe.TargetMetric.Kind.WAITING;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.result.probe.Finding;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class FindingsTest {
+  private static final String POOL = "waiting for a connection from HikariPool-1 (size 2)";
+
+  private static TargetModel slowThroughout() {
+    return new TargetModel(start -> 2.5);
+  }
+
+  private static TargetModel slowInSecondHalf() {
+    return new TargetModel(start -> start < 15 ? 0.01 : 2.5);
+  }
+
+  private static TargetModel overloaded() {
+    return new TargetModel(start -> 0.1 + start / 2);
+  }
+
+  private static List<String> named(TargetModel target) {
+    return target.findings(true).stream().map(finding -> finding.metric().description()).toList();
+  }
+
+  @Test
+  void statesLatencyAndThreads() {
+    TargetModel target = slowThroughout().series("a", WAITING, POOL, s -> 238);
+
+    assertThat(target.findings(true))
+        .extracting(Finding::text)
+        .containsExactly("while p95 was above 2 s, 238 threads were " + POOL);
+  }
+
+  @Test
+  void ranksByShareOfWaitingTime() {
+    TargetModel target =
+        slowThroughout().closed().waiting("a", "lock", 0.3, 999).waiting("a", "pool", 0.6, 999);
+
+    assertThat(named(target)).containsExactly("pool", "lock");
+    assertThat(target.findings(true).getFirst().share()).isBetween(0.55, 0.65);
+  }
+
+  @Test
+  void namesNothingInHealthyRun() {
+    TargetModel target = new TargetModel(start -> 0.02).waiting("a", "database", 0.9, 200);
+
+    assertThat(target.findings(false)).isEmpty();
+    assertThat(target.findings(true)).isEmpty();
+    assertThat(Findings.of(List.of(), List.of(), true)).isEmpty();
+  }
+
+  @Test
+  void leavesModerateLatencyToTheThresholds() {
+    TargetModel target = new TargetModel(start -> 0.2).waiting("a", "database", 0.9, 200);
+
+    assertThat(target.findings(false)).isEmpty();
+    assertThat(named(target)).containsExactly("database");
+  }
+
+  @Test
+  void namesLongWaitsWithoutThresholds() {
+    assertThat(slowInSecondHalf().waiting("a", "pool", 0.9, 200).findings(false)).hasSize(1);
+  }
+
+  @Test
+  void ignoresColdStart() {
+    TargetModel target = new TargetModel(start -> Math.max(0.01, 2 - start));
+
+    assertThat(named(target.waiting("a", "class loading", 0.9, 200))).isEmpty();
+  }
+
+  @Test
+  void ignoresBackgroundActivity() {
+    for (TargetModel target : List.of(slowInSecondHalf(), slowThroughout(), overloaded())) {
+      target.series("a", WAITING, "listener", s -> 20).series("a", RUNNING, "job", s -> 1);
+
+      assertThat(named(target)).isEmpty();
+    }
+  }
+
+  @Test
+  void ignoresMoreThreadsThanRequests() {
+    assertThat(named(new TargetModel(start -> 0.1).series("a", WAITING, "idle", s -> 50)))
+        .isEmpty();
+  }
+
+  @Test
+  void namesWaitBehindQueueForThreads() {
+    assertThat(named(overloaded().waiting("a", "pool", 0.9, 50))).containsExactly("pool");
+  }
+
+  @Test
+  void namesHolderAfterQueue() {
+    TargetModel target = slowInSecondHalf().waiting("a", "call", 0.1, 2);
+
+    assertThat(named(target.waiting("a", "pool", 0.9, 999))).containsExactly("pool", "call");
+  }
+
+  @Test
+  void namesComputationOnSaturatedProcessors() {
+    TargetModel target =
+        overloaded()
+            .series("a", SHARE, "CPU", s -> 0.99)
+            .series("a", RUNNING, "hash", s -> 1.7)
+            .series("a", RUNNING, "parse", s -> 0.2)
+            .waiting("a", "logger", 0.05, 10);
+
+    assertThat(named(target)).startsWith("hash").doesNotContain("parse", "CPU");
+  }
+
+  @Test
+  void ranksPausesAboveTheWaitsTheyProlong() {
+    TargetModel target =
+        slowThroughout().waiting("a", "pool", 0.8, 999).series("a", PAUSED, "paused", s -> 0.4);
+
+    assertThat(named(target)).containsExactly("paused", "pool");
+    assertThat(target.findings(true).getFirst().text())
+        .endsWith("the target was paused for 40% of the time");
+  }
+
+  @Test
+  void findsPauseThatEndedBeforeItsRequests() {
+    TargetModel target =
+        new TargetModel(start -> start >= 20 && start < 22 ? 22.01 - start : 0.01)
+            .series("a", PAUSED, "paused", s -> s == 20 || s == 21 ? 1 : 0.01);
+
+    assertThat(named(target)).containsExactly("paused");
+  }
+
+  @Test
+  void namesOnceWhatTwoProbesSee() {
+    TargetModel target =
+        slowInSecondHalf().waiting("a", "gauge", 0.9, 999).waiting("b", "parked", 0.8, 999);
+
+    assertThat(named(target)).containsExactly("gauge");
+  }
+
+  @Test
+  void namesAtMostThree() {
+    TargetModel target = slowInSecondHalf();
+    List.of("a", "b", "c", "d").forEach(lock -> target.waiting("a", lock, 0.2, 999));
+
+    assertThat(named(target)).hasSize(3);
+  }
+
+  @Test
+  void namesFullCapacityOnlyIfItFilledUp() {
+    TargetModel target = slowInSecondHalf().series("a", SHARE, "disk", s -> 0.99);
+    assertThat(named(target)).isEmpty();
+
+    target.series("a", SHARE, "CPU", s -> s < 15 ? 0.3 : 0.95);
+    assertThat(target.findings(true))
+        .extracting(Finding::text)
+        .containsExactly("while p95 was above 2 s, CPU was at 95%");
+  }
+
+  @Test
+  void usesOnlySecondsWithData() {
+    TargetModel target =
+        slowThroughout().series("a", WAITING, "pool", s -> s % 10 == 9 ? 200 : Double.NaN);
+
+    assertThat(named(target)).containsExactly("pool");
+  }
+
+  @Test
+  void explainsTimeouts() {
+    TargetModel target = slowInSecondHalf().failingAfter(2).waiting("a", POOL, 0.9, 200);
+
+    assertThat(target.findings(true))
+        .singleElement()
+        .extracting(Finding::text)
+        .asString()
+        .startsWith("while most iterations failed, ");
+  }
+}
