@@ -19,6 +19,7 @@
   <modules>
     <module>custom-sink</module>
     <module>custom-transport</module>
+    <module>diagnosis</module>
     <module>echo</module>
     <module>embedded-leader</module>
     <module>messaging</module>
