@@ -9,6 +9,7 @@ import io.orcastrike.result.probe.TargetMetric.Kind;
 import io.orcastrike.result.probe.TargetSeries;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.DoubleStream;
 
 /**
  * Names what coincided with a run's slow seconds. A pure function, whose rules know the kinds of
@@ -68,13 +69,13 @@ public final class Findings {
     List<Suspect> pauses = distinct(pauses());
     List<Suspect> waits = distinct(waits());
     double unexplained = Math.max(0, 1 - waits.stream().mapToDouble(Suspect::share).sum());
-    List<Suspect> threads = new ArrayList<>(waits);
-    threads.addAll(computations(unexplained, !pauses.isEmpty()));
-    if (!waits.isEmpty()) {
-      threads.addAll(holders());
-    }
     // Threads that wait or run during a pause are held up by the pause.
     double awake = pauses.isEmpty() ? 1 : Math.max(0, 1 - pauses.getFirst().evidence.excess());
+    List<Suspect> threads = new ArrayList<>(computations(unexplained, !pauses.isEmpty()));
+    if (!waits.isEmpty() && awake > 0.5) {
+      threads.addAll(waits);
+      threads.addAll(holders());
+    }
     List<Suspect> all = new ArrayList<>(pauses);
     threads.forEach(suspect -> all.add(new Suspect(suspect.evidence, suspect.share * awake)));
     return distinct(all.isEmpty() ? fullCapacity() : all).stream()
@@ -129,11 +130,11 @@ public final class Findings {
    * no series, so if the processors are busy, it gets the waiting time that no wait explains.
    */
   private List<Suspect> computations(double unexplained, boolean paused) {
-    boolean saturated = paused || ofKind(Kind.SHARE).stream().anyMatch(use -> use.slow() >= FULL);
     List<Suspect> suspects = new ArrayList<>();
     for (Evidence code : ofKind(Kind.RUNNING)) {
-      double part = code.slow() / running(code.metric().source());
-      boolean busy = saturated ? code.excess() >= 0.3 : !seconds.fast().isEmpty() && code.rose(0.7);
+      double part = code.slow() / beside(code, Kind.RUNNING).sum();
+      boolean saturated = paused || beside(code, Kind.SHARE).anyMatch(use -> use >= FULL);
+      boolean busy = saturated ? code.excess() >= 0.2 : !seconds.fast().isEmpty() && code.rose(0.7);
       if (busy && part >= NOTABLE) {
         suspects.add(new Suspect(code, Math.max(code.share(), unexplained * part)));
       } else if (code.share() >= NOTABLE && couldBeRequests(code)) {
@@ -143,11 +144,11 @@ public final class Findings {
     return suspects;
   }
 
-  private double running(String source) {
-    return ofKind(Kind.RUNNING).stream()
-        .filter(code -> code.metric().source().equals(source))
-        .mapToDouble(Evidence::slow)
-        .sum();
+  /** Returns the values in the slow seconds of one kind of series from the same source. */
+  private DoubleStream beside(Evidence code, Kind kind) {
+    return ofKind(kind).stream()
+        .filter(other -> other.metric().source().equals(code.metric().source()))
+        .mapToDouble(Evidence::slow);
   }
 
   /** The last resort: the fullest capacity, if it was used up in the slow seconds only. */
@@ -172,7 +173,7 @@ public final class Findings {
 
   /** Two sources that report about as much of the same kind are taken to see the same thing. */
   private static boolean repeats(Evidence one, Evidence other) {
-    return one.equals(other)
+    return one.metric().description().equals(other.metric().description())
         || (one.metric().kind() == other.metric().kind()
             && !one.metric().source().equals(other.metric().source())
             && Math.min(one.slow(), other.slow()) >= 0.6 * Math.max(one.slow(), other.slow()));

@@ -26,7 +26,7 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
   /** How many times slower than the run's best tenth a slow second is. */
   private static final double CONTRAST = 3;
 
-  /** If even the best tenth is this slow, a brief spike is not the run's main problem. */
+  /** If even the best tenth is this slow, no spike or cold start is the main problem. */
   private static final double ALWAYS_SLOW = 0.25;
 
   /** A slow start that is over by this second is a cold start. */
@@ -41,7 +41,8 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
   record Second(Interval interval, double latency, double waiting) {}
 
   static SlowSeconds of(List<Interval> load, boolean failed) {
-    List<Second> all = seconds(load);
+    List<Second> measured = load.stream().map(SlowSeconds::measure).toList();
+    List<Second> all = underWay(failed ? withFailures(measured) : measured);
     if (all.isEmpty()) {
       return new SlowSeconds(List.of(), List.of());
     }
@@ -50,14 +51,14 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
     double limit = Math.max(floor, CONTRAST * best);
     List<Second> warm = withoutColdStart(all, limit);
     List<Second> slow = atLeast(warm, limit);
-    int needed = failed ? 1 : SECONDS_IF_PASSED;
+    boolean few = slow.size() < (failed ? 1 : SECONDS_IF_PASSED);
     boolean brief = sum(slow, Second::waiting) < sum(warm, Second::waiting) / 3;
-    if (best >= floor && (slow.size() < needed || (brief && best >= ALWAYS_SLOW))) {
+    boolean mostlyCold = sum(warm, Second::waiting) < sum(all, Second::waiting) * 2 / 3;
+    if (best >= floor && (best >= ALWAYS_SLOW ? brief || few : few && !mostlyCold)) {
       return new SlowSeconds(atLeast(warm, best), List.of());
     }
     List<Second> fast = warm.stream().filter(second -> second.latency < limit / 2).toList();
-    return new SlowSeconds(
-        slow.size() < needed ? List.of() : worst(slow), keptUp(fast) ? fast : List.of());
+    return new SlowSeconds(few ? List.of() : worst(slow), keptUp(fast) ? fast : List.of());
   }
 
   /** Tells whether even the fast seconds may have been slow. */
@@ -78,12 +79,12 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
    * Leaves out idle intervals. A latency is recorded when the iteration ends, but was caused
    * earlier, so it also counts for the intervals that the iteration spanned.
    */
-  private static List<Second> seconds(List<Interval> load) {
+  private static List<Second> underWay(List<Second> measured) {
     List<Second> seconds = new ArrayList<>();
     double began = Double.MAX_VALUE;
     double spanning = 0;
-    for (Interval interval : load.reversed()) {
-      Second own = measure(interval);
+    for (Second own : measured.reversed()) {
+      Interval interval = own.interval;
       boolean spanned = began < interval.toSecond() - 0.25; // more than its very end
       double latency = Math.max(own.latency, spanned ? spanning : 0);
       double ownBegan = (interval.fromSecond() + interval.toSecond()) / 2.0 - own.latency;
@@ -102,19 +103,38 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
     // Only open workloads have response times.
     boolean open = interval.response().count() >= interval.service().count();
     Distribution micros = open ? interval.response() : interval.service();
-    double p95 = micros.percentile(95) / 1e6;
-    if (interval.failed() > interval.succeeded()) {
-      // Failures have no recorded latency, so Little's law gives it.
-      double ended = (double) (interval.failed() + interval.succeeded()) / interval.seconds();
-      return new Second(interval, Math.max(p95, interval.inFlight() / ended), interval.inFlight());
-    }
     double total = micros.isEmpty() ? 0 : micros.mean() * micros.count() / 1e6;
-    return new Second(interval, p95, total / interval.seconds());
+    return new Second(interval, micros.percentile(95) / 1e6, total / interval.seconds());
+  }
+
+  /**
+   * Failures have no recorded latency. Where they prevail, and in the stall before, it is estimated
+   * from the iterations in flight.
+   */
+  private static List<Second> withFailures(List<Second> measured) {
+    List<Second> seconds = new ArrayList<>();
+    int stalledUntil = 0;
+    for (Second second : measured.reversed()) {
+      Interval interval = second.interval;
+      long ended = interval.failed() + interval.succeeded();
+      double latency = 0;
+      if (interval.failed() > interval.succeeded()) {
+        stalledUntil = interval.toSecond();
+        latency = Math.max(second.latency, 1.0 * interval.inFlight() * interval.seconds() / ended);
+      } else if (ended == 0 && interval.inFlight() > 0) {
+        latency = stalledUntil - interval.fromSecond();
+      } else {
+        stalledUntil = 0;
+      }
+      seconds.add(latency > 0 ? new Second(interval, latency, interval.inFlight()) : second);
+    }
+    return seconds.reversed();
   }
 
   private static List<Second> withoutColdStart(List<Second> all, double limit) {
     List<Second> warm = all.stream().dropWhile(second -> second.latency >= limit).toList();
-    return !warm.isEmpty() && warm.getFirst().interval.fromSecond() <= COLD_SECONDS ? warm : all;
+    boolean recovered = warm.size() > all.size() / 2;
+    return recovered && warm.getFirst().interval.fromSecond() <= COLD_SECONDS ? warm : all;
   }
 
   /** Returns the slowest seconds that hold 90% of the waiting. Milder ones blur the evidence. */

@@ -71,9 +71,11 @@ class FindingsTest {
 
   @Test
   void ignoresColdStart() {
-    TargetModel target = new TargetModel(start -> Math.max(0.01, 2 - start));
+    for (double usual : List.of(0.01, 0.1)) {
+      TargetModel target = new TargetModel(start -> Math.max(usual, 2 - start));
 
-    assertThat(named(target.waiting("a", "class loading", 0.9, 200))).isEmpty();
+      assertThat(named(target.waiting("a", "database", 0.9, 200))).isEmpty();
+    }
   }
 
   @Test
@@ -94,6 +96,27 @@ class FindingsTest {
   @Test
   void namesWaitBehindQueueForThreads() {
     assertThat(named(overloaded().waiting("a", "pool", 0.9, 50))).containsExactly("pool");
+  }
+
+  @Test
+  void doesNotBlameCodeForFullThreadPool() {
+    TargetModel target =
+        overloaded()
+            .series("metrics", SHARE, "threads", s -> 1)
+            .series("jvm", RUNNING, "parse", s -> 0.5)
+            .waiting("jvm", "call", 0.9, 50);
+
+    assertThat(named(target)).containsExactly("call");
+  }
+
+  @Test
+  void explainsStallBeforeTimeouts() {
+    TargetModel target =
+        new TargetModel(start -> start < 10 ? 0.01 : 19)
+            .failingAfter(19)
+            .series("a", PAUSED, "paused", s -> s >= 10 && s < 25 ? 1 : 0);
+
+    assertThat(named(target)).containsExactly("paused");
   }
 
   @Test
