@@ -24,15 +24,13 @@ import org.springframework.web.bind.annotation.RestController;
 public class BoxOffice {
   private static final int ROUNDS = 100;
 
-  /** Grows with the machine, so that it is too much on any. */
-  private static final int TOO_MANY_ROUNDS = 200_000 * Runtime.getRuntime().availableProcessors();
-
   private final HikariDataSource pool;
   private final JdbcClient database;
   private final Payments payments;
   private final SeatMaps seatMaps = new SeatMaps();
   private final AuditLog audit = new AuditLog();
   private volatile Fault fault = Fault.NONE;
+  private volatile int rounds = ROUNDS;
 
   record Ticket(int id, int price, int seat, String code) {}
 
@@ -62,14 +60,13 @@ public class BoxOffice {
   }
 
   private String code(int id) throws GeneralSecurityException {
-    int rounds = fault == Fault.CPU ? TOO_MANY_ROUNDS : ROUNDS;
     var key = new PBEKeySpec(("ticket " + id).toCharArray(), new byte[16], rounds, 128);
     var hash = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256").generateSecret(key);
     return Base64.getEncoder().encodeToString(hash.getEncoded());
   }
 
   @PutMapping("/fault/{name}")
-  void switchTo(@PathVariable("name") String name) {
+  void switchTo(@PathVariable("name") String name) throws GeneralSecurityException {
     Fault next = Fault.valueOf(name.toUpperCase(Locale.ROOT));
     fault = next;
     int connections = next == Fault.POOL ? 2 : 20;
@@ -78,8 +75,23 @@ public class BoxOffice {
     pool.getHikariPoolMXBean().softEvictConnections();
     payments.answerAfter(Duration.ofMillis(next == Fault.DOWNSTREAM ? 1000 : 2));
     seatMaps.clear();
+    rounds = ROUNDS;
     if (next == Fault.HEAP) {
       seatMaps.fillHeap();
+    } else if (next == Fault.CPU) {
+      raiseRounds();
     }
+  }
+
+  /** Leaves any machine, fast or slow, with about 15 codes a second. */
+  private void raiseRounds() throws GeneralSecurityException {
+    rounds = 10_000;
+    long nanos = Long.MAX_VALUE;
+    for (int id = 0; id < 10; id++) {
+      long start = System.nanoTime();
+      code(id);
+      nanos = Math.min(nanos, System.nanoTime() - start);
+    }
+    rounds = (int) (10_000 * 1e9 / nanos * Runtime.getRuntime().availableProcessors() / 15);
   }
 }

@@ -60,7 +60,7 @@ public final class BoxOfficeTest implements LoadTest {
 
   @Override
   public void prepare(DroneContext drone) {
-    http = Http.to(server(drone.parameters())).open(drone);
+    http = Http.to(server(drone.parameters())).sharedConnections(1000).open(drone);
   }
 
   void buy(Iteration it) throws Exception {

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 
 /** A cache of seat maps, and a search that makes a few megabytes of garbage. */
 final class SeatMaps {
-  private static final long HEADROOM = 10 << 20;
+  private static final long HEADROOM = 22 << 20;
 
   private final Queue<List<Seat>> cache = new ConcurrentLinkedQueue<>();
 
