@@ -1011,12 +1011,15 @@
                   <include>io.orcastrike.core.transport</include>
                   <include>io.orcastrike.elasticsearch</include>
                   <include>io.orcastrike.elasticsearch.kibana</include>
+                  <include>io.orcastrike.grpc</include>
                   <include>io.orcastrike.http</include>
+                  <include>io.orcastrike.http.websocket</include>
                   <include>io.orcastrike.importer</include>
                   <include>io.orcastrike.junit</include>
                   <include>io.orcastrike.maven</include>
                   <include>io.orcastrike.micrometer</include>
                   <include>io.orcastrike.otlp</include>
+                  <include>io.orcastrike.probes</include>
                   <include>io.orcastrike.redis</include>
                   <include>io.orcastrike.report</include>
                   <include>io.orcastrike.report.capacity</include>
@@ -1024,6 +1027,7 @@
                   <include>io.orcastrike.report.file</include>
                   <include>io.orcastrike.report.html</include>
                   <include>io.orcastrike.result</include>
+                  <include>io.orcastrike.result.probe</include>
                   <include>io.orcastrike.spi</include>
                   <include>io.orcastrike.testkit</include>
                 </includes>
