@@ -51,7 +51,8 @@ public final class Session implements AutoCloseable {
     this.target = target;
     this.recorder = recorder;
     events = new Events(target.name(), target.isThisProcess(), recorder);
-    folder = Files.createTempDirectory("orca-jfr-"); // only its owner can read it
+    // Only its owner can read it.
+    folder = Files.createTempDirectory("orca-jfr-" + ProcessHandle.current().pid() + "-");
     watcher = daemon().unstarted(this::watch);
   }
 

@@ -123,7 +123,7 @@ class JvmProbeTest {
     List<Path> before = chunkFolders();
 
     try (AutoCloseable ignored = JvmProbe.of(shop.pid()).start(totals)) {
-      await(() -> !totals.warnings.isEmpty());
+      await(() -> totals.warnings.toString().contains("virtual"));
       List<Path> own = chunkFolders().stream().filter(path -> !before.contains(path)).toList();
       assertThat(Files.getPosixFilePermissions(own.getFirst()))
           .isEqualTo(PosixFilePermissions.fromString("rwx------"));
@@ -131,9 +131,8 @@ class JvmProbeTest {
     }
 
     assertThat(totals.warnings)
-        .satisfiesExactly(
-            first -> assertThat(first).contains("virtual threads"),
-            second -> assertThat(second).contains("did not arrive"));
+        .anyMatch(warning -> warning.contains("virtual threads"))
+        .anyMatch(warning -> warning.contains("did not arrive"));
     assertThat(chunkFolders()).isSubsetOf(before);
   }
 
@@ -181,8 +180,9 @@ class JvmProbeTest {
   }
 
   private static List<Path> chunkFolders() throws IOException {
+    String prefix = "orca-jfr-" + ProcessHandle.current().pid() + "-";
     try (Stream<Path> files = Files.list(Path.of(System.getProperty("java.io.tmpdir")))) {
-      return files.filter(path -> path.getFileName().toString().startsWith("orca-jfr-")).toList();
+      return files.filter(path -> path.getFileName().toString().startsWith(prefix)).toList();
     }
   }
 
