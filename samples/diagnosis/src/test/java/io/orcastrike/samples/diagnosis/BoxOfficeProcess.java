@@ -44,7 +44,7 @@ record BoxOfficeProcess(Process process, String url) implements AutoCloseable {
 
   @Override
   public void close() throws InterruptedException {
-    process.destroy();
+    process.toHandle().destroy(); // leaves its output open for the reader
     if (!process.waitFor(10, TimeUnit.SECONDS)) {
       process.destroyForcibly().waitFor();
     }
