@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +17,8 @@ import org.springframework.web.client.RestClient;
 /** The client of a payment service, and a stand-in for that service, which blocks no thread. */
 @Component
 final class Payments implements AutoCloseable {
-  private final HttpServer service = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 500);
+  private final HttpServer service =
+      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 500);
   private final RestClient client;
   private volatile Duration delay = Duration.ZERO;
 
@@ -30,7 +32,7 @@ final class Payments implements AutoCloseable {
     var requests = new SimpleClientHttpRequestFactory();
     requests.setConnectTimeout(Duration.ofSeconds(10));
     requests.setReadTimeout(Duration.ofSeconds(10));
-    String url = "http://127.0.0.1:" + service.getAddress().getPort();
+    String url = "http://localhost:" + service.getAddress().getPort();
     client = RestClient.builder().requestFactory(requests).baseUrl(url).build();
   }
 
