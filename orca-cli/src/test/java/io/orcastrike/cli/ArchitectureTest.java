@@ -154,8 +154,10 @@ class ArchitectureTest {
 
   @Test
   void resultAndSpiDoNotDependOnCore() {
-    assertThat(graph.reachableFrom(ORCA + "result")).containsOnly(ORCA + "api", ORCA + "result.probe");
-    assertThat(graph.reachableFrom(ORCA + "spi")).containsOnly(ORCA + "api", ORCA + "result", ORCA + "result.probe");
+    assertThat(graph.reachableFrom(ORCA + "result"))
+        .containsOnly(ORCA + "api", ORCA + "result.probe");
+    assertThat(graph.reachableFrom(ORCA + "spi"))
+        .containsOnly(ORCA + "api", ORCA + "result", ORCA + "result.probe");
   }
 
   @Test
