@@ -26,9 +26,9 @@ public interface Probe {
 
   /**
    * Takes a probe's measurements. Each covers a period, by the leader's wall clock, and is spread
-   * over the seconds of that period. Parts outside the load are dropped, as are values that are not
-   * finite. A probe may have 100 metrics, plus those that thresholds name; further ones are dropped
-   * with a warning. If a metric's description changes, the last one is kept.
+   * over the seconds of that period. Parts outside the load are dropped, as is NaN. Infinity counts
+   * as 1e18, with a warning. A probe may have 100 metrics, plus those that thresholds name; further
+   * ones are dropped with a warning. If a metric's description changes, the last one is kept.
    *
    * <p>Safe for use by many threads, and never blocks for long.
    */

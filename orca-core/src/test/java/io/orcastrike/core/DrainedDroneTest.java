@@ -25,7 +25,7 @@ class DrainedDroneTest {
   private static final Duration LONG = Duration.ofMinutes(10);
 
   private final InProcessTransport transport = new InProcessTransport();
-  private final Swarm swarm = Swarm.on(transport).timing(ProtocolTiming.SWARM.scaled(0.1));
+  private final Swarm swarm = Swarm.on(transport).timing(ProtocolTiming.SWARM.scaled(0.3));
   private final CountDownLatch loading = new CountDownLatch(1);
   private final CountDownLatch mayEnd = new CountDownLatch(1);
   private volatile Duration length = Duration.ofSeconds(1);

@@ -209,7 +209,7 @@ public final class RunResults {
   private List<Finding> findings(RunPlan steered, Evaluation evaluation) {
     int from = steered.measuredFrom();
     return Findings.of(
-        target.load(from), target.series(0, metric -> true), evaluation.failedOnCalls());
+        target.load(from), target.series(0, metric -> true), evaluation.failedOnSpeed());
   }
 
   private Measurements measurements(Map<String, Long> stoppedMicros) {

@@ -52,7 +52,7 @@ public final class Findings {
    *
    * @param load the intervals after warm-up, in order
    * @param series with points as long as the intervals; they may include warm-up
-   * @param failed whether a threshold on latency or errors failed
+   * @param failed whether a threshold on time or throughput failed
    */
   public static List<Finding> of(List<Interval> load, List<TargetSeries> series, boolean failed) {
     if (series.isEmpty()) {
@@ -154,7 +154,7 @@ public final class Findings {
   /** The last resort: the fullest capacity, if it was used up in the slow seconds only. */
   private List<Suspect> fullCapacity() {
     return ofKind(Kind.SHARE).stream()
-        .filter(use -> use.slow() >= FULL && use.excess() >= NOTABLE)
+        .filter(use -> use.slow() >= FULL && use.slow() - use.before() >= NOTABLE)
         .max(comparingDouble(Evidence::excess))
         .map(use -> List.of(new Suspect(use, Math.min(1, use.excess()))))
         .orElse(List.of());

@@ -119,7 +119,7 @@ final class ProbeBuffer {
     private void record(
         TargetMetric metric, boolean isSum, Instant from, Instant to, double value) {
       synchronized (ProbeBuffer.this) {
-        if (start == null || !Double.isFinite(value)) {
+        if (start == null || Double.isNaN(value)) {
           return;
         }
         double now = seconds(start, Instant.EPOCH.plusNanos(clock.wallNanos()));
@@ -129,9 +129,18 @@ final class ProbeBuffer {
         begin = Math.max(0, begin);
         Definition definition = begin < end ? define(metric, isSum) : null;
         if (definition != null) {
-          spread(definition.series(), begin, end, value);
+          spread(definition.series(), begin, end, finite(metric, value));
         }
       }
+    }
+
+    /** Dropping an infinite value would let a threshold pass. */
+    private double finite(TargetMetric metric, double value) {
+      if (Double.isInfinite(value)) {
+        warn(metric.name() + " was infinite, which is recorded as 1e18");
+        return Math.copySign(1e18, value);
+      }
+      return value;
     }
 
     private void spread(int series, double begin, double end, double value) {

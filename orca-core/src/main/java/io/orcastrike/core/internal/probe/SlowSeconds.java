@@ -18,7 +18,9 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
   /** A p95 below this is never slow. */
   private static final double FLOOR = 0.05;
 
-  /** The same for a run that passed its thresholds, which also needs several slow seconds. */
+  /**
+   * The same for a run whose times passed their thresholds, which also needs several slow seconds.
+   */
   private static final double FLOOR_IF_PASSED = 0.5;
 
   private static final int SECONDS_IF_PASSED = 3;
@@ -42,7 +44,7 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
 
   static SlowSeconds of(List<Interval> load, boolean failed) {
     List<Second> measured = load.stream().map(SlowSeconds::measure).toList();
-    List<Second> all = underWay(failed ? withFailures(measured) : measured);
+    List<Second> all = underWay(withFailures(measured));
     if (all.isEmpty()) {
       return new SlowSeconds(List.of(), List.of());
     }

@@ -17,13 +17,14 @@ public record Evaluation(
     List<String> invalid,
     List<ThresholdResult> thresholds,
     List<String> warnings) {
-  /** Matches the thresholds that say nothing about how the calls went. */
-  private static final Pattern NOT_ON_CALLS = Pattern.compile("(targetM|counter|checkRate).*");
+  /** Matches the thresholds that say nothing about speed. */
+  private static final Pattern NOT_ON_SPEED =
+      Pattern.compile("(targetM|counter|checkRate|errorRate).*");
 
-  /** Tells whether a threshold on the calls' times, errors or rate failed. */
-  public boolean failedOnCalls() {
+  /** Tells whether a threshold on time or throughput failed. */
+  public boolean failedOnSpeed() {
     return thresholds.stream()
         .filter(each -> each.state() == ThresholdResult.State.FAILED)
-        .anyMatch(each -> !NOT_ON_CALLS.matcher(each.expression()).matches());
+        .anyMatch(each -> !NOT_ON_SPEED.matcher(each.expression()).matches());
   }
 }

@@ -185,6 +185,11 @@ class FindingsTest {
   }
 
   @Test
+  void ignoresCapacityThatWasAlwaysFull() {
+    assertThat(named(slowThroughout().series("a", SHARE, "CPU", s -> 0.95))).isEmpty();
+  }
+
+  @Test
   void usesOnlySecondsWithData() {
     TargetModel target =
         slowThroughout().series("a", WAITING, "pool", s -> s % 10 == 9 ? 200 : Double.NaN);
@@ -196,7 +201,7 @@ class FindingsTest {
   void explainsTimeouts() {
     TargetModel target = slowInSecondHalf().failingAfter(2).waiting("a", POOL, 0.9, 200);
 
-    assertThat(target.findings(true))
+    assertThat(target.findings(false))
         .singleElement()
         .extracting(Finding::text)
         .asString()

@@ -87,6 +87,14 @@ class TargetHistoryTest {
   }
 
   @Test
+  void keepsInfinityAsLargeValue() throws Exception {
+    recorder.set(QUEUE, at(0), at(1), Double.POSITIVE_INFINITY);
+
+    assertThat(points(1)).containsExactly(new Point(0, 1, 1e18, 1e18));
+    assertThat(buffer.warnings()).singleElement().asString().contains("queue was infinite");
+  }
+
+  @Test
   void masksSecrets() throws Exception {
     recorder.set(metric("calls{token=\"hunter2\"}"), at(0), at(1), 1);
     recorder.warn("rejected hunter2");

@@ -4,10 +4,12 @@ import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.LossPolicy.Kind;
 import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.core.internal.protocol.Message.Membership;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import io.orcastrike.core.internal.protocol.Message.Phase;
 import io.orcastrike.result.LockedFile;
+import io.orcastrike.result.probe.TargetMetric;
 import java.util.List;
 import java.util.Map;
 
@@ -32,6 +34,14 @@ final class Messages {
             (Message.Announcement) all().getFirst()),
         new JournalEntry.LoggedMessage(new Envelope(HEADER, all().getLast())),
         new JournalEntry.Steered(7, "rate 1.5", HOSTILE, false, HOSTILE),
+        new JournalEntry.Probed(
+            new ProbeBatch(
+                List.of(
+                    new ProbeBatch.Definition(
+                        0,
+                        new TargetMetric(HOSTILE, HOSTILE, TargetMetric.Kind.WAITING, HOSTILE),
+                        true)),
+                List.of(new ProbeBatch.Sample(0, 7, 1.5, 0.5)))),
         new JournalEntry.DroneMetrics(new TeamMember("a", HOSTILE, 0), 1, 9, full, true),
         new JournalEntry.SwarmMetrics(Slices.interval(full), 3, 1));
   }

@@ -179,7 +179,7 @@ public final class Scraper implements AutoCloseable {
         // Many counters appear on the page only with their first event.
         recorder.set(reading.metric(), started, since, 0);
       }
-      if (Double.isFinite(reading.value())) {
+      if (!Double.isNaN(reading.value())) {
         recorder.set(
             reading.metric(), reading.isRate() ? since : sampledSince, to, reading.value());
       }
@@ -234,7 +234,9 @@ public final class Scraper implements AutoCloseable {
       case Endpoint.UnusableAnswerException answer -> String.valueOf(answer.getMessage());
       case ConnectException refused ->
           "cannot connect; check that the leader can reach this host and port";
-      default -> "the request failed (%s); check the URL's scheme and port".formatted(error);
+      default ->
+          "the request failed (%s); check that the target is up, and the URL's scheme and port"
+              .formatted(error);
     };
   }
 }
