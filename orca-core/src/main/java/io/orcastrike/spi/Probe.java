@@ -44,7 +44,8 @@ public interface Probe {
 
     /**
      * Adds to a metric for a period, such as 1 for a thread that waited then. Values that overlap
-     * are summed, and seconds without one count as 0.
+     * are summed, and seconds without one count as 0. If the source also has metrics that are
+     * {@linkplain #set set}, the series ends where the last of those does.
      */
     void add(TargetMetric metric, Instant from, Instant to, double value);
 

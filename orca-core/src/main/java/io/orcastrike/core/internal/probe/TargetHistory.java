@@ -31,6 +31,9 @@ public final class TargetHistory {
   private final Timeline load = new Timeline(MAX_SLOTS);
   private final Map<Integer, Slots> series = new TreeMap<>();
 
+  /** By source, the last second for which a value was set. */
+  private final Map<String, Integer> lastValues = new TreeMap<>();
+
   /** The seconds of the load so far. */
   private int end;
 
@@ -57,6 +60,9 @@ public final class TargetHistory {
       Slots slots = series.get(sample.series());
       if (slots != null) {
         slots.add(sample.second() / load.grain(), sample);
+        if (!slots.definition.isSum()) {
+          lastValues.merge(slots.definition.metric().source(), sample.second(), Math::max);
+        }
       }
     }
   }
@@ -133,12 +139,19 @@ public final class TargetHistory {
       }
     }
 
+    /** Returns the slot after the last one with data. A sum has none once its source is silent. */
+    private int endSlot() {
+      int heard = lastValues.getOrDefault(definition.metric().source(), end);
+      return definition.isSum() ? Math.ceilDiv(Math.min(end, heard + 1), load.grain()) : slots();
+    }
+
     List<Point> points(int from, int width) {
       List<Point> points = new ArrayList<>();
-      for (int slot = from; slot < slots(); slot += width) {
-        Range range = new Range(slot, Math.min(slots(), slot + width));
+      int until = endSlot();
+      for (int slot = from; slot < until; slot += width) {
+        Range range = new Range(slot, Math.min(until, slot + width));
         int first = slot * load.grain();
-        int last = Math.min(end, (slot + width) * load.grain());
+        int last = Math.min(end, Math.min(until, slot + width) * load.grain());
         if (definition.isSum() || range.covered > 0) {
           double mean = range.sum / (definition.isSum() ? last - first : range.covered);
           points.add(new Point(first, last, rounded(mean), rounded(Math.max(mean, range.peak))));

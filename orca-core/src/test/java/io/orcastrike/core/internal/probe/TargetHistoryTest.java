@@ -54,6 +54,14 @@ class TargetHistoryTest {
   }
 
   @Test
+  void endsSumWhenItsSourceFallsSilent() throws Exception {
+    recorder.add(QUEUE, at(0), at(1), 1);
+    recorder.set(metric("cpu"), at(0), at(2), 0.5);
+
+    assertThat(points(9)).containsExactly(new Point(0, 1, 1, 1), new Point(1, 2, 0, 0));
+  }
+
+  @Test
   void keepsMeanAndPeakOfLongRun() throws Exception {
     int length = 30_000;
     for (int second = 0; second < length; second++) {
