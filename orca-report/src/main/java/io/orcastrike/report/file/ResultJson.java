@@ -74,8 +74,7 @@ public final class ResultJson implements ResultSink {
               file));
     }
     JsonNode document = document(bytes, file);
-    document.withArrayProperty("targetSeries"); // earlier results have neither
-    document.withArrayProperty("findings");
+    addNewerKeys(document);
     try {
       return ReportMapper.JSON.treeToValue(document, RunReport.class);
     } catch (JsonMappingException e) {
@@ -89,6 +88,19 @@ public final class ResultJson implements ResultSink {
               + " by another Orca version: "
               + file,
           e);
+    }
+  }
+
+  /** Keeps earlier results readable, since they serve as baselines. */
+  private static void addNewerKeys(JsonNode document) {
+    if (document instanceof ObjectNode result) {
+      result.putIfAbsent("targetSeries", result.arrayNode());
+      result.putIfAbsent("findings", result.arrayNode());
+    }
+    for (JsonNode each : document.path("thresholds")) {
+      if (each instanceof ObjectNode threshold) {
+        threshold.putIfAbsent("loadAtBreach", threshold.textNode(""));
+      }
     }
   }
 

@@ -46,6 +46,14 @@ class ResultJsonTest {
   }
 
   @Test
+  void readsResultFromBeforeProbes() throws IOException {
+    ObjectNode earlier = document().without(List.of("targetSeries", "findings"));
+    earlier.get("thresholds").forEach(each -> ((ObjectNode) each).remove("loadAtBreach"));
+
+    assertThat(read(earlier.toString()).totals()).isEqualTo(Reports.full().totals());
+  }
+
+  @Test
   void writesKeyFieldsFirst() throws IOException {
     JsonNode json = document();
     assertThat(json.get("schema").asText()).isEqualTo("orca.result/1");
