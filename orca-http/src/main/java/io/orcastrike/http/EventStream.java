@@ -356,8 +356,11 @@ public final class EventStream implements AutoCloseable {
   private void expire() throws IOException {
     stopReading();
     if (endsAtLimit && events == 0 && !allowsEmpty) {
-      String text = "event stream of %s had no event within %s of the start of the call";
-      finish(deadline(), new HttpTimeoutException(text.formatted(route.call(), text(limit))));
+      finish(
+          deadline(),
+          new HttpTimeoutException(
+              "event stream of %s had no event within %s of the start of the call"
+                  .formatted(route.call(), text(limit))));
     } else {
       finish(deadline(), endsAtLimit ? null : timedOut());
     }
