@@ -55,7 +55,7 @@ record WebSocketCost(String name, int users, int pause, Duration ramp, int warmU
         ProcessTree tree = peer.start(work, target.port())) {
       Patience patience = new Patience(peer, tree);
       patience.untilFirst(() -> Period.end(target).messages > 0);
-      patience.sleep(ramp.toSeconds());
+      patience.sleep((double) ramp.toSeconds());
       patience.untilWarm(warmUp);
       double jitBefore = tree.jitSeconds();
       double cpuBefore = tree.cpuSeconds();
