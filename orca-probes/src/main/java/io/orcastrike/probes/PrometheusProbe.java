@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
-import org.HdrHistogram.Recorder;
 
 /**
  * Scrapes a page in the Prometheus text format or OpenMetrics once a second.
