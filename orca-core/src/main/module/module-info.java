@@ -16,6 +16,7 @@ module io.orcastrike.core {
   exports io.orcastrike.core.loader;
   exports io.orcastrike.core.transport;
   exports io.orcastrike.result;
+  exports io.orcastrike.result.ledger;
   exports io.orcastrike.result.probe;
   exports io.orcastrike.spi;
   exports io.orcastrike.core.internal.bundle to
@@ -28,6 +29,8 @@ module io.orcastrike.core {
   // The codec, and what writes results, read records by reflection.
   opens io.orcastrike.core.config to
       com.fasterxml.jackson.databind;
+  opens io.orcastrike.core.internal.ledger to
+      com.fasterxml.jackson.databind;
   opens io.orcastrike.core.internal.load to
       com.fasterxml.jackson.databind;
   opens io.orcastrike.core.internal.metrics to
@@ -37,6 +40,8 @@ module io.orcastrike.core {
   opens io.orcastrike.core.internal.protocol to
       com.fasterxml.jackson.databind;
   opens io.orcastrike.result to
+      com.fasterxml.jackson.databind;
+  opens io.orcastrike.result.ledger to
       com.fasterxml.jackson.databind;
   opens io.orcastrike.result.probe to
       com.fasterxml.jackson.databind;

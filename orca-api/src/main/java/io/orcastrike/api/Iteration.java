@@ -174,6 +174,38 @@ public interface Iteration {
   default void onEnd(Action action) {}
 
   /**
+   * Makes a write under a new id, and records it in a ledger that the plan {@linkplain
+   * Plan.Builder#verify verifies}. Writes during the warm-up are recorded too.
+   *
+   * <p>If the action returns, the write was acknowledged and must be found after the load. So the
+   * action must wait for the answer and throw unless it confirms the write. If the action throws or
+   * is cut off, the outcome is unknown, and the write may or may not be found.
+   *
+   * @throws IllegalArgumentException if the plan does not verify the ledger
+   * @throws IllegalStateException if the iteration has ended
+   * @throws Exception what the action threw
+   */
+  default void write(Ledger ledger, WriteAction action) throws Exception {
+    writeAndGet(
+        ledger,
+        id -> {
+          action.write(id);
+          return true;
+        });
+  }
+
+  /** Makes a write and returns the action's result; otherwise as {@link #write}. */
+  <T extends @Nullable Object> T writeAndGet(Ledger ledger, WriteFunction<T> action)
+      throws Exception;
+
+  /**
+   * Reports that a client has sent a request again without being asked to. Each {@linkplain #write
+   * write} of this iteration that is in progress may then be found twice without counting as
+   * duplicated.
+   */
+  default void resent() {}
+
+  /**
    * Counts an assertion, which does not fail the iteration.
    *
    * @return {@code passed}
@@ -229,6 +261,28 @@ public interface Iteration {
   interface Factory<T extends @Nullable Object, E extends Exception> {
     /** Returns the new state. */
     T create() throws E;
+  }
+
+  /** The action of a write. */
+  @FunctionalInterface
+  interface WriteAction {
+    /**
+     * Sends the write and waits for its confirmation.
+     *
+     * @param id unique across runs and drones: at most 32 lower-case letters, digits and hyphens
+     */
+    void write(String id) throws Exception;
+  }
+
+  /**
+   * The action of a write that has a result.
+   *
+   * @param <T> the type of the result
+   */
+  @FunctionalInterface
+  interface WriteFunction<T extends @Nullable Object> {
+    /** Returns the result of the write; otherwise as {@link WriteAction#write}. */
+    T write(String id) throws Exception;
   }
 
   /** An action of a step that returns nothing. */

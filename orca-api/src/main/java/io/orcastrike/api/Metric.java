@@ -1,6 +1,7 @@
 package io.orcastrike.api;
 
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -188,6 +189,27 @@ public sealed interface Metric {
   }
 
   /**
+   * Returns the number of a ledger's writes that were acknowledged, but not found. Without a
+   * threshold, it must be 0. Not available in windows.
+   */
+  static OfLedger lost(Ledger ledger) {
+    return new OfLedger(OfLedger.Anomaly.LOST, ledger.name());
+  }
+
+  /** Returns the number of writes that were found more than once; otherwise as {@link #lost}. */
+  static OfLedger duplicated(Ledger ledger) {
+    return new OfLedger(OfLedger.Anomaly.DUPLICATED, ledger.name());
+  }
+
+  /**
+   * Returns the number of ids that were found with the run's prefix, but never written; otherwise
+   * as {@link #lost}.
+   */
+  static OfLedger unexpected(Ledger ledger) {
+    return new OfLedger(OfLedger.Anomaly.UNEXPECTED, ledger.name());
+  }
+
+  /**
    * Response time of iterations, or service time of a step.
    *
    * @param statistic the statistic to compute
@@ -372,6 +394,29 @@ public sealed interface Metric {
     @Override
     public String toString() {
       return (isMax ? "targetMax(" : "targetMean(") + name + ")";
+    }
+  }
+
+  /** The number of anomalies of one kind in the named ledger. */
+  record OfLedger(Anomaly anomaly, String ledger) implements Metric {
+    /** A difference between a ledger and what was found. */
+    public enum Anomaly {
+      /** Acknowledged, but not found. */
+      LOST,
+      /** Found more than once. */
+      DUPLICATED,
+      /** Found, but never written. */
+      UNEXPECTED
+    }
+
+    /** Passes if the metric is at most the given number. */
+    public Threshold atMost(long count) {
+      return Threshold.of(this, Threshold.Comparison.AT_MOST, (double) count);
+    }
+
+    @Override
+    public String toString() {
+      return anomaly.name().toLowerCase(Locale.ROOT) + "(" + ledger + ")";
     }
   }
 

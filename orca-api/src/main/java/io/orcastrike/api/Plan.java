@@ -16,12 +16,33 @@ public final class Plan {
   private final List<Workload> workloads;
   private final List<Threshold> thresholds;
 
-  private Plan(
-      String name, List<Target> targets, List<Workload> workloads, List<Threshold> thresholds) {
-    this.name = name;
-    this.targets = List.copyOf(targets);
-    this.workloads = List.copyOf(workloads);
-    this.thresholds = List.copyOf(thresholds);
+  private final List<Verification> verifications;
+  private final List<FinalCheck> finalChecks;
+
+  private Plan(Builder builder) {
+    this.name = builder.name;
+    this.targets = List.copyOf(builder.targets);
+    this.workloads = List.copyOf(builder.workloads);
+    this.thresholds = List.copyOf(builder.thresholds);
+    this.verifications = List.copyOf(builder.verifications);
+    this.finalChecks = List.copyOf(builder.finalChecks);
+  }
+
+  /**
+   * How a ledger is verified; see {@link Builder#verify}.
+   *
+   * @param deadline how long a write may take to appear once reading has begun
+   */
+  public record Verification(Ledger ledger, Duration deadline, Ledger.Reader reader) {}
+
+  /** An assertion about the system under test after the load; see {@link Builder#finalCheck}. */
+  public record FinalCheck(String name, Body body) {
+    /** The code of a final check. */
+    @FunctionalInterface
+    public interface Body {
+      /** Throws an {@link AssertionError} if the invariant is violated. */
+      void check(FinishedRun run) throws Exception;
+    }
   }
 
   /** Begins a plan. */
@@ -49,6 +70,21 @@ public final class Plan {
     return thresholds;
   }
 
+  /** Returns how the ledgers are verified, in the order they were added. */
+  public List<Verification> verifications() {
+    return verifications;
+  }
+
+  /** Returns the ledgers' names, in the same order. */
+  public List<String> ledgers() {
+    return verifications.stream().map(each -> each.ledger().name()).toList();
+  }
+
+  /** Returns the final checks, in the order they were added. */
+  public List<FinalCheck> finalChecks() {
+    return finalChecks;
+  }
+
   /** Returns the maximum duration of the longest workload, excluding the grace period. */
   public Duration duration() {
     return workloads.stream()
@@ -67,6 +103,8 @@ public final class Plan {
     private final List<Target> targets = new ArrayList<>();
     private final List<Workload> workloads = new ArrayList<>();
     private final List<Threshold> thresholds = new ArrayList<>();
+    private final List<Verification> verifications = new ArrayList<>();
+    private final List<FinalCheck> finalChecks = new ArrayList<>();
     private final List<String> orderErrors = new ArrayList<>();
 
     private Builder(String name) {
@@ -131,12 +169,38 @@ public final class Plan {
     }
 
     /**
+     * Compares a ledger with what the system under test holds; at most 26 ledgers in a plan.
+     *
+     * <p>The reader runs on the leader, after the load and before {@link LoadTest#tearDown}. It can
+     * use what {@link LoadTest#setUp} opened, but not what {@link LoadTest#prepare} opens on
+     * drones. If it fails or an acknowledged write is missing, it is called again until the
+     * deadline. The last call decides, and if that one fails, the run is inconclusive. One call may
+     * take as long as the deadline, or one minute if that is longer.
+     *
+     * @param deadline how long a write may take to appear once reading has begun; zero reads once
+     */
+    public Builder verify(Ledger ledger, Duration deadline, Ledger.Reader reader) {
+      verifications.add(new Verification(ledger, deadline, reader));
+      return this;
+    }
+
+    /**
+     * Checks an invariant once, on the leader, after the ledgers are verified and before {@link
+     * LoadTest#tearDown}. An {@link AssertionError} fails the run. Any other exception, or taking
+     * more than 10 minutes, makes it inconclusive.
+     */
+    public Builder finalCheck(String name, FinalCheck.Body body) {
+      finalChecks.add(new FinalCheck(name, body));
+      return this;
+    }
+
+    /**
      * Returns the plan.
      *
      * @throws InvalidPlanException naming every mistake, with rule, value and place
      */
     public Plan build() {
-      Plan plan = new Plan(name, targets, workloads, thresholds);
+      Plan plan = new Plan(this);
       List<String> mistakes = new ArrayList<>(orderErrors);
       PlanRules.check(plan, new Mistakes(mistakes, ""));
       if (!mistakes.isEmpty()) {

@@ -16,6 +16,9 @@ final class PlanRules {
   /** Limits the sum of the weights, which is the size of one block of the mix. */
   private static final int MAX_WEIGHT = 10_000;
 
+  /** The id of a write has one letter for its ledger. */
+  private static final int MAX_LEDGERS = 26;
+
   private PlanRules() {}
 
   static void check(Plan plan, Mistakes mistakes) {
@@ -39,8 +42,26 @@ final class PlanRules {
         checkFeeders(scenario, name, owners, ofLoad.at("scenario", scenario.name()));
       }
     }
+    checkVerification(plan, mistakes);
     for (Threshold threshold : plan.thresholds()) {
       ThresholdRules.check(threshold, plan, mistakes.at("threshold " + threshold));
+    }
+  }
+
+  private static void checkVerification(Plan plan, Mistakes mistakes) {
+    mistakes.checkRange("number of ledgers", plan.verifications().size(), 0, MAX_LEDGERS, "");
+    Set<String> ledgers = new HashSet<>();
+    for (Plan.Verification verification : plan.verifications()) {
+      String name = verification.ledger().name();
+      mistakes.checkName("ledger", name);
+      mistakes.rule(ledgers.add(name), "duplicate ledger name \"%s\"".formatted(name));
+      checkTime("deadline", verification.deadline(), mistakes.at("ledger", name));
+    }
+    Set<String> checks = new HashSet<>();
+    for (Plan.FinalCheck check : plan.finalChecks()) {
+      mistakes.checkName("final check", check.name());
+      mistakes.rule(
+          checks.add(check.name()), "duplicate final check name \"%s\"".formatted(check.name()));
     }
   }
 

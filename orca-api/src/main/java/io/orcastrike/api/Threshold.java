@@ -136,6 +136,7 @@ public record Threshold(
       case Metric.Slowdown slowdown -> ValueFormat.text(bound);
       case Metric.Counter counter -> ValueFormat.text(bound);
       case Metric.OfTarget target -> ValueFormat.text(bound);
+      case Metric.OfLedger ledger -> ValueFormat.text(bound);
       case Metric.Distribution distribution -> ValueFormat.text(bound);
     };
   }

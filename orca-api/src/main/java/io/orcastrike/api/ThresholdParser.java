@@ -1,9 +1,11 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.Metric.OfLedger.Anomaly;
 import io.orcastrike.api.Threshold.Comparison;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -127,10 +129,15 @@ final class ThresholdParser {
         check("", comparison);
         yield new Metric.OfTarget(metric.equals("targetMax"), name());
       }
+      case "lost", "duplicated", "unexpected" -> {
+        check("", Comparison.AT_MOST);
+        yield new Metric.OfLedger(Anomaly.valueOf(metric.toUpperCase(Locale.ROOT)), name());
+      }
       default ->
           throw wrong(
               "unknown metric; expected p50, p95, p99.9, mean, max, errorRate, checkRate,"
-                  + " throughput, dropped, failedTime, slowdown, counter, targetMax or targetMean");
+                  + " throughput, dropped, failedTime, slowdown, counter, targetMax, targetMean,"
+                  + " lost, duplicated or unexpected");
     };
   }
 

@@ -51,6 +51,13 @@ final class ThresholdRules {
         mistakes.checkName("metric", target.name());
         checkWholeRun();
       }
+      case Metric.OfLedger of -> {
+        mistakes.rule(
+            plan.ledgers().contains(of.ledger()),
+            "unknown ledger \"%s\"; the plan verifies %s".formatted(of.ledger(), plan.ledgers()));
+        checkNotNegative("a count");
+        checkWholeRun();
+      }
       case Metric.Dropped dropped -> {
         dropped.workload().ifPresent(this::checkWorkload);
         checkShare();

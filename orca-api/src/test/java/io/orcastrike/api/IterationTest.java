@@ -116,6 +116,11 @@ class IterationTest {
     final List<String> events = new ArrayList<>();
 
     @Override
+    public <T> T writeAndGet(Ledger ledger, WriteFunction<T> action) throws Exception {
+      return action.write("id");
+    }
+
+    @Override
     public <T> T step(String name, Callable<T> action) throws Exception {
       boolean done = false;
       try {

@@ -155,9 +155,9 @@ class ArchitectureTest {
   @Test
   void resultAndSpiDoNotDependOnCore() {
     assertThat(graph.reachableFrom(ORCA + "result"))
-        .containsOnly(ORCA + "api", ORCA + "result.probe");
+        .containsOnly(ORCA + "api", ORCA + "result.ledger", ORCA + "result.probe");
     assertThat(graph.reachableFrom(ORCA + "spi"))
-        .containsOnly(ORCA + "api", ORCA + "result", ORCA + "result.probe");
+        .containsOnly(ORCA + "api", ORCA + "result", ORCA + "result.ledger", ORCA + "result.probe");
   }
 
   @Test

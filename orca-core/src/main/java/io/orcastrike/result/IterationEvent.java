@@ -32,6 +32,9 @@ public sealed interface IterationEvent {
   /** The iteration paused, or skipped a pause. */
   record Pause(Duration duration, boolean skipped) implements IterationEvent {}
 
+  /** A write ended. Unless it was acknowledged, its outcome is unknown. */
+  record Write(String ledger, String id, boolean acknowledged) implements IterationEvent {}
+
   /** A counter was incremented. */
   record Count(String name, long amount) implements IterationEvent {}
 

@@ -49,7 +49,9 @@ public record Progress(
     /** Load is being generated. */
     RUNNING,
     /** No new iterations start. Running ones may finish. */
-    FINISHING
+    FINISHING,
+    /** The load has ended. The leader reads the ledgers and runs the final checks. */
+    VERIFYING
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import io.orcastrike.result.ledger.LedgerResult;
 import io.orcastrike.result.probe.Finding;
 import io.orcastrike.result.probe.TargetSeries;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -26,7 +27,9 @@ import java.util.TreeMap;
  * @param workloads totals by workload
  * @param rates the averages of the measured load
  * @param series by workload, scenario, step and outcome; warm-up has series of its own
- * @param thresholds in the order of the plan
+ * @param thresholds those on the load in the order of the plan, then the defaults, then those of
+ *     ledgers and final checks
+ * @param ledgers in the order of the plan
  * @param errors most frequent first, at most 100 groups
  * @param slowest the slowest iterations of each scenario, slowest first, excluding warm-up
  * @param checks in the order of their names
@@ -55,6 +58,7 @@ public record RunReport(
     Rates rates,
     List<SeriesStats> series,
     List<ThresholdResult> thresholds,
+    List<LedgerResult> ledgers,
     List<ErrorGroup> errors,
     List<SlowIteration> slowest,
     List<CheckResult> checks,
@@ -77,6 +81,7 @@ public record RunReport(
     workloads = inOrder(workloads);
     series = List.copyOf(series);
     thresholds = List.copyOf(thresholds);
+    ledgers = List.copyOf(ledgers);
     errors = List.copyOf(errors);
     slowest = List.copyOf(slowest);
     checks = List.copyOf(checks);
@@ -141,6 +146,11 @@ public record RunReport(
   /** Returns the stats of a series, if it has any measurements. */
   public Optional<SeriesStats> find(SeriesKey key) {
     return series.stream().filter(candidate -> candidate.key().equals(key)).findFirst();
+  }
+
+  /** Returns the result of the named ledger, if the plan has it and the load began. */
+  public Optional<LedgerResult> ledger(String name) {
+    return ledgers.stream().filter(each -> each.name().equals(name)).findFirst();
   }
 
   /** Returns a builder with the required values set. The rest is empty or zero. */

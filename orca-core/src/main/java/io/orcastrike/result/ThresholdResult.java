@@ -101,7 +101,11 @@ public record ThresholdResult(
     if (observed.isPresent()) {
       return text(observed.getAsDouble());
     }
-    return state == State.NO_DATA ? "no data" : "over " + text(bound);
+    return switch (state) {
+      case NO_DATA -> "no data";
+      case INCONCLUSIVE -> "unknown";
+      case PASSED, FAILED, UNDECIDED -> "over " + text(bound);
+    };
   }
 
   private static String round(double value, int digits) {

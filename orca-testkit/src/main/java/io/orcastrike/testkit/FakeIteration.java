@@ -2,6 +2,7 @@ package io.orcastrike.testkit;
 
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Ledger;
 import io.orcastrike.core.internal.debug.StandaloneIteration;
 import io.orcastrike.result.IterationEvent;
 import java.time.Duration;
@@ -102,6 +103,14 @@ public final class FakeIteration implements Iteration, AutoCloseable {
         .toList();
   }
 
+  /** Returns the ids of the writes to a ledger that were acknowledged, in order. */
+  public List<String> acknowledged(Ledger ledger) {
+    return all(IterationEvent.Write.class)
+        .filter(write -> write.ledger().equals(ledger.name()) && write.acknowledged())
+        .map(IterationEvent.Write::id)
+        .toList();
+  }
+
   private <E extends IterationEvent> Stream<E> all(Class<E> type) {
     return debugRun.events().stream().filter(type::isInstance).map(type::cast);
   }
@@ -188,6 +197,12 @@ public final class FakeIteration implements Iteration, AutoCloseable {
   @Override
   public void onEnd(Action action) {
     debugRun.onEnd(action);
+  }
+
+  @Override
+  public <T extends @Nullable Object> T writeAndGet(Ledger ledger, WriteFunction<T> action)
+      throws Exception {
+    return debugRun.writeAndGet(ledger, action);
   }
 
   @Override

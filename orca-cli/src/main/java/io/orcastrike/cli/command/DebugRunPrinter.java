@@ -116,6 +116,8 @@ final class DebugRunPrinter {
       case IterationEvent.Exchange exchange -> exchange.text().get().lines().findFirst().orElse("");
       case IterationEvent.Trace trace -> "trace";
       case IterationEvent.Pause pause -> "pause";
+      case IterationEvent.Write write ->
+          "write " + write.ledger() + (write.acknowledged() ? "" : " (failed)");
       case IterationEvent.Count count -> "count " + count.name();
       case IterationEvent.Value value -> "value " + value.name();
     };
@@ -144,6 +146,12 @@ final class DebugRunPrinter {
               "pause",
               millis(pause.duration()) + " ms",
               pause.skipped() ? "skipped" : "");
+      case IterationEvent.Write write ->
+          table.row(
+              write.acknowledged() ? TextStyle.PLAIN : TextStyle.BAD,
+              "write " + write.ledger(),
+              "",
+              write.id() + (write.acknowledged() ? " acknowledged" : " not acknowledged"));
       case IterationEvent.Count count ->
           table.row(
               TextStyle.PLAIN, "count " + count.name(), TerminalText.count(count.amount()), "");

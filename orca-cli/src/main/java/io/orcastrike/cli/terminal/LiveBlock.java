@@ -74,6 +74,9 @@ public final class LiveBlock {
     if (progress.state() == Progress.State.FINISHING) {
       return line.add("  finishing: waiting for running iterations", TextStyle.DOUBTFUL).toString();
     }
+    if (progress.state() == Progress.State.VERIFYING) {
+      return line.add("  verifying what the target has stored", TextStyle.DOUBTFUL).toString();
+    }
     int bar = Math.min(Math.max(48, width * 2 / 5), line.left() - 2 - percent.length());
     if (bar >= 8) {
       line.add("  ").add(Bar.progress(share, bar, capabilities), TextStyle.BAR);

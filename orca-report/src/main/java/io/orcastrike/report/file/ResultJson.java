@@ -96,6 +96,7 @@ public final class ResultJson implements ResultSink {
     if (document instanceof ObjectNode result) {
       result.putIfAbsent("targetSeries", result.arrayNode());
       result.putIfAbsent("findings", result.arrayNode());
+      result.putIfAbsent("ledgers", result.arrayNode());
     }
     for (JsonNode each : document.path("thresholds")) {
       if (each instanceof ObjectNode threshold) {

@@ -79,6 +79,7 @@ final class LiveSections {
     return switch (progress.state()) {
       case RUNNING -> "RUNNING";
       case FINISHING -> "FINISHING";
+      case VERIFYING -> "VERIFYING";
     };
   }
 

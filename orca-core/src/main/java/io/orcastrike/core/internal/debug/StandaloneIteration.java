@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.debug;
 
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Ledger;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.core.internal.drone.EndActions;
 import io.orcastrike.core.internal.drone.LoneIteration;
@@ -42,6 +43,7 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
   private final List<IterationEvent> events = Collections.synchronizedList(new ArrayList<>());
   private final EndActions endActions = new EndActions();
   private final AtomicInteger skipped = new AtomicInteger();
+  private final AtomicInteger writes = new AtomicInteger();
 
   /** The note of each thread's innermost open step. */
   private final Map<Thread, String> notes = new ConcurrentHashMap<>();
@@ -223,6 +225,31 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
     if (failure != null) {
       throw new IllegalStateException("the iteration failed at its end", failure);
     }
+  }
+
+  @Override
+  public <T extends @Nullable Object> T writeAndGet(Ledger ledger, WriteFunction<T> action)
+      throws Exception {
+    WriteFunction<T> listed =
+        id -> {
+          boolean isAcknowledged = false;
+          try {
+            T result = action.write(id);
+            isAcknowledged = true;
+            return result;
+          } finally {
+            events.add(new IterationEvent.Write(ledger.name(), id, isAcknowledged));
+          }
+        };
+    // Without a plan, there are no ledgers to record the write in.
+    return tests.isEmpty()
+        ? real.writeAndGet(ledger, listed)
+        : listed.write("write-" + number() + "-" + writes.getAndIncrement());
+  }
+
+  @Override
+  public void resent() {
+    real.resent();
   }
 
   @Override

@@ -49,7 +49,9 @@ final class DroneRun {
     this.clock = clock;
     this.t0 = begin.t0();
     this.lease = new Lease(clock, begin.leaseUntil());
-    this.recorder = new MetricsRecorder(t0, test.plan().thresholdNames(), test.errors());
+    this.recorder =
+        new MetricsRecorder(
+            t0, test.plan().thresholdNames(), test.errors(), test.writeRecorder(begin.number()));
     this.load = TestCodeRunner.here(test.loaded().classLoader(), () -> start(begin));
     this.health = new HealthSampler(clock.nanos());
     this.startSkewMicros = Math.max(0, clock.nanos() - t0) / 1_000;

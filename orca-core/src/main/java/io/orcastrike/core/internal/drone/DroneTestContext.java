@@ -7,6 +7,8 @@ import io.orcastrike.api.Target;
 import io.orcastrike.core.config.DroneLimits;
 import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
+import io.orcastrike.core.internal.ledger.WriteIds;
+import io.orcastrike.core.internal.ledger.WriteRecorder;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.recorder.BackgroundRecorder;
@@ -92,6 +94,15 @@ public final class DroneTestContext implements DroneContext {
 
   SecretMask mask() {
     return new SecretMask(parameters);
+  }
+
+  /**
+   * Creates the recorder for this drone's writes.
+   *
+   * @param number the drone's index in the team
+   */
+  public WriteRecorder writeRecorder(int number) {
+    return new WriteRecorder(WriteIds.of(runId, plan.plan().ledgers()), number);
   }
 
   /** Returns an error reader that masks the test's secrets. */

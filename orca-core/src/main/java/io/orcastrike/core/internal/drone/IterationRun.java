@@ -6,7 +6,9 @@ import static io.orcastrike.core.internal.recorder.Arguments.checkValue;
 
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Ledger;
 import io.orcastrike.api.Scenario;
+import io.orcastrike.core.internal.ledger.WriteRecorder;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.recorder.CountedErrors;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
@@ -56,6 +58,9 @@ public final class IterationRun implements Iteration {
 
   /** The poll that the iteration's own thread is in. */
   private volatile @Nullable Polling polling;
+
+  /** When a client last sent a request again. */
+  private volatile long resentAt = Long.MIN_VALUE;
 
   private @Nullable RandomGenerator random;
 
@@ -352,6 +357,31 @@ public final class IterationRun implements Iteration {
   @Override
   public void onEnd(Action action) {
     endActions.add(action);
+  }
+
+  @Override
+  public <T extends @Nullable Object> T writeAndGet(Ledger ledger, WriteFunction<T> action)
+      throws Exception {
+    WriteRecorder.Log log = workload.log(ledger);
+    if (ended.get()) {
+      throw new IllegalStateException(
+          "cannot write to ledger \"%s\": the iteration has ended".formatted(ledger.name()));
+    }
+    long begin = workload.clock().nanos();
+    long counter = log.attempt(workload.second(begin));
+    boolean isAcknowledged = false;
+    try {
+      T result = action.write(log.id(counter));
+      isAcknowledged = !ended.get(); // an action that was cut off may have swallowed the interrupt
+      return result;
+    } finally {
+      log.end(counter, isAcknowledged, resentAt >= begin);
+    }
+  }
+
+  @Override
+  public void resent() {
+    resentAt = workload.clock().nanos();
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.orcastrike.core.internal.drone;
 
+import io.orcastrike.api.Ledger;
+import io.orcastrike.core.internal.ledger.WriteRecorder;
 import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.Shortage;
@@ -126,6 +128,15 @@ public final class WorkloadRun {
   /** Notes that an iteration failed because of a resource shortage on this drone. */
   void recordShortage(Shortage shortage) {
     recorder.recordShortage(shortage);
+  }
+
+  WriteRecorder.Log log(Ledger ledger) {
+    return recorder.writes().log(ledger.name());
+  }
+
+  /** Returns the second of the run that contains a clock time. */
+  int second(long nanos) {
+    return recorder.second(nanos);
   }
 
   void excess(long amount) {

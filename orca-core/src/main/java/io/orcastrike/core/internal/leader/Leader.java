@@ -23,15 +23,12 @@ import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -50,9 +47,6 @@ public final class Leader {
 
   /** How much longer than its plan a run may take before it is aborted. */
   private static final long MAX_OVERDUE = 60 * SECOND;
-
-  /** Limited because the result lists every command. */
-  private static final int MAX_COMMANDS = 1_000;
 
   private final TestLifecycle test;
   private final ReportAssembler reports;
@@ -76,6 +70,12 @@ public final class Leader {
   private @Nullable RunResults results;
   private @Nullable IntervalWriter intervals;
   private volatile @Nullable Progress latest;
+
+  /**
+   * Whether somebody wants the run to end at once. An abort by the run itself is still verified.
+   */
+  private volatile boolean skipsVerification;
+
   private long t0;
   private long progressAt;
   private boolean journalFailed;
@@ -113,6 +113,9 @@ public final class Leader {
 
   /** Ends the run early. Thread-safe. */
   public void end(StopReason ending) {
+    if (ending.interrupts() || ending.verdict() == Verdict.TERMINATED) {
+      skipsVerification = true;
+    }
     endings.add(ending);
   }
 
@@ -140,12 +143,16 @@ public final class Leader {
         takeFromProbes();
       }
       endRecord();
+      requests.close();
+      verify();
     } catch (TestLifecycle.SetUpException e) {
       endings.forEach(reports::ending);
       reports.fail(Verdict.NOT_PREPARED, e.getMessage());
     } catch (IOException | RuntimeException e) {
       reports.fail(e);
       releaseDrones();
+      skipsVerification = true;
+      verify();
     } finally {
       requests.close();
       test.tearDown().ifPresent(reports::warn);
@@ -166,9 +173,8 @@ public final class Leader {
     for (JournalEntry entry = recovery.next(); entry != null; entry = recovery.next()) {
       if (entry instanceof JournalEntry.LoggedMessage logged) {
         take(leader.restore(logged.envelope(), now()));
-      } else if (entry instanceof JournalEntry.Steered by) {
-        reports.steered(
-            new SteeringEvent(by.second(), by.command(), by.by(), by.accepted(), by.text()));
+      } else if (entry instanceof JournalEntry.Steered steered) {
+        reports.steered(steered.event());
       } else if (entry instanceof JournalEntry.Probed probed && results != null) {
         results.add(probed.batch());
       }
@@ -179,8 +185,24 @@ public final class Leader {
     String reason = "partial result: the leader died";
     reports.ending(new StopReason(Verdict.NOT_COMPLETED, reason, true));
     endRecord();
+    skipsVerification = true;
+    verify();
     test.loaded().close();
     return sinks.end(reports.build(Optional.ofNullable(results), leader));
+  }
+
+  /** Verifies the ledgers and runs the final checks, if there was any load. */
+  private void verify() throws InterruptedException {
+    if (results == null || machine == null || !Verifier.isNeeded(test.plan().plan())) {
+      return;
+    }
+    if (!skipsVerification) {
+      publish(results, machine, Progress.State.VERIFYING);
+    }
+    Verifier verifier =
+        new Verifier(test, reports.runId(), results.writes(), machine::isContiguous);
+    reports.verified(verifier.verify(clock, () -> skipsVerification || !endings.isEmpty()));
+    endings.forEach(reports::ending);
   }
 
   /** Writes the remaining partial intervals. */
@@ -233,35 +255,14 @@ public final class Leader {
 
   /** Applies queued commands. Returns the responses to give after journaling and sending. */
   private List<Runnable> applyCommand(LeaderStateMachine leader, List<Effect> effects) {
-    List<Runnable> answers = new ArrayList<>();
-    for (SteeringQueue.Request next = requests.next(); next != null; next = requests.next()) {
-      SteeringQueue.Request request = next;
-      SteeringResponse answer =
-          SteeringResponse.no(
-              String.format(Locale.ROOT, "too many commands (limit %,d per run)", MAX_COMMANDS));
-      if (reports.steering().size() < MAX_COMMANDS) {
-        long elapsed = results == null ? -1 : now().wall() - t0;
-        answer = applyCommand(leader, request, elapsed, effects);
-        SteeringEvent command =
-            new SteeringEvent(
-                Math.max(0, elapsed) / SECOND,
-                request.command().text(),
-                request.by(),
-                answer.accepted(),
-                answer.text());
-        reports.steered(command);
-        log.append(
-            new JournalEntry.Steered(
-                command.second(),
-                command.command(),
-                command.by(),
-                command.accepted(),
-                command.text()));
-      }
-      SteeringResponse given = answer;
-      answers.add(() -> request.answer(given));
-    }
-    return answers;
+    long elapsed = results == null ? -1 : now().wall() - t0;
+    return requests.apply(
+        Math.max(0, elapsed) / SECOND,
+        request -> applyCommand(leader, request, elapsed, effects),
+        command -> {
+          reports.steered(command);
+          log.append(new JournalEntry.Steered(command));
+        });
   }
 
   private SteeringResponse applyCommand(
@@ -292,6 +293,9 @@ public final class Leader {
       LeaderStateMachine leader, String reason, boolean interrupts, List<Effect> effects) {
     if (leader.state() == LeaderStateMachine.State.RELEASING) {
       return SteeringResponse.no("the run has ended");
+    }
+    if (interrupts) {
+      skipsVerification = true;
     }
     effects.addAll(order(leader, new StopReason(Verdict.NOT_COMPLETED, reason, interrupts)));
     return SteeringResponse.yes(
@@ -350,7 +354,7 @@ public final class Leader {
         log.sync();
       } catch (IOException e) {
         journalFailed = true;
-        end(reports.fail(e));
+        endings.add(reports.fail(e));
       }
     }
     outbox.send(effects, journalFailed);
@@ -414,6 +418,7 @@ public final class Leader {
     if (batch.snapshot() != null) {
       MetricsSnapshot merged = results.aggregation().add(drone, batch.snapshot(), batch.closes());
       intervals.add(drone, batch, merged);
+      results.writes().add(drone, batch.snapshot().writes());
     }
     end(drone, batch.last());
   }
@@ -444,29 +449,34 @@ public final class Leader {
                 endOnce(Verdict.FAILED, "threshold %s ended the run early".formatted(threshold)));
     if (elapsed > steered.durationWithGrace(elapsed).toNanos() + MAX_OVERDUE) {
       // Also applies if an earlier stop had no effect.
-      end(new StopReason(Verdict.NOT_COMPLETED, "the run did not end in time", true));
+      endings.add(new StopReason(Verdict.NOT_COMPLETED, "the run did not end in time", true));
     }
     if (clock.nanos() >= progressAt) {
       progressAt = clock.nanos() + SECOND;
       takeFromProbes();
-      Duration planned = steered.duration(elapsed);
-      boolean loading = elapsed < planned.toNanos() && !reports.isEnding();
-      Progress progress =
-          current.progress(
-              Duration.ofNanos(elapsed),
-              planned,
-              loading ? Progress.State.RUNNING : Progress.State.FINISHING,
-              steered.load(elapsed),
-              leader::isHeard,
-              reports.lost());
-      latest = progress;
-      sinks.progressed(progress);
+      boolean loading = elapsed < steered.duration(elapsed).toNanos() && !reports.isEnding();
+      publish(current, leader, loading ? Progress.State.RUNNING : Progress.State.FINISHING);
     }
+  }
+
+  private void publish(RunResults current, LeaderStateMachine leader, Progress.State state) {
+    SteeringHandler steered = Objects.requireNonNull(steering);
+    long elapsed = Math.max(0, now().wall() - t0);
+    Progress progress =
+        current.progress(
+            Duration.ofNanos(elapsed),
+            steered.duration(elapsed),
+            state,
+            steered.load(elapsed),
+            leader::isHeard,
+            reports.lost());
+    latest = progress;
+    sinks.progressed(progress);
   }
 
   private void endOnce(Verdict verdict, String reason) {
     if (!reports.isEnding()) {
-      end(new StopReason(verdict, reason, true));
+      endings.add(new StopReason(verdict, reason, true));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.leader;
 
+import io.orcastrike.core.internal.ledger.Writes;
 import io.orcastrike.core.internal.metrics.MetricsChecksum;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.Unfinished;
@@ -12,6 +13,9 @@ import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Checks that a drone's message is plausible at a given time in the run. Each method throws {@link
@@ -99,7 +103,25 @@ final class MessageLimits {
         .forEach(value -> text("distribution name", value.name(), MAX_NAME_LENGTH));
     snapshot.errors().forEach(this::check);
     snapshot.slowest().forEach(this::check);
+    check(snapshot.writes(), latest);
     check(snapshot.drone());
+  }
+
+  /** Ranges must not overlap within a message, which bounds the work of merging it. */
+  private void check(List<Writes> parts, long latestSecond) {
+    Map<String, Long> ends = new HashMap<>();
+    for (Writes part : parts) {
+      names.requireLedger(part.ledger());
+      int second = part.second();
+      rule(second >= 0 && second <= latestSecond, "second of a write", latestSecond, second);
+      String key = part.kind() + " " + part.ledger();
+      for (Writes.Range range : part.ranges()) {
+        if (range.from() < ends.getOrDefault(key, 0L) || range.to() <= range.from()) {
+          throw new IllegalArgumentException("ranges of writes must be ascending, was " + range);
+        }
+        ends.put(key, range.to());
+      }
+    }
   }
 
   private void check(MetricsSnapshot.WorkloadCounts load) {

@@ -6,19 +6,22 @@ import static java.util.stream.Collectors.toSet;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.result.SeriesKey;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * The names of a plan's workloads and scenarios. A drone that reports other names has a different
- * plan or is malicious.
+ * The names of a plan's workloads, scenarios and ledgers. A drone that reports other names has a
+ * different plan or is malicious.
  *
  * <p>Immutable.
  */
 final class PlanNames {
   private final Map<String, Set<String>> scenarios;
+  private final List<String> ledgers;
 
   PlanNames(Plan plan) {
+    this.ledgers = plan.ledgers();
     this.scenarios =
         plan.workloads().stream()
             .collect(
@@ -49,6 +52,10 @@ final class PlanNames {
         scenario.equals(SeriesKey.OTHER)
             || scenarios.values().stream().anyMatch(names -> names.contains(scenario));
     require(isKnown, "scenario", scenario);
+  }
+
+  void requireLedger(String ledger) {
+    require(ledgers.contains(ledger), "ledger", ledger);
   }
 
   private static void require(boolean known, String what, String name) {

@@ -62,6 +62,7 @@ public final class ReportAssembler {
   private Instant startedAt;
   private @Nullable StopReason ending;
   private @Nullable StopReason failure;
+  private Verifier.Outcome verified = new Verifier.Outcome(List.of(), List.of());
 
   public ReportAssembler(String runId, TestLifecycle test, RunSettings options, Instant now) {
     this.runId = runId;
@@ -144,11 +145,6 @@ public final class ReportAssembler {
     steering.add(command);
   }
 
-  /** Returns the commands so far, in order. */
-  List<SteeringEvent> steering() {
-    return List.copyOf(steering);
-  }
-
   void started(List<TeamMember> members, long t0) {
     team = members;
     startedAt = Instant.EPOCH.plusNanos(t0);
@@ -156,6 +152,10 @@ public final class ReportAssembler {
 
   void last(int drone, Message.FinalReport last) {
     lasts.put(drone, last);
+  }
+
+  void verified(Verifier.Outcome outcome) {
+    verified = outcome;
   }
 
   RunInfo info() {
@@ -233,6 +233,7 @@ public final class ReportAssembler {
             .workloads(workloads)
             .endless(endless())
             .isTrial(options.overrides().steady().isPresent())
+            .finalThresholds(verified.thresholds())
             .build();
     RunReport report = results.report(info(), end, stoppedMicros, drones);
     warnings.addAll(report.warnings());
@@ -241,6 +242,7 @@ public final class ReportAssembler {
             loadMicros == 0
                 ? Duration.ofSeconds(results.aggregation().covered())
                 : Duration.ofNanos(loadMicros * 1_000))
+        .ledgers(verified.ledgers())
         .losses(lost)
         .steering(steering)
         .warnings(warnings)

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.api.Threshold;
+import io.orcastrike.core.internal.ledger.WriteHistory;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
@@ -49,6 +50,7 @@ public final class RunResults {
   private final Duration maxLag;
   private final RunAggregator aggregation;
   private final RunEvaluator evaluator;
+  private final WriteHistory writes;
   private final TargetHistory target = new TargetHistory();
 
   /**
@@ -90,12 +92,20 @@ public final class RunResults {
     this.names = List.copyOf(names);
     this.maxLag = maxLag;
     this.evaluator = evaluator;
+    this.writes =
+        new WriteHistory(
+            plan.get().plan().ledgers(), names.size(), Runtime.getRuntime().maxMemory());
     this.aggregation = new RunAggregator(names.size(), plan.get().thresholdNames(), listener);
   }
 
   /** Returns the aggregation, which takes the drones' snapshots. */
   public RunAggregator aggregation() {
     return aggregation;
+  }
+
+  /** Returns the history, which takes the writes in the drones' snapshots. */
+  public WriteHistory writes() {
+    return writes;
   }
 
   /** Adds what the probes have recorded. */

@@ -2,11 +2,16 @@ package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
+import io.orcastrike.result.SteeringEvent;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Passes steering commands to the leader's thread and returns its responses.
@@ -18,8 +23,12 @@ final class SteeringQueue {
   private static final int MAX_NAME = 64;
   private static final Duration MAX_WAIT = Duration.ofSeconds(5);
 
+  /** Limited because the result lists every command. */
+  private static final int MAX_COMMANDS = 1_000;
+
   private final BlockingQueue<Request> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
   private volatile boolean closed;
+  private int applied;
 
   /**
    * A command that waits for a response.
@@ -63,9 +72,32 @@ final class SteeringQueue {
     return shown.length() > MAX_NAME ? shown.substring(0, MAX_NAME) : shown;
   }
 
-  /** Returns the next queued request, or null. */
-  @Nullable Request next() {
-    return waiting.poll();
+  /**
+   * Applies the queued commands, on the leader's thread.
+   *
+   * @param second of the run
+   * @param record receives each command with its response
+   * @return the responses to give after journaling and sending
+   */
+  List<Runnable> apply(
+      long second, Function<Request, SteeringResponse> apply, Consumer<SteeringEvent> record) {
+    List<Runnable> answers = new ArrayList<>();
+    for (Request next = waiting.poll(); next != null; next = waiting.poll()) {
+      Request request = next;
+      if (applied == MAX_COMMANDS) {
+        request.answer(
+            SteeringResponse.no(
+                String.format(Locale.ROOT, "too many commands (limit %,d per run)", MAX_COMMANDS)));
+        continue;
+      }
+      applied++;
+      SteeringResponse answer = apply.apply(request);
+      record.accept(
+          new SteeringEvent(
+              second, request.command().text(), request.by(), answer.accepted(), answer.text()));
+      answers.add(() -> request.answer(answer));
+    }
+    return answers;
   }
 
   /** Refuses all queued and future commands. */

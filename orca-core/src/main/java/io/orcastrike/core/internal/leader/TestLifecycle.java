@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.leader;
 
+import io.orcastrike.api.FinishedRun;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.config.SteadyLoad;
@@ -147,7 +148,17 @@ public final class TestLifecycle {
     return thrown.map(e -> "tearDown failed: " + TestCodeRunner.text(e, mask()));
   }
 
-  private SecretMask mask() {
+  /** Returns what readers and final checks are told about the run. */
+  FinishedRun finished(String runId, String prefix) {
+    return new FinishedRun(runId, prefix, parameters, values);
+  }
+
+  /** Describes what the test's code threw, on one line and without secrets. */
+  String text(Throwable thrown) {
+    return TestCodeRunner.text(thrown, mask()).replaceAll("[\\s\\p{Cc}]+", " ");
+  }
+
+  SecretMask mask() {
     return new SecretMask(parameters);
   }
 

@@ -58,6 +58,9 @@ public record PlanOverrides(
       }
     }
     (thresholds.isEmpty() ? plan.thresholds() : thresholds).forEach(chosen::threshold);
+    plan.verifications()
+        .forEach(each -> chosen.verify(each.ledger(), each.deadline(), each.reader()));
+    plan.finalChecks().forEach(each -> chosen.finalCheck(each.name(), each.body()));
     return chosen.build();
   }
 }

@@ -89,6 +89,7 @@ public final class RunPlan {
         case Metric.Counter counter -> names.add(counter.name());
         case Metric.Distribution distribution -> names.add(distribution.name());
         case Metric.OfTarget target -> {}
+        case Metric.OfLedger ledger -> {}
         case Metric.Dropped dropped -> {}
         case Metric.FailedTime failedTime -> {}
       }
@@ -203,6 +204,7 @@ public final class RunPlan {
     for (Threshold threshold : plan.thresholds()) {
       lines.add("threshold " + threshold);
     }
+    plan.ledgers().forEach(ledger -> lines.add("ledger " + ledger));
     return lines;
   }
 

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.metrics;
 
+import io.orcastrike.core.internal.ledger.Writes;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneHealth;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
  * @param distributions custom distributions, excluding warm-up
  * @param errors by group
  * @param slowest iterations among their scenario's slowest on the drone so far, excluding warm-up
+ * @param writes to the ledgers, warm-up included
  * @param drone the drone's own stats
  */
 @RecordBuilder
@@ -44,6 +46,7 @@ public record MetricsSnapshot(
     List<CustomDistribution> distributions,
     List<Failures> errors,
     List<SlowIteration> slowest,
+    List<Writes> writes,
     DroneStats drone) {
   /** The maximum length of a run: 100 days. */
   private static final int MAX_SECONDS = 100 * 24 * 3_600;
@@ -68,6 +71,7 @@ public record MetricsSnapshot(
     distributions = List.copyOf(distributions);
     errors = List.copyOf(errors);
     slowest = List.copyOf(slowest);
+    writes = List.copyOf(writes);
   }
 
   /** Iterations of a workload that were due, begun and dropped. */
@@ -186,7 +190,8 @@ public record MetricsSnapshot(
             counters,
             distributions,
             errors,
-            slowest)
+            slowest,
+            writes)
         .anyMatch(list -> list.size() > 1);
   }
 
@@ -205,6 +210,7 @@ public record MetricsSnapshot(
             .distributions(first(distributions))
             .errors(first(errors))
             .slowest(first(slowest))
+            .writes(first(writes))
             .drone(DroneStats.UNKNOWN)
             .build(),
         MetricsSnapshotBuilder.builder()
@@ -219,6 +225,7 @@ public record MetricsSnapshot(
             .distributions(second(distributions))
             .errors(second(errors))
             .slowest(second(slowest))
+            .writes(second(writes))
             .drone(drone)
             .build());
   }

@@ -4,6 +4,7 @@ import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.result.Interval;
+import io.orcastrike.result.SteeringEvent;
 import java.util.Map;
 
 /**
@@ -31,8 +32,7 @@ public sealed interface JournalEntry {
   record LoggedMessage(Envelope envelope) implements JournalEntry {}
 
   /** A command by which somebody steered the run, or tried to. */
-  record Steered(long second, String command, String by, boolean accepted, String text)
-      implements JournalEntry {}
+  record Steered(SteeringEvent event) implements JournalEntry {}
 
   /** What the probes recorded. */
   record Probed(ProbeBatch batch) implements JournalEntry {}

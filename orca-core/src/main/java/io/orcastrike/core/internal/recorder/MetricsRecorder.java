@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.recorder;
 
+import io.orcastrike.core.internal.ledger.WriteRecorder;
 import io.orcastrike.core.internal.metrics.DroneStatsBuilder;
 import io.orcastrike.core.internal.metrics.MetricLimits;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
@@ -45,6 +46,7 @@ public final class MetricsRecorder {
   private final UnfinishedRecorder unfinished = new UnfinishedRecorder();
   private final ErrorReader reader;
   private final ErrorRecorder errors;
+  private final WriteRecorder writes;
   private final LongAdder excess = new LongAdder();
   private final Map<Shortage, LongAdder> shortageCounts = new ConcurrentHashMap<>();
   private final SeriesRecorder lag = ownCell("lag");
@@ -63,7 +65,7 @@ public final class MetricsRecorder {
    * @param mask masks secrets in error details
    */
   public MetricsRecorder(long t0, Set<String> reserved, UnaryOperator<String> mask) {
-    this(t0, reserved, new ErrorReader("", mask));
+    this(t0, reserved, new ErrorReader("", mask), WriteRecorder.NONE);
   }
 
   /**
@@ -73,9 +75,10 @@ public final class MetricsRecorder {
    * @param reserved names that are always kept: those of thresholds
    * @param errors reads what the test throws
    */
-  public MetricsRecorder(long t0, Set<String> reserved, ErrorReader errors) {
+  public MetricsRecorder(long t0, Set<String> reserved, ErrorReader errors, WriteRecorder writes) {
     this.t0 = t0;
     this.reader = errors;
+    this.writes = writes;
     this.errors = new ErrorRecorder(errors);
     this.stepNames = new StepNameLimit(MetricLimits.MAX_NAMES, reserved);
     this.checkNames = new NameLimit(MetricLimits.MAX_NAMES, reserved);
@@ -88,7 +91,8 @@ public final class MetricsRecorder {
     return (int) Math.max(0, (nanos - t0) / SECOND);
   }
 
-  int second(long nanos) {
+  /** Returns the second of the run that contains an instant. */
+  public int second(long nanos) {
     return second(t0, nanos);
   }
 
@@ -106,6 +110,11 @@ public final class MetricsRecorder {
         scenario,
         slow.computeIfAbsent(key, unused -> new SlowIterationRecorder()),
         longest.computeIfAbsent(key, unused -> new LongAccumulator(Math::max, -1)));
+  }
+
+  /** Returns the recorder for writes to ledgers. */
+  public WriteRecorder writes() {
+    return writes;
   }
 
   /** Records the start delay caused by the drone. */
@@ -188,6 +197,7 @@ public final class MetricsRecorder {
             .distributions(cutValues(second))
             .errors(errors.cut())
             .slowest(slow.values().stream().flatMap(log -> log.cut().stream()).toList())
+            .writes(writes.cut(all))
             .drone(
                 DroneStatsBuilder.builder()
                     .lag(lag.cut(second).service())

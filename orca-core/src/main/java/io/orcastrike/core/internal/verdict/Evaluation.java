@@ -19,7 +19,8 @@ public record Evaluation(
     List<String> warnings) {
   /** Matches the thresholds that say nothing about speed. */
   private static final Pattern NOT_ON_SPEED =
-      Pattern.compile("(targetM|counter|checkRate|errorRate).*");
+      Pattern.compile(
+          "(targetM|counter|checkRate|errorRate|lost|duplicated|unexpected|violations).*");
 
   /** Tells whether a threshold on time or throughput failed. */
   public boolean failedOnSpeed() {

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Totals;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param endless iterations that did not end although interrupted, by workload
  * @param isTrial whether a capacity search chose the duration, so that fixed iterations need not
  *     finish
+ * @param finalThresholds the results of the ledgers and final checks
  */
 @RecordBuilder
 public record RunEnd(
@@ -26,7 +28,8 @@ public record RunEnd(
     List<String> lost,
     Map<String, Totals> workloads,
     Map<String, Long> endless,
-    boolean isTrial) {
+    boolean isTrial,
+    List<ThresholdResult> finalThresholds) {
   /** Returns the counts of all workloads together. */
   public Totals totals() {
     return workloads.values().stream().reduce(Totals.ZERO, Totals::plus);

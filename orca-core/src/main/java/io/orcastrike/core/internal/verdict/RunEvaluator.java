@@ -53,7 +53,10 @@ public final class RunEvaluator {
   public RunEvaluator(Plan plan, Duration maxLag) {
     DefaultThresholds rules = new DefaultThresholds(plan);
     this.maxLag = maxLag;
-    this.planned = plan.thresholds();
+    this.planned =
+        plan.thresholds().stream()
+            .filter(each -> !(each.metric() instanceof Metric.OfLedger))
+            .toList();
     this.thresholds =
         planned.stream()
             .filter(each -> !(each.metric() instanceof Metric.OfTarget))
@@ -82,8 +85,7 @@ public final class RunEvaluator {
           case Metric.Slowdown slowdown -> SlowdownReader.of(slowdowns, slowdown.of());
           case Metric.Throughput throughput -> new TotalReader(threshold, slowdowns);
           case Metric.Counter counter -> new TotalReader(threshold, slowdowns);
-          case Metric.OfTarget target ->
-              throw new IllegalArgumentException("not tracked: " + target);
+          default -> throw new IllegalArgumentException("not tracked: " + threshold);
         };
     return new ThresholdTracker(threshold, reader);
   }
@@ -170,7 +172,7 @@ public final class RunEvaluator {
     return isLeftOut ? Optional.empty() : Optional.of(result);
   }
 
-  private static ThresholdResult markAsDefault(ThresholdResult result) {
+  static ThresholdResult markAsDefault(ThresholdResult result) {
     return new ThresholdResult(
         result.expression() + BY_DEFAULT,
         result.state(),
@@ -206,6 +208,7 @@ public final class RunEvaluator {
   /** Returns the verdict of a run that has ended. */
   public Evaluation evaluate(Measurements run, RunEnd end) {
     List<ThresholdResult> results = thresholds(run, end.missing());
+    end.finalThresholds().forEach(result -> results.add(withLoad(result, run)));
     ValidityCheck validity = new ValidityCheck(run, maxLag);
     List<String> invalid = new ArrayList<>(validity.reasons());
     List<String> outOfTime = new ArrayList<>();

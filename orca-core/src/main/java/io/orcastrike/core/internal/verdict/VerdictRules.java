@@ -62,7 +62,10 @@ record VerdictRules(
     }
     boolean failed =
         end.ending().isPresent() || measured == 0 || any(State.FAILED) || any(State.NO_DATA);
-    if (failed && (invalid.isEmpty() || mostFailed)) {
+    // Slow drones do not excuse a lost write or a violated invariant.
+    boolean isIncorrect =
+        end.finalThresholds().stream().anyMatch(each -> each.state() == State.FAILED);
+    if (isIncorrect || (failed && (invalid.isEmpty() || mostFailed))) {
       return Verdict.FAILED;
     }
     if (!invalid.isEmpty() || any(State.UNDECIDED)) {
@@ -92,13 +95,10 @@ record VerdictRules(
               String.join(", ", end.lost()),
               end.totals().undelivered()));
     }
-    if (measured == 0) {
-      if (reasons.isEmpty()) {
-        reasons.add("nothing was measured: no iteration ended after the warm-up");
-      }
-      return reasons;
+    if (measured == 0 && reasons.isEmpty()) {
+      reasons.add("nothing was measured: no iteration ended after the warm-up");
     }
-    for (ThresholdResult threshold : thresholds) {
+    for (ThresholdResult threshold : measured == 0 ? end.finalThresholds() : thresholds) {
       switch (threshold.state()) {
         case PASSED -> {}
         case FAILED -> reasons.add(explain(threshold, "failed"));
@@ -111,7 +111,7 @@ record VerdictRules(
         case INCONCLUSIVE -> reasons.add(explain(threshold, "inconclusive"));
       }
     }
-    if (invalid.isEmpty() && any(State.UNDECIDED)) {
+    if (measured > 0 && invalid.isEmpty() && any(State.UNDECIDED)) {
       reasons.add("for a conclusive result, give the drones more CPU or reduce the load");
     }
     return reasons;

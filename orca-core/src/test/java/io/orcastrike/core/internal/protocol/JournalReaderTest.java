@@ -8,6 +8,7 @@ import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.DroneIntervalBuilder;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.RecordedInterval;
+import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.SwarmInterval;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -146,7 +147,7 @@ class JournalReaderTest {
 
   @Test
   void rejectsEntryThatIsNotInterval() throws IOException {
-    write(codec.encode(new JournalEntry.Steered(1, "", "", true, "")));
+    write(codec.encode(new JournalEntry.Steered(new SteeringEvent(1, "", "", true, ""))));
     assertThatThrownBy(this::read)
         .isInstanceOf(IOException.class)
         .hasMessageContaining("interval file is corrupt or from another Orca version")

@@ -9,6 +9,7 @@ import io.orcastrike.core.internal.protocol.Message.Membership;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import io.orcastrike.core.internal.protocol.Message.Phase;
 import io.orcastrike.result.LockedFile;
+import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.probe.TargetMetric;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,7 @@ final class Messages {
             new LossPolicy(Kind.RESPREAD, 0.5),
             (Message.Announcement) all().getFirst()),
         new JournalEntry.LoggedMessage(new Envelope(HEADER, all().getLast())),
-        new JournalEntry.Steered(7, "rate 1.5", HOSTILE, false, HOSTILE),
+        new JournalEntry.Steered(new SteeringEvent(7, "rate 1.5", HOSTILE, false, HOSTILE)),
         new JournalEntry.Probed(
             new ProbeBatch(
                 List.of(

@@ -1,0 +1,50 @@
+package io.orcastrike.api;
+
+import java.util.function.Consumer;
+
+/**
+ * A record of writes to the system under test, which is compared with what the system holds after
+ * the load.
+ *
+ * <pre>{@code
+ * private final Ledger orders = Ledger.named("orders");
+ * // in the plan
+ * .verify(orders, ofSeconds(30), (run, found) -> database.references(run.prefix()).forEach(found))
+ * // in a scenario
+ * it.write(orders, id -> user.step("order").json(Map.of("ref", id)).post("/orders"));
+ * }</pre>
+ *
+ * <p>The run fails if a write is {@linkplain Metric#lost lost} or {@linkplain Metric#duplicated
+ * duplicated}, or if an id is {@linkplain Metric#unexpected unexpected}. The terms are those of
+ * Jepsen's checkers for sets and queues.
+ *
+ * <p>Immutable.
+ *
+ * @param name identifies the ledger in the plan and in the result
+ * @param allowsDuplicates whether duplicates are only reported
+ */
+public record Ledger(String name, boolean allowsDuplicates) {
+  /** Returns a ledger whose writes must each be stored exactly once. */
+  public static Ledger named(String name) {
+    return new Ledger(name, false);
+  }
+
+  /** Returns this ledger for a system that promises to store each write at least once. */
+  public Ledger allowingDuplicates() {
+    return new Ledger(name, true);
+  }
+
+  /** Reads the ids that the system under test has stored. */
+  @FunctionalInterface
+  public interface Reader {
+    /**
+     * Passes each stored id to {@code found}, once for each time it is stored, in any order. Each
+     * call starts over and must read everything. Ids of other runs and ledgers are ignored, as is
+     * white space around an id.
+     *
+     * @param found safe for use by many threads, until this method returns
+     * @throws Exception if reading failed; what this call has found is discarded
+     */
+    void read(FinishedRun run, Consumer<String> found) throws Exception;
+  }
+}

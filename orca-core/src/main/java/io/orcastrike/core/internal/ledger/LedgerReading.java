@@ -1,0 +1,200 @@
+package io.orcastrike.core.internal.ledger;
+
+import io.orcastrike.result.ledger.AffectedWrites;
+import io.orcastrike.result.ledger.LedgerResult;
+import io.orcastrike.result.ledger.LedgerResultBuilder;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares the ids that one call of a reader finds with a ledger. Ids are not kept, only a few bits
+ * for each write.
+ *
+ * <p>Safe for use by many threads.
+ */
+public final class LedgerReading implements Consumer<String> {
+  private static final int MAX_ID_LENGTH = 100;
+
+  private final String ledger;
+  private final WriteIds ids;
+  private final UnaryOperator<String> mask;
+
+  /** By the part of their ids before the counter, in the order of the team. */
+  private final Map<String, Found> drones = new LinkedHashMap<>();
+
+  private final Set<String> unexpectedIds = new LinkedHashSet<>();
+  private long unexpected;
+  private long unreported;
+  private long ignored;
+
+  /**
+   * What was found of one drone's writes.
+   *
+   * @param isComplete whether the leader knows of all of them
+   */
+  private record Found(
+      DroneWrites writes, boolean isComplete, BitSet once, BitSet twice, BitSet thrice) {
+    void add(int counter) {
+      (!once.get(counter) ? once : !twice.get(counter) ? twice : thrice).set(counter);
+    }
+
+    /** Returns the writes that were found more often than they can have been sent. */
+    BitSet duplicated(BitSet acknowledged) {
+      BitSet duplicated = (BitSet) thrice.clone();
+      twice.stream()
+          .filter(counter -> !writes.wasResent(counter))
+          // A resend is reported when its write ends, which may be in the missing data.
+          .filter(counter -> isComplete || acknowledged.get(counter))
+          .forEach(duplicated::set);
+      return duplicated;
+    }
+  }
+
+  LedgerReading(
+      String ledger,
+      WriteIds ids,
+      List<DroneWrites> team,
+      IntPredicate isComplete,
+      UnaryOperator<String> mask) {
+    this.ledger = ledger;
+    this.ids = ids;
+    this.mask = mask;
+    for (int i = 0; i < team.size(); i++) {
+      DroneWrites writes = team.get(i);
+      boolean knowsAll = isComplete.test(i) && !writes.overflowed();
+      drones.put(
+          ids.start(ledger, i),
+          new Found(writes, knowsAll, new BitSet(), new BitSet(), new BitSet()));
+    }
+  }
+
+  @Override
+  public synchronized void accept(@Nullable String stored) {
+    String id = stored == null ? "" : stored.strip();
+    if (ids.isForeign(id, ledger)) {
+      ignored++;
+      return;
+    }
+    int counterAt = id.lastIndexOf('-') + 1;
+    Found drone = drones.get(id.substring(0, counterAt));
+    long counter = counter(id.substring(counterAt));
+    if (drone == null || counter < 0) {
+      addUnexpected(id);
+    } else if (counter < drone.writes.attempted()) {
+      drone.add((int) counter);
+    } else if (drone.isComplete) {
+      addUnexpected(id);
+    } else {
+      unreported++;
+    }
+  }
+
+  /** Returns a negative number unless the text is a counter exactly as a drone writes it. */
+  private static long counter(String text) {
+    try {
+      long counter = Long.parseLong(text);
+      return Long.toString(counter).equals(text) ? counter : -1;
+    } catch (NumberFormatException e) {
+      return -1;
+    }
+  }
+
+  /** Repeats of an id are recognized only among the examples. */
+  private void addUnexpected(String id) {
+    if (unexpectedIds.size() == AffectedWrites.MAX_EXAMPLES) {
+      unexpected += unexpectedIds.contains(id) ? 0 : 1;
+    } else if (unexpectedIds.add(printable(id))) {
+      unexpected++;
+    }
+  }
+
+  private String printable(String id) {
+    String text = mask.apply(id).replaceAll("\\p{Cc}", " ");
+    return text.length() <= MAX_ID_LENGTH ? text : text.substring(0, MAX_ID_LENGTH - 1) + "…";
+  }
+
+  /**
+   * Returns the comparison, once the reader has returned.
+   *
+   * @param readings how often the reader has been called
+   */
+  public synchronized LedgerResult result(int readings) {
+    AffectedWritesBuilder lost = new AffectedWritesBuilder();
+    AffectedWritesBuilder duplicated = new AffectedWritesBuilder();
+    AffectedWritesBuilder recovered = new AffectedWritesBuilder();
+    long found = 0;
+    long resent = 0;
+    for (Map.Entry<String, Found> entry : drones.entrySet()) {
+      Found drone = entry.getValue();
+      BitSet acknowledged = drone.writes.acknowledged();
+      BitSet tooOften = drone.duplicated(acknowledged);
+      lost.add(without(acknowledged, drone.once), drone.writes, entry.getKey());
+      duplicated.add(tooOften, drone.writes, entry.getKey());
+      recovered.add(without(drone.once, acknowledged), drone.writes, entry.getKey());
+      found += drone.once.cardinality();
+      resent += drone.twice.cardinality() - tooOften.cardinality();
+    }
+    List<AffectedWrites.Example> examples =
+        unexpectedIds.stream()
+            .map(id -> new AffectedWrites.Example(id, OptionalLong.empty()))
+            .toList();
+    return LedgerResultBuilder.builder(failure(readings, ""))
+        .found(found)
+        .lost(lost.build())
+        .duplicated(duplicated.build())
+        .unexpected(new AffectedWrites(unexpected, examples, List.of()))
+        .recovered(recovered.build())
+        .resent(resent)
+        .unreported(unreported)
+        .ignored(ignored)
+        .build();
+  }
+
+  private static BitSet without(BitSet all, BitSet others) {
+    BitSet rest = (BitSet) all.clone();
+    rest.andNot(others);
+    return rest;
+  }
+
+  /** Returns a result with only what the drones reported, for a reader that did not succeed. */
+  public LedgerResult failure(int readings, String reason) {
+    List<DroneWrites> team = drones.values().stream().map(Found::writes).toList();
+    return LedgerResultBuilder.builder()
+        .name(ledger)
+        .prefix(ids.prefix())
+        .attempted(team.stream().mapToLong(DroneWrites::attempted).sum())
+        .acknowledged(team.stream().mapToLong(each -> each.acknowledged().cardinality()).sum())
+        .lost(AffectedWrites.NONE)
+        .duplicated(AffectedWrites.NONE)
+        .unexpected(AffectedWrites.NONE)
+        .recovered(AffectedWrites.NONE)
+        .readings(readings)
+        .failure(reason)
+        .gap(gap())
+        .build();
+  }
+
+  private String gap() {
+    for (Found drone : drones.values()) {
+      if (drone.writes.overflowed()) {
+        return String.format(
+            Locale.ROOT,
+            "the leader can verify only %,d writes per drone; give it more memory, or write less",
+            drone.writes.attempted());
+      }
+    }
+    return drones.values().stream().allMatch(Found::isComplete)
+        ? ""
+        : "a drone's last writes were not reported";
+  }
+}

@@ -1,0 +1,143 @@
+package io.orcastrike.core.internal.verdict;
+
+import static java.util.stream.Collectors.joining;
+
+import io.orcastrike.api.Ledger;
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Metric.OfLedger.Anomaly;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.ledger.AffectedWrites;
+import io.orcastrike.result.ledger.LedgerResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+
+/** Evaluates the thresholds that are decided after the load: those of ledgers and final checks. */
+public final class FinalThresholds {
+  private static final int SHOWN_IDS = 3;
+
+  private FinalThresholds() {}
+
+  /** Returns the results of a ledger's thresholds: for each anomaly, the plan's or the default. */
+  public static List<ThresholdResult> of(Plan plan, Ledger ledger, LedgerResult found) {
+    List<ThresholdResult> results = new ArrayList<>();
+    for (Anomaly anomaly : Anomaly.values()) {
+      Metric.OfLedger metric = new Metric.OfLedger(anomaly, ledger.name());
+      List<Threshold> planned =
+          plan.thresholds().stream().filter(each -> each.metric().equals(metric)).toList();
+      planned.forEach(threshold -> results.add(result(threshold, anomaly, found)));
+      boolean isAllowed = anomaly == Anomaly.DUPLICATED && ledger.allowsDuplicates();
+      boolean repeatsFailure = anomaly != Anomaly.LOST && !found.failure().isEmpty();
+      if (planned.isEmpty() && !isAllowed && !repeatsFailure) {
+        results.add(RunEvaluator.markAsDefault(result(metric.atMost(0), anomaly, found)));
+      }
+    }
+    return results;
+  }
+
+  /**
+   * Returns the result of a final check.
+   *
+   * @param state passed, failed, or inconclusive if the check did not run to its end
+   */
+  public static ThresholdResult of(Plan.FinalCheck check, State state, String explanation) {
+    OptionalDouble violations =
+        state == State.INCONCLUSIVE
+            ? OptionalDouble.empty()
+            : OptionalDouble.of(state == State.FAILED ? 1 : 0);
+    String expression = "violations(%s) <= 0".formatted(check.name());
+    return new ThresholdResult(expression, state, violations, 0, OptionalLong.empty(), explanation);
+  }
+
+  private static ThresholdResult result(Threshold threshold, Anomaly anomaly, LedgerResult found) {
+    if (anomaly == Anomaly.LOST && found.acknowledged() == 0 && found.gap().isEmpty()) {
+      return unknown(
+          threshold,
+          State.NO_DATA,
+          found.attempted() == 0
+              ? "nothing was written; call write(...) in a scenario"
+              : "no write was acknowledged");
+    }
+    if (!found.failure().isEmpty()) {
+      return unknown(threshold, State.INCONCLUSIVE, found.failure());
+    }
+    AffectedWrites writes =
+        switch (anomaly) {
+          case LOST -> found.lost();
+          case DUPLICATED -> found.duplicated();
+          case UNEXPECTED -> found.unexpected();
+        };
+    double count = (double) writes.count();
+    String explanation = writes.count() == 0 ? "" : describe(anomaly, writes, found);
+    State state = State.PASSED;
+    OptionalLong firstBreach = OptionalLong.empty();
+    if (!threshold.comparison().passes(count, threshold.bound())) {
+      state = State.FAILED;
+      firstBreach = firstBreach(threshold, writes);
+    } else if (!found.gap().isEmpty()) {
+      state = State.INCONCLUSIVE;
+      explanation = found.gap();
+    }
+    return new ThresholdResult(
+        threshold.toString(),
+        state,
+        OptionalDouble.of(count),
+        threshold.bound(),
+        firstBreach,
+        explanation);
+  }
+
+  private static ThresholdResult unknown(Threshold threshold, State state, String reason) {
+    return new ThresholdResult(
+        threshold.toString(),
+        state,
+        OptionalDouble.empty(),
+        threshold.bound(),
+        OptionalLong.empty(),
+        reason);
+  }
+
+  /** Returns the end of the first second of the period in which the count passed the bound. */
+  private static OptionalLong firstBreach(Threshold threshold, AffectedWrites writes) {
+    double sum = 0;
+    for (AffectedWrites.Period period : writes.periods()) {
+      sum += (double) period.count();
+      if (!threshold.comparison().passes(sum, threshold.bound())) {
+        return OptionalLong.of(period.fromSecond() + 1L);
+      }
+    }
+    return OptionalLong.empty();
+  }
+
+  private static String describe(Anomaly anomaly, AffectedWrites writes, LedgerResult found) {
+    boolean isOne = writes.count() == 1;
+    StringBuilder text = new StringBuilder(String.format(Locale.ROOT, "%,d ", writes.count()));
+    text.append(
+        switch (anomaly) {
+          case LOST -> isOne ? "acknowledged write is missing" : "acknowledged writes are missing";
+          case DUPLICATED -> (isOne ? "write is" : "writes are") + " stored more than once";
+          case UNEXPECTED -> (isOne ? "stored id was" : "stored ids were") + " never written";
+        });
+    if (!writes.periods().isEmpty()) {
+      text.append(isOne ? ", written between " : ", all written between ")
+          .append(Warnings.clock(writes.periods().getFirst().fromSecond()))
+          .append(" and ")
+          .append(Warnings.clock(writes.periods().getLast().toSecond()));
+    }
+    String more = writes.count() > SHOWN_IDS ? ", …" : "";
+    text.append(writes.ids().stream().limit(SHOWN_IDS).collect(joining(", ", ": ", more)));
+    if (anomaly == Anomaly.LOST && found.found() == 0) {
+      text.append("; the reader found none of the writes, so check that it ")
+          .append(
+              found.ignored() + found.unexpected().count() == 0
+                  ? "reads where they are stored"
+                  : "returns each id exactly as it was written");
+    }
+    return text.toString();
+  }
+}

@@ -1,0 +1,326 @@
+package io.orcastrike.core;
+
+import static io.orcastrike.api.LoadProfile.iterations;
+import static io.orcastrike.api.LoadProfile.users;
+import static io.orcastrike.api.Metric.errorRate;
+import static io.orcastrike.api.Metric.lost;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Ledger;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Scenario;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.result.ledger.LedgerResult;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Runs with ledgers and final checks, against a store that is a queue. */
+@Timeout(60)
+class LedgerRunTest {
+  private static final Ledger ORDERS = Ledger.named("orders");
+  private static final Ledger REFUNDS = Ledger.named("refunds");
+  private static final Duration LONG = Duration.ofMinutes(10);
+
+  private final Queue<String> stored = new ConcurrentLinkedQueue<>();
+  private final Ledger.Reader readsAll = (run, found) -> stored.forEach(found);
+
+  private static Plan.Builder plan(Scenario.Body body) {
+    return Plan.named("shop")
+        .load("buyers", iterations(60).users(6))
+        .scenario("buy", body)
+        .threshold(errorRate().atMost(1));
+  }
+
+  private static RunReport run(Plan.Builder plan) throws Exception {
+    Plan built = plan.build();
+    return new Script().plan(parameters -> built).run().drones(3).start().await();
+  }
+
+  private void store(Iteration it) throws Exception {
+    it.write(ORDERS, stored::add);
+  }
+
+  @Test
+  void passesWhenTwoLedgersShareAStoreWithAnEarlierRun() throws Exception {
+    Plan.Builder plan =
+        plan(it -> {
+              store(it);
+              it.write(REFUNDS, stored::add);
+            })
+            .verify(ORDERS, LONG, readsAll)
+            .verify(REFUNDS, LONG, readsAll);
+    run(plan);
+    RunReport second = run(plan);
+
+    assertThat(second.verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(stored).hasSize(240).doesNotHaveDuplicates();
+    assertThat(second.ledgers())
+        .hasSize(2)
+        .allSatisfy(
+            ledger -> {
+              assertThat(List.of(ledger.attempted(), ledger.acknowledged(), ledger.found()))
+                  .containsOnly(60L);
+              assertThat(ledger.ignored()).isEqualTo(180);
+              assertThat(ledger.readings()).isEqualTo(1);
+            });
+  }
+
+  @Test
+  void reportsExactlyWhatTheStoreDid() throws Exception {
+    Map<String, Queue<String>> truth =
+        Map.of(
+            "lost", new ConcurrentLinkedQueue<>(),
+            "duplicated", new ConcurrentLinkedQueue<>(),
+            "recovered", new ConcurrentLinkedQueue<>());
+    Scenario.Body faulty =
+        it ->
+            it.write(
+                ORDERS,
+                id -> {
+                  switch ((int) it.number() % 10) {
+                    case 0 -> truth.get("lost").add(id);
+                    case 1 -> {
+                      stored.addAll(List.of(id, id));
+                      truth.get("duplicated").add(id);
+                    }
+                    case 2 -> {
+                      stored.add(id);
+                      truth.get("recovered").add(id);
+                      throw new IOException("timed out");
+                    }
+                    case 3 -> throw new IOException("refused");
+                    case 4 -> {
+                      stored.addAll(List.of(id, id));
+                      it.resent();
+                    }
+                    default -> stored.add(id);
+                  }
+                });
+    RunReport report =
+        run(
+            plan(faulty)
+                .verify(
+                    ORDERS,
+                    Duration.ZERO,
+                    (run, found) -> {
+                      stored.forEach(found);
+                      found.accept(run.prefix() + "a0-999");
+                    }));
+
+    LedgerResult orders = report.ledger("orders").orElseThrow();
+    assertThat(orders.lost().ids()).containsExactlyInAnyOrderElementsOf(truth.get("lost"));
+    assertThat(orders.duplicated().ids())
+        .containsExactlyInAnyOrderElementsOf(truth.get("duplicated"));
+    assertThat(orders.recovered().ids())
+        .containsExactlyInAnyOrderElementsOf(truth.get("recovered"));
+    assertThat(orders.unexpected().ids()).containsExactly(orders.prefix() + "a0-999");
+    assertThat(orders.resent()).isEqualTo(6);
+    assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(report.reasons()).hasSize(3);
+    assertThat(report.reasons().getFirst())
+        .startsWith(
+            "threshold failed: lost(orders) was 6 (default limit 0); 6 acknowledged writes are"
+                + " missing, all written between 00:0");
+  }
+
+  @Test
+  void allowsDuplicatesAndLossesWhereThePlanSaysSo() throws Exception {
+    Scenario.Body faulty =
+        it -> it.write(ORDERS, id -> stored.addAll(it.number() < 2 ? List.of() : List.of(id, id)));
+    RunReport report =
+        run(
+            plan(faulty)
+                .verify(ORDERS.allowingDuplicates(), Duration.ZERO, readsAll)
+                .threshold(lost(ORDERS).atMost(2)));
+
+    assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(report.ledgers().getFirst().duplicated().count()).isEqualTo(58);
+    assertThat(report.thresholds())
+        .extracting(ThresholdResult::expression)
+        .endsWith("lost(orders) <= 2", "unexpected(orders) <= 0 by default");
+  }
+
+  @Test
+  void keepsLedgersWhenThresholdsAreReplaced() throws Exception {
+    Plan plan =
+        plan(it -> it.write(ORDERS, id -> {})).verify(ORDERS, Duration.ZERO, readsAll).build();
+    RunReport report =
+        new Script()
+            .plan(parameters -> plan)
+            .run()
+            .thresholds(List.of(Threshold.parse("lost(orders) <= 59")))
+            .start()
+            .await();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(report.reasons().getFirst())
+        .contains("was 60 (limit 59)")
+        .endsWith("check that it reads where they are stored");
+  }
+
+  @Test
+  void readsAgainAfterAFailureAndWhileWritesAreMissing() throws Exception {
+    AtomicInteger calls = new AtomicInteger();
+    Ledger.Reader catchesUp =
+        (run, found) -> {
+          stored.stream().limit(20L * calls.incrementAndGet()).forEach(found);
+          if (calls.get() == 1) {
+            throw new IOException("starting up");
+          }
+        };
+    RunReport report = run(plan(this::store).verify(ORDERS, LONG, catchesUp));
+
+    assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(report.ledgers().getFirst().readings()).isEqualTo(3);
+  }
+
+  @Test
+  void neitherPassesNorAccusesWhenTheReaderFails() throws Exception {
+    Ledger.Reader breaksOff =
+        (run, found) -> {
+          stored.stream().limit(5).forEach(found);
+          throw new IOException("connection reset");
+        };
+    RunReport report = run(plan(this::store).verify(ORDERS, Duration.ZERO, breaksOff));
+
+    assertThat(report.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(report.ledgers().getFirst().lost().count()).isZero();
+    assertThat(report.thresholds().getLast().observedText()).isEqualTo("unknown");
+    assertThat(report.reasons())
+        .singleElement()
+        .asString()
+        .contains("the reader failed: IOException: connection reset");
+  }
+
+  @Test
+  void doesNotPassWithoutAnAcknowledgedWrite() throws Exception {
+    Scenario.Body refused =
+        it ->
+            it.write(
+                ORDERS,
+                id -> {
+                  throw new IOException("refused");
+                });
+    RunReport report = run(plan(refused).verify(ORDERS, LONG, readsAll));
+
+    assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(report.ledgers().getFirst().lost().count()).isZero();
+    assertThat(report.reasons())
+        .containsExactly(
+            "threshold has no data: lost(orders) (default limit 0); no write was acknowledged");
+  }
+
+  @Test
+  void leavesWriteUnknownWhenItsActionSwallowsTheCutOff() throws Exception {
+    Scenario.Body swallows =
+        it ->
+            it.write(
+                ORDERS,
+                id -> {
+                  try {
+                    Script.waitForever(it);
+                  } catch (InterruptedException e) {
+                    // As a careless client does.
+                  }
+                });
+    RunReport report =
+        run(
+            Plan.named("shop")
+                .load("buyers", users(3).hold(Duration.ofMillis(500)).grace(Duration.ZERO))
+                .scenario("buy", swallows)
+                .verify(ORDERS, Duration.ZERO, readsAll));
+
+    assertThat(report.ledgers().getFirst().acknowledged()).isZero();
+    assertThat(report.verdict()).isNotEqualTo(Verdict.PASSED);
+  }
+
+  @Test
+  void failsWriteToUndeclaredLedger() throws Exception {
+    RunReport report = run(plan(this::store));
+
+    assertThat(stored).isEmpty();
+    assertThat(report.errors().getFirst().samples())
+        .containsExactly(
+            "IllegalArgumentException: the plan must declare ledger \"orders\" with verify(...)");
+  }
+
+  @Test
+  void runsFinalChecksBetweenReaderAndTearDown() throws Exception {
+    Script script = new Script().setUp(parameters -> Map.of("table", "t1"));
+    Plan plan =
+        plan(this::store)
+            .finalCheck("stock >= 0", run -> assertThat(-3).as("stock").isNotNegative())
+            .finalCheck("balanced", run -> script.calls.add("check " + run.values().get("table")))
+            .verify(
+                ORDERS,
+                Duration.ZERO,
+                (run, found) -> {
+                  script.calls.add("read");
+                  stored.forEach(found);
+                })
+            .build();
+    RunReport report = script.plan(parameters -> plan).run().start().await();
+
+    assertThat(script.calls()).endsWith("cleanup", "read", "check t1", "tearDown");
+    assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(report.reasons())
+        .singleElement()
+        .asString()
+        .startsWith(
+            "threshold failed: violations(stock >= 0) was 1 (limit 0); AssertionError: [stock]")
+        .doesNotContain("\n");
+  }
+
+  @Test
+  void isInconclusiveWhenAFinalCheckCannotRun() throws Exception {
+    RunReport report =
+        run(
+            plan(it -> {})
+                .finalCheck(
+                    "balanced",
+                    run -> {
+                      throw new IOException("no database");
+                    }));
+
+    assertThat(report.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(report.reasons().getFirst()).contains("IOException: no database");
+  }
+
+  @Test
+  void stopsReadingWhenTheRunIsStopped() throws Exception {
+    CountDownLatch reading = new CountDownLatch(1);
+    Ledger.Reader hangs =
+        (run, found) -> {
+          reading.countDown();
+          new CountDownLatch(1).await();
+        };
+    Script script = new Script();
+    Plan plan =
+        plan(this::store)
+            .verify(ORDERS, LONG, hangs)
+            .finalCheck("balanced", run -> script.calls.add("check"))
+            .build();
+    Run run = script.plan(parameters -> plan).run().start();
+    reading.await();
+    assertThat(run.progress().orElseThrow().state()).isEqualTo(Progress.State.VERIFYING);
+    run.stop(Verdict.INTERRUPTED, "Ctrl-C");
+    RunReport report = run.await();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);
+    assertThat(report.ledgers().getFirst().failure()).contains("the run was stopped");
+    assertThat(script.calls()).endsWith("cleanup", "tearDown");
+  }
+}
