@@ -1,5 +1,6 @@
 package io.orcastrike.result;
 
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -14,6 +15,7 @@ import java.util.List;
  * @param samples the first message, verbatim, and up to two that differ from it in more than
  *     numbers and ids
  * @param response the beginning of one response, its status line first; empty: none is known
+ * @param examples up to three iterations that had this error, lowest number first
  */
 public record ErrorGroup(
     ErrorKey key,
@@ -21,10 +23,50 @@ public record ErrorGroup(
     long firstSecond,
     long lastSecond,
     List<String> samples,
-    String response) {
-  /** Copies the samples. */
+    String response,
+    List<Example> examples) {
+
+  /** The maximum number of examples in a group. */
+  public static final int MAX_EXAMPLES = 3;
+
+  /** Copies the lists. */
   public ErrorGroup {
     samples = List.copyOf(samples);
+    examples = List.copyOf(examples);
+  }
+
+  /** Creates a group without examples. */
+  public ErrorGroup(
+      ErrorKey key,
+      long count,
+      long firstSecond,
+      long lastSecond,
+      List<String> samples,
+      String response) {
+    this(key, count, firstSecond, lastSecond, samples, response, List.of());
+  }
+
+  /**
+   * An iteration that had an error.
+   *
+   * <p>Immutable.
+   *
+   * @param workload the workload's name
+   * @param number of the iteration in its workload
+   * @param user that ran it
+   */
+  public record Example(String workload, long number, long user) {
+
+    /** The lowest number first. */
+    public static final Comparator<Example> ORDER =
+        Comparator.comparingLong(Example::number)
+            .thenComparing(Example::workload)
+            .thenComparingLong(Example::user);
+
+    /** Returns the name by which the iteration is repeated, such as {@code buyers:48213}. */
+    public String id() {
+      return workload + ":" + number;
+    }
   }
 
   /**

@@ -93,6 +93,11 @@ public record SlowIteration(
     }
   }
 
+  /** Returns the name by which the iteration is repeated, such as {@code buyers:48213}. */
+  public String id() {
+    return workload + ":" + number;
+  }
+
   /** Returns a copy with the given drone index. */
   public SlowIteration of(int droneIndex) {
     return SlowIterationBuilder.builder(this).drone(droneIndex).build();

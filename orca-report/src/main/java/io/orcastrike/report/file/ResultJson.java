@@ -98,6 +98,11 @@ public final class ResultJson implements ResultSink {
       result.putIfAbsent("findings", result.arrayNode());
       result.putIfAbsent("ledgers", result.arrayNode());
     }
+    for (JsonNode each : document.path("errors")) {
+      if (each instanceof ObjectNode error) {
+        error.putIfAbsent("examples", error.arrayNode());
+      }
+    }
     for (JsonNode each : document.path("thresholds")) {
       if (each instanceof ObjectNode threshold) {
         threshold.putIfAbsent("loadAtBreach", threshold.textNode(""));

@@ -179,7 +179,14 @@ final class RandomReports {
 
   private ErrorGroup error() {
     ErrorKey key = new ErrorKey(text(), text(), text(), random.nextInt(600), text());
-    return new ErrorGroup(key, whole(), whole(), whole(), list(this::text), text());
+    return new ErrorGroup(
+        key,
+        whole(),
+        whole(),
+        whole(),
+        list(this::text),
+        text(),
+        list(() -> new ErrorGroup.Example(text(), whole(), whole())));
   }
 
   private DroneResult drone() {

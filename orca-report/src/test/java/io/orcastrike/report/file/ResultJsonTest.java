@@ -54,6 +54,16 @@ class ResultJsonTest {
   }
 
   @Test
+  void readsErrorsWithoutExamples() throws IOException {
+    ObjectNode earlier = document();
+    earlier.get("errors").forEach(each -> ((ObjectNode) each).remove("examples"));
+
+    assertThat(read(earlier.toString()).errors())
+        .isNotEmpty()
+        .allMatch(group -> group.examples().isEmpty());
+  }
+
+  @Test
   void writesKeyFieldsFirst() throws IOException {
     JsonNode json = document();
     assertThat(json.get("schema").asText()).isEqualTo("orca.result/1");

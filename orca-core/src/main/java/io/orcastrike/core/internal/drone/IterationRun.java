@@ -140,6 +140,8 @@ public final class IterationRun implements Iteration {
       Optional<StepRecorder.Mark> stuck =
           trail.current().filter(step -> step.begin() <= graceStart && !isWaiting());
       recorder.unfinished(
+          number,
+          user.number(),
           isWarmUp(),
           times.response,
           times.service,
@@ -202,7 +204,7 @@ public final class IterationRun implements Iteration {
     recorder.ended(outcome, isWarmUp(), times.end, times.response, times.service, times.paused);
     recordIfSlow(outcome, times);
     if (failure != null && counted.isNew(failure)) {
-      recorder.error("", failure, trail.trace());
+      recorder.error("", failure, trail.trace(), number, user.number());
     }
   }
 
@@ -262,7 +264,7 @@ public final class IterationRun implements Iteration {
     } catch (Throwable e) {
       String trace = recordStep(name, outcomeOf(Shortage.of(e)), pausedBefore, mark);
       if (!ended.get() && counted.isNew(e)) {
-        recorder.error(name, e, trace);
+        recorder.error(name, e, trace, number, user.number());
       }
       throw e;
     }
@@ -329,7 +331,7 @@ public final class IterationRun implements Iteration {
     recorder.step(name, outcome, isWarmUp(), end, took);
     trail.timed(name, outcome, end, took);
     if (failure != null && counted.isNew(failure)) {
-      recorder.error(name, failure, trail.trace());
+      recorder.error(name, failure, trail.trace(), number, user.number());
     }
   }
 

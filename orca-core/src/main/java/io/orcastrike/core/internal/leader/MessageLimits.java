@@ -8,6 +8,7 @@ import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesStats;
@@ -153,6 +154,7 @@ final class MessageLimits {
     text("step name", unfinished.step(), MAX_NAME_LENGTH);
     longest("iteration age", unfinished.ages());
     longest("service time", unfinished.stepTimes());
+    check(unfinished.oldest(), iterations.key().scenario());
     long count = unfinished.count();
     if (!iterations.key().isIteration()
         || iterations.key().outcome() != IterationOutcome.INTERRUPTED
@@ -174,10 +176,24 @@ final class MessageLimits {
     failures.samples().forEach(sample -> text("error message", sample, MAX_TEXT_LENGTH));
     text("response", failures.response(), MAX_TEXT_LENGTH);
     count("errors", failures.count());
+    int examples = failures.examples().size();
+    rule(examples <= ErrorGroup.MAX_EXAMPLES, "error examples", ErrorGroup.MAX_EXAMPLES, examples);
+    failures.examples().forEach(example -> check(example, key.scenario()));
+  }
+
+  private void check(ErrorGroup.Example example, String scenario) {
+    checkIteration(example.workload(), scenario, example.number(), example.user());
+  }
+
+  private void checkIteration(String workload, String scenario, long number, long user) {
+    names.requireScenario(workload, scenario);
+    rule(number >= 0, "iteration number", Long.MAX_VALUE, number);
+    rule(user >= 0, "user number", Long.MAX_VALUE, user);
   }
 
   private void check(SlowIteration iteration) {
-    names.requireScenario(iteration.workload(), iteration.scenario());
+    checkIteration(
+        iteration.workload(), iteration.scenario(), iteration.number(), iteration.user());
     micros("beganMicros", iteration.beganMicros());
     micros("responseMicros", iteration.responseMicros());
     micros("serviceMicros", iteration.serviceMicros());

@@ -28,7 +28,8 @@ public final class ErrorAggregator {
               snapshot.from(),
               snapshot.to() - 1,
               isKept ? part.samples() : List.of(),
-              isKept ? part.response() : "");
+              isKept ? part.response() : "",
+              isKept ? ErrorSamples.merge(List.of(), part.examples()) : List.of());
       groups.merge(key, added, ErrorAggregator::join);
     }
   }
@@ -46,7 +47,11 @@ public final class ErrorAggregator {
         .map(
             group ->
                 new MetricsSnapshot.Failures(
-                    group.key(), group.count(), group.samples(), group.response()))
+                    group.key(),
+                    group.count(),
+                    group.samples(),
+                    group.response(),
+                    group.examples()))
         .toList();
   }
 
@@ -63,6 +68,7 @@ public final class ErrorAggregator {
         Math.min(a.firstSecond(), b.firstSecond()),
         Math.max(a.lastSecond(), b.lastSecond()),
         samples,
-        a.response().isEmpty() ? b.response() : a.response());
+        a.response().isEmpty() ? b.response() : a.response(),
+        ErrorSamples.merge(a.examples(), b.examples()));
   }
 }

@@ -1,8 +1,10 @@
 package io.orcastrike.core.internal.metrics;
 
+import io.orcastrike.result.ErrorGroup;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** Chooses sample messages for an error group. */
+/** Chooses sample messages and example iterations for an error group. */
 public final class ErrorSamples {
   private static final int MAX_SAMPLES = 3;
 
@@ -21,6 +23,19 @@ public final class ErrorSamples {
       }
     }
     return true;
+  }
+
+  /**
+   * Returns the examples with the lowest numbers. The result does not depend on the order of
+   * merging, or on how the iterations were divided among drones.
+   */
+  public static List<ErrorGroup.Example> merge(
+      List<ErrorGroup.Example> some, List<ErrorGroup.Example> others) {
+    return Stream.concat(some.stream(), others.stream())
+        .distinct()
+        .sorted(ErrorGroup.Example.ORDER)
+        .limit(ErrorGroup.MAX_EXAMPLES)
+        .toList();
   }
 
   /** Tells whether texts are the same but for words with digits in them. */

@@ -4,6 +4,7 @@ import io.orcastrike.core.internal.ledger.Writes;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
@@ -92,11 +93,23 @@ public record MetricsSnapshot(
    *
    * @param samples messages that no earlier snapshot of the drone had
    * @param response the start of a response, only in the group's first snapshot
+   * @param examples the drone's examples so far, if they changed since its last snapshot
    */
-  public record Failures(ErrorKey key, long count, List<String> samples, String response) {
-    /** Copies the samples. */
+  public record Failures(
+      ErrorKey key,
+      long count,
+      List<String> samples,
+      String response,
+      List<ErrorGroup.Example> examples) {
+    /** Copies the lists. */
     public Failures {
       samples = List.copyOf(samples);
+      examples = List.copyOf(examples);
+    }
+
+    /** Creates errors without examples. */
+    public Failures(ErrorKey key, long count, List<String> samples, String response) {
+      this(key, count, samples, response, List.of());
     }
   }
 

@@ -2,11 +2,13 @@ package io.orcastrike.core.internal.metrics;
 
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -20,11 +22,20 @@ import java.util.stream.Stream;
  * @param ages microseconds since they started, with all pauses but one that is still running
  * @param step the step that they were in for the whole grace period; empty if there is none
  * @param stepTimes microseconds since that step began
+ * @param oldest the one that started first, which has failed if any has
  */
 public record Unfinished(
-    SeriesStats iterations, Distribution ages, String step, Distribution stepTimes) {
+    SeriesStats iterations,
+    Distribution ages,
+    String step,
+    Distribution stepTimes,
+    ErrorGroup.Example oldest) {
   /** The error type of those that failed. */
   private static final String ERROR = "unfinished";
+
+  private static final Comparator<Unfinished> OLDEST_FIRST =
+      Comparator.comparingLong((Unfinished each) -> -each.ages.max())
+          .thenComparing(Unfinished::oldest, ErrorGroup.Example.ORDER);
 
   /** Returns how many there are. */
   public long count() {
@@ -37,7 +48,7 @@ public record Unfinished(
   }
 
   Unfinished withStep(String other) {
-    return new Unfinished(iterations, ages, other, stepTimes);
+    return new Unfinished(iterations, ages, other, stepTimes, oldest);
   }
 
   Unfinished plus(Unfinished other) {
@@ -49,7 +60,8 @@ public record Unfinished(
             iterations.pausedMicros() + other.iterations.pausedMicros()),
         ages.plus(other.ages).packed(),
         step,
-        stepTimes.plus(other.stepTimes).packed());
+        stepTimes.plus(other.stepTimes).packed(),
+        OLDEST_FIRST.compare(this, other) <= 0 ? oldest : other.oldest);
   }
 
   /** Returns the series in which the longest count as failed and the others as interrupted. */
@@ -68,7 +80,7 @@ public record Unfinished(
             ? "never finished: still running at the end of the grace period"
             : "no response within the grace period";
     ErrorKey key = new ErrorKey(iterations.key().scenario(), step, ERROR, 0, "");
-    return new MetricsSnapshot.Failures(key, failed, List.of(message), "");
+    return new MetricsSnapshot.Failures(key, failed, List.of(message), "", List.of(oldest));
   }
 
   private static List<SeriesStats> split(SeriesStats all, long failed) {

@@ -4,6 +4,7 @@ import io.orcastrike.core.internal.metrics.ErrorSamples;
 import io.orcastrike.core.internal.metrics.MetricLimits;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.TextClipper;
+import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.SlowIteration;
 import java.util.ArrayList;
@@ -29,7 +30,18 @@ public final class ErrorRecorder {
     private final List<String> samples = new ArrayList<>();
     private final List<String> newSamples = new ArrayList<>();
     private String newResponse = "";
+    private List<ErrorGroup.Example> examples = List.of();
+    private boolean hasNewExamples;
     private long count;
+
+    void offer(ErrorGroup.Example example) {
+      if (examples.size() < ErrorGroup.MAX_EXAMPLES
+          || ErrorGroup.Example.ORDER.compare(example, examples.getLast()) < 0) {
+        List<ErrorGroup.Example> merged = ErrorSamples.merge(examples, List.of(example));
+        hasNewExamples |= !merged.equals(examples);
+        examples = merged;
+      }
+    }
   }
 
   ErrorRecorder(ErrorReader reader) {
@@ -41,10 +53,11 @@ public final class ErrorRecorder {
    *
    * @param trace the trace id, or an empty string
    */
-  void add(String scenario, String step, Throwable error, String trace) {
+  void add(
+      String scenario, String step, Throwable error, String trace, ErrorGroup.Example iteration) {
     ErrorKey key = reader.key(scenario, step, error);
     String message = reader.message(error);
-    boolean isFirst = count(key, message, trace);
+    boolean isFirst = count(key, message, trace, iteration);
     // Called once, outside the lock: it is test code and may be slow.
     String response = isFirst ? reader.response(error) : "";
     if (!response.isEmpty()) {
@@ -58,7 +71,7 @@ public final class ErrorRecorder {
   }
 
   /** Returns whether the error is the first of a group. */
-  private boolean count(ErrorKey key, String message, String trace) {
+  private boolean count(ErrorKey key, String message, String trace, ErrorGroup.Example iteration) {
     lock.lock();
     try {
       Group group = groups.get(key);
@@ -72,6 +85,7 @@ public final class ErrorRecorder {
         groups.put(key, group);
       }
       group.count++;
+      group.offer(iteration);
       if (ErrorSamples.isNew(message, group.samples)) {
         group.samples.add(message);
         group.newSamples.add(trace.isEmpty() ? message : traced(message, trace));
@@ -96,11 +110,16 @@ public final class ErrorRecorder {
             if (group.count > 0 || !group.newResponse.isEmpty()) {
               failures.add(
                   new MetricsSnapshot.Failures(
-                      key, group.count, group.newSamples, group.newResponse));
+                      key,
+                      group.count,
+                      group.newSamples,
+                      group.newResponse,
+                      group.hasNewExamples ? group.examples : List.of()));
             }
             group.count = 0;
             group.newSamples.clear();
             group.newResponse = "";
+            group.hasNewExamples = false;
           });
       if (others > 0) {
         failures.add(new MetricsSnapshot.Failures(ErrorKey.OTHER, others, List.of(), ""));

@@ -11,6 +11,7 @@ import io.orcastrike.core.internal.metrics.StepNameLimit;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import java.util.ArrayList;
@@ -257,8 +258,9 @@ public final class MetricsRecorder {
     return Math.max(0, (nanos - t0) / 1_000);
   }
 
-  void error(String scenario, String step, Throwable error, String trace) {
-    errors.add(scenario, step.isEmpty() ? "" : stepNames.admit(step), error, trace);
+  void error(
+      String scenario, String step, Throwable error, String trace, ErrorGroup.Example iteration) {
+    errors.add(scenario, step.isEmpty() ? "" : stepNames.admit(step), error, trace, iteration);
   }
 
   String withoutSecrets(String text) {

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.recorder;
 
+import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SlowIterationBuilder;
@@ -95,6 +96,8 @@ public final class ScenarioRecorder {
    * @param stepNanos how long that step has run
    */
   public void unfinished(
+      long number,
+      long user,
       boolean warm,
       long responseNanos,
       long serviceNanos,
@@ -107,6 +110,7 @@ public final class ScenarioRecorder {
         .unfinished()
         .add(
             new SeriesKey(workload, scenario, name, IterationOutcome.INTERRUPTED, warm),
+            new ErrorGroup.Example(workload, number, user),
             responseNanos / 1_000,
             serviceNanos / 1_000,
             pausedNanos / 1_000,
@@ -180,8 +184,10 @@ public final class ScenarioRecorder {
    * Records an error of a step, or of the iteration if the step name is empty.
    *
    * @param trace the trace id, or an empty string
+   * @param number of the iteration
+   * @param user that ran it
    */
-  public void error(String step, Throwable error, String trace) {
-    recorder.error(scenario, step, error, trace);
+  public void error(String step, Throwable error, String trace, long number, long user) {
+    recorder.error(scenario, step, error, trace, new ErrorGroup.Example(workload, number, user));
   }
 }

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.recorder;
 
 import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import java.util.ArrayList;
@@ -23,6 +24,12 @@ final class UnfinishedRecorder {
     private final DistributionBuilder ages = new DistributionBuilder();
     private final DistributionBuilder stepTimes = new DistributionBuilder();
     private long pausedMicros;
+    private ErrorGroup.Example oldest;
+    private long oldestMicros;
+
+    Group(ErrorGroup.Example first) {
+      oldest = first;
+    }
   }
 
   /**
@@ -32,12 +39,17 @@ final class UnfinishedRecorder {
    */
   synchronized void add(
       SeriesKey key,
+      ErrorGroup.Example iteration,
       long responseMicros,
       long serviceMicros,
       long pausedMicros,
       long ageMicros,
       long stepMicros) {
-    Group group = groups.computeIfAbsent(key, unused -> new Group());
+    Group group = groups.computeIfAbsent(key, unused -> new Group(iteration));
+    if (ageMicros > group.oldestMicros) {
+      group.oldest = iteration;
+      group.oldestMicros = ageMicros;
+    }
     group.response.record(responseMicros);
     group.service.record(serviceMicros);
     group.ages.record(ageMicros);
@@ -59,7 +71,12 @@ final class UnfinishedRecorder {
                   group.service.build(),
                   group.pausedMicros);
           all.add(
-              new Unfinished(iterations, group.ages.build(), key.step(), group.stepTimes.build()));
+              new Unfinished(
+                  iterations,
+                  group.ages.build(),
+                  key.step(),
+                  group.stepTimes.build(),
+                  group.oldest));
         });
     groups.clear();
     return all;

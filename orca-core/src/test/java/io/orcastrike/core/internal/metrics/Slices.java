@@ -8,6 +8,7 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
@@ -136,7 +137,13 @@ public final class Slices {
   public Slices unfinished(String step, long count, long millis) {
     Distribution ages = times(count, millis * 1_000);
     SeriesStats cut = new SeriesStats(key("a", "", IterationOutcome.INTERRUPTED), ages, ages, 0);
-    unfinished.add(new Unfinished(cut, ages, step, step.isEmpty() ? Distribution.EMPTY : ages));
+    unfinished.add(
+        new Unfinished(
+            cut,
+            ages,
+            step,
+            step.isEmpty() ? Distribution.EMPTY : ages,
+            new ErrorGroup.Example(cut.key().workload(), 0, 0)));
     return load(count, count, 0);
   }
 

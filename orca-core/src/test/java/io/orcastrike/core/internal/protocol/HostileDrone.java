@@ -10,6 +10,7 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
@@ -166,12 +167,22 @@ final class HostileDrone {
         new SeriesStats(key, same.get(), same.get(), any(3)),
         same.get(),
         step,
-        step.isEmpty() && !lies() ? Distribution.EMPTY : same.get());
+        step.isEmpty() && !lies() ? Distribution.EMPTY : same.get(),
+        example());
+  }
+
+  private ErrorGroup.Example example() {
+    return new ErrorGroup.Example(name("shoppers"), any(1), any(1));
   }
 
   private MetricsSnapshot.Failures failures() {
     ErrorKey key = new ErrorKey(name("pay"), anyName(), anyName(), (int) any(500), anyName());
-    return new MetricsSnapshot.Failures(key, any(2), List.of(anyName()), anyName());
+    return new MetricsSnapshot.Failures(
+        key,
+        any(2),
+        List.of(anyName()),
+        anyName(),
+        lies() ? some(this::example) : List.of(example()));
   }
 
   private SlowIteration slow() {

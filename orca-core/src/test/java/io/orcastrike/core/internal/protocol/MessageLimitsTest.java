@@ -10,6 +10,8 @@ import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import java.util.List;
@@ -27,6 +29,7 @@ class MessageLimitsTest {
           .build();
   private static final Distribution TWO = Slices.micros(5, 7);
   private static final Unfinished STUCK = Slices.unfinished("card", TWO);
+  private static final ErrorGroup.Example OLDEST = STUCK.oldest();
 
   private static Message read(Message.Batch batch) throws CodecException {
     Codec codec = new Codec();
@@ -82,9 +85,11 @@ class MessageLimitsTest {
     Distribution tooLong = Slices.micros(5, TOO_LONG);
 
     assertRejected(
-        unfinished(new Unfinished(STUCK.iterations(), tooLong, "card", TWO)), "iteration age");
+        unfinished(new Unfinished(STUCK.iterations(), tooLong, "card", TWO, OLDEST)),
+        "iteration age");
     assertRejected(
-        unfinished(new Unfinished(STUCK.iterations(), TWO, "card", tooLong)), "service time");
+        unfinished(new Unfinished(STUCK.iterations(), TWO, "card", tooLong, OLDEST)),
+        "service time");
     assertRejected(longest("pay", TOO_LONG), "longest successful iteration");
     assertRejected(stopped("shoppers", TOO_LONG), "stoppedMicros");
   }
@@ -96,6 +101,30 @@ class MessageLimitsTest {
     assertRejected(unfinished(Slices.unfinished("x".repeat(501), TWO)), "length of step name");
   }
 
+  private static Message.Batch examples(ErrorGroup.Example... examples) {
+    ErrorKey key = new ErrorKey("pay", "card", "java.io.IOException", 0, "");
+    return batch(
+        snapshot ->
+            snapshot.errors(
+                List.of(new MetricsSnapshot.Failures(key, 9, List.of(), "", List.of(examples)))));
+  }
+
+  @Test
+  void rejectsImpossibleExamples() throws CodecException {
+    assertThat(read(examples(OLDEST, OLDEST, OLDEST))).isEqualTo(examples(OLDEST, OLDEST, OLDEST));
+    assertRejected(examples(OLDEST, OLDEST, OLDEST, OLDEST), "error examples");
+    Map.of(
+            "unknown workload", new ErrorGroup.Example("thieves", 1, 1),
+            "iteration number", new ErrorGroup.Example("shoppers", -1, 1),
+            "user number", new ErrorGroup.Example("shoppers", 1, -1))
+        .forEach(
+            (why, wrong) -> {
+              assertRejected(examples(wrong), why);
+              assertRejected(
+                  unfinished(new Unfinished(STUCK.iterations(), TWO, "card", TWO, wrong)), why);
+            });
+  }
+
   @Test
   void rejectsInconsistentUnfinishedIterations() {
     Distribution one = Slices.micros(5);
@@ -103,15 +132,16 @@ class MessageLimitsTest {
     for (Unfinished wrong :
         List.of(
             Slices.unfinished("", Distribution.EMPTY),
-            new Unfinished(STUCK.iterations(), one, "card", TWO),
-            new Unfinished(STUCK.iterations(), TWO, "card", one),
-            new Unfinished(STUCK.iterations(), TWO, "", TWO),
-            new Unfinished(new SeriesStats(key, one, TWO, 0), TWO, "card", TWO),
+            new Unfinished(STUCK.iterations(), one, "card", TWO, OLDEST),
+            new Unfinished(STUCK.iterations(), TWO, "card", one, OLDEST),
+            new Unfinished(STUCK.iterations(), TWO, "", TWO, OLDEST),
+            new Unfinished(new SeriesStats(key, one, TWO, 0), TWO, "card", TWO, OLDEST),
             new Unfinished(
                 new SeriesStats(key.withStep("card"), Distribution.EMPTY, TWO, 0),
                 TWO,
                 "card",
-                TWO))) {
+                TWO,
+                OLDEST))) {
       assertRejected(unfinished(wrong), "inconsistent counts of unfinished iterations");
     }
   }

@@ -10,6 +10,7 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IntervalBuilder;
@@ -88,7 +89,12 @@ final class Slices {
   static Unfinished unfinished(String step, Distribution times) {
     SeriesStats iterations =
         new SeriesStats(key("").with(IterationOutcome.INTERRUPTED, false), times, times, 2);
-    return new Unfinished(iterations, times, step, step.isEmpty() ? Distribution.EMPTY : times);
+    return new Unfinished(
+        iterations,
+        times,
+        step,
+        step.isEmpty() ? Distribution.EMPTY : times,
+        new ErrorGroup.Example("shoppers", 7, 1));
   }
 
   private static ErrorKey error(String text) {

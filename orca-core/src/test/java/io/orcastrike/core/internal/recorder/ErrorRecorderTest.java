@@ -7,11 +7,16 @@ import io.orcastrike.api.ResponseDetails;
 import io.orcastrike.core.internal.metrics.ErrorAggregator;
 import io.orcastrike.core.internal.metrics.MetricLimits;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ErrorRecorderTest {
@@ -20,13 +25,13 @@ class ErrorRecorderTest {
 
   @Test
   void groupsByScenarioStepTypeStatusAndLine() {
-    log.add("a", "", thrown(500, 1), "");
-    log.add("a", "", thrown(500, 1), "");
-    log.add("a", "", thrown(503, 1), "");
-    log.add("a", "", thrown(500, 2), "");
-    log.add("a", "step", thrown(500, 1), "");
-    log.add("b", "", thrown(500, 1), "");
-    log.add("a", "", at(new IOException("status 500"), 1), "");
+    log.add("a", "", thrown(500, 1), "", example(0));
+    log.add("a", "", thrown(500, 1), "", example(0));
+    log.add("a", "", thrown(503, 1), "", example(0));
+    log.add("a", "", thrown(500, 2), "", example(0));
+    log.add("a", "step", thrown(500, 1), "", example(0));
+    log.add("b", "", thrown(500, 1), "", example(0));
+    log.add("a", "", at(new IOException("status 500"), 1), "", example(0));
 
     assertThat(log.cut())
         .extracting(MetricsSnapshot.Failures::key, MetricsSnapshot.Failures::count)
@@ -41,26 +46,61 @@ class ErrorRecorderTest {
 
   @Test
   void reportsMessagesAndResponseOnce() {
-    log.add("a", "", thrown(500, 1), "4bf9");
-    log.add("a", "", thrown(500, 1), "77aa");
+    log.add("a", "", thrown(500, 1), "4bf9", example(0));
+    log.add("a", "", thrown(500, 1), "77aa", example(0));
 
     assertThat(log.cut())
         .containsExactly(
             new MetricsSnapshot.Failures(
-                key("a", "", 500, 1), 2, List.of("http 500 (trace 4bf9)"), "HTTP/1.1 500"));
+                key("a", "", 500, 1),
+                2,
+                List.of("http 500 (trace 4bf9)"),
+                "HTTP/1.1 500",
+                List.of(example(0))));
     assertThat(log.cut()).isEmpty();
-    log.add("a", "", thrown(500, 1), "");
+    log.add("a", "", thrown(500, 1), "", example(0));
     assertThat(log.cut())
         .containsExactly(new MetricsSnapshot.Failures(key("a", "", 500, 1), 1, List.of(), ""));
   }
 
   @Test
+  void keepsLowestNumbersAsExamplesInAnyOrderAndDivision() {
+    for (int seed = 0; seed < 50; seed++) {
+      Random random = new Random(seed);
+      List<Integer> numbers = new ArrayList<>(List.of(4, 4, 9, 11, 12, 30, 31, 57, 80));
+      Collections.shuffle(numbers, random);
+      List<ErrorRecorder> drones =
+          Stream.generate(() -> new ErrorRecorder(new ErrorReader("", text -> text)))
+              .limit(1 + seed % 3)
+              .toList();
+      List<MetricsSnapshot.Failures> sent = new ArrayList<>();
+      for (int number : numbers) {
+        ErrorRecorder drone = drones.get(number % drones.size());
+        drone.add("a", "", thrown(500, 1), "", example(number));
+        sent.addAll(random.nextBoolean() ? drone.cut() : List.of());
+      }
+      drones.forEach(drone -> sent.addAll(drone.cut()));
+      Collections.shuffle(sent, random);
+      ErrorAggregator sums = new ErrorAggregator();
+      sums.add(MetricsSnapshotBuilder.builder(Slices.second(0).build()).errors(sent).build());
+
+      assertThat(sums.groups().getFirst().examples())
+          .containsExactly(example(4), example(9), example(11));
+    }
+  }
+
+  private static ErrorGroup.Example example(long number) {
+    return new ErrorGroup.Example("load", number, number % 5);
+  }
+
+  @Test
   void keepsThreeMessagesThatDifferInMoreThanNumbersAndIds() {
     for (int i = 0; i < 1_000; i++) {
-      log.add("a", "", new IOException("order %s of 3f%se is gone".formatted(i, i)), "");
+      log.add(
+          "a", "", new IOException("order %s of 3f%se is gone".formatted(i, i)), "", example(0));
     }
     for (String word : List.of("lost", "gone", "late", "cold")) {
-      log.add("a", "", new IOException("order 7 of 3f7e is " + word), "");
+      log.add("a", "", new IOException("order 7 of 3f7e is " + word), "", example(0));
     }
 
     assertThat(log.cut())
@@ -79,7 +119,7 @@ class ErrorRecorderTest {
   @Test
   void groupsOverflowAsOther() {
     for (int i = 0; i < 10_000; i++) {
-      log.add("a", "", thrown(500, i % 200), "");
+      log.add("a", "", thrown(500, i % 200), "", example(0));
     }
     List<MetricsSnapshot.Failures> groups = log.cut();
 

@@ -132,7 +132,7 @@ class MetricsRecorderTest {
   void masksErrors() {
     MetricsRecorder masking =
         new MetricsRecorder(T0, Set.of(), text -> text.replace("s3cret", "***"));
-    masking.scenario("load", "a").error("step", new IOException("with s3cret"), "");
+    masking.scenario("load", "a").error("step", new IOException("with s3cret"), "", 0, 0);
 
     assertThat(masking.cut(1, DroneHealth.UNKNOWN, 0, 0).errors())
         .singleElement()

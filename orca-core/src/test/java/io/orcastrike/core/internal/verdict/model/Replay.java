@@ -245,7 +245,7 @@ final class Replay {
           nanos(call.end()),
           nanos(call.seconds()));
       if (!call.succeeded()) {
-        scenario.error(step, Errors.REFUSED, "");
+        scenario.error(step, Errors.REFUSED, "", trip.number, trip.owner);
         return;
       }
       if (call.step().kind() == Design.Kind.CHECKED) {
@@ -277,6 +277,8 @@ final class Replay {
       boolean isStuck =
           !last.answered() && last.begin() <= TargetModel.graceStart(design, generator, index);
       scenario.unfinished(
+          trip.number,
+          trip.owner,
           trip.isWarmUp(),
           response,
           service,
