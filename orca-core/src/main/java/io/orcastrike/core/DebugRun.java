@@ -18,6 +18,7 @@ import io.orcastrike.core.internal.recorder.CountedErrors;
 import io.orcastrike.core.internal.recorder.ErrorReader;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.IterationEvent;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestNotFoundException;
@@ -28,15 +29,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs each scenario of a test once, in order. It uses the same code as a run with one drone, with
- * separate test instances for leader and drone. Anything that would fail in every iteration also
- * fails here.
+ * Runs each scenario of a test once, in order, or one iteration of an earlier run again. It uses
+ * the same code as a run with one drone, with separate test instances for leader and drone.
+ * Anything that would fail in every iteration also fails here.
  *
  * <p>Immutable.
  *
  * @param results in plan order; empty if the load could not start
  * @param failure why the load could not start, as a run would report it; empty if it could
- * @param warnings problems that would occur later in a real run, and failures during cleanup
+ * @param warnings problems that would occur later in a real run, differences from an earlier run,
+ *     and failures during cleanup
  */
 public record DebugRun(
     List<ScenarioResult> results, Optional<String> failure, List<String> warnings) {
@@ -79,36 +81,87 @@ public record DebugRun(
    */
   public static DebugRun of(Orca.Builder asked) throws TestNotFoundException, InterruptedException {
     try (TestBundle found = asked.loader.find(asked.test)) {
-      TestLifecycle leader = plan(asked, found);
-      List<ScenarioResult> results = new ArrayList<>();
-      List<String> warnings = new ArrayList<>(leader.plan().tooFewRows());
-      Optional<String> failure = Optional.empty();
-      try {
-        Message.Announcement announce = leader.announce(leader.setUp(() -> false), 0);
-        DroneTestContext drone = prepare(asked, announce);
-        try {
-          failure =
-              PlanDigest.refusal(
-                  leader.plan().canonical(), PlanDigest.of(drone.plan().canonical()));
-          if (failure.isEmpty()) {
-            runOnce(drone, results);
-          }
-        } finally {
-          drone.cleanUp().ifPresent(warnings::add);
-          drone.loaded().close();
-        }
-      } catch (TestLifecycle.SetUpException | Preparation.RefusedException e) {
-        failure = Optional.of(String.valueOf(e.getMessage()));
-      } finally {
-        leader.tearDown().ifPresent(warnings::add);
-      }
-      return new DebugRun(results, failure, warnings);
+      TestLifecycle leader = plan(asked, found, StartedRun.options(asked, found));
+      return run(asked, leader, leader.plan().tooFewRows(), DebugRun::runOnce);
     }
   }
 
-  private static TestLifecycle plan(Orca.Builder asked, TestBundle found)
+  /**
+   * Runs one iteration of an earlier run again, with the same scenario, rows, user number and
+   * random numbers. This promises the same inputs, not the same failure: the test's {@code setUp}
+   * runs anew, the user starts without state, and rows of {@code sameOnEveryDrone} feeders are not
+   * reproduced. The warnings say if the test's files have changed since the run.
+   *
+   * @param asked the test and its secrets. Seed, scale and parameters are those of the run, except
+   *     for parameters that are set here.
+   * @param run the result of the earlier run
+   * @param iteration its workload and number, such as {@code buyers:48213}; see {@link
+   *     ErrorGroup.Example#id} and {@link io.orcastrike.result.SlowIteration#id}
+   * @throws TestNotFoundException if there is no such test
+   * @throws NoSuchIterationException if the result is of another plan, or shows that the iteration
+   *     never ran
+   * @throws RuntimeException what {@link Orca.Builder#start} throws for a plan that is wrong
+   */
+  public static DebugRun repeat(Orca.Builder asked, RunReport run, String iteration)
+      throws TestNotFoundException, InterruptedException {
+    EarlierIteration earlier = EarlierIteration.of(run, iteration);
+    try (TestBundle found = asked.loader.find(asked.test)) {
+      TestLifecycle leader = plan(asked, found, earlier.settings(StartedRun.options(asked, found)));
+      List<String> warnings;
+      try {
+        earlier.requireIn(leader.plan());
+        warnings = earlier.warnings(leader.plan(), found, asked.parameters);
+      } catch (RuntimeException e) {
+        leader.discard();
+        throw e;
+      }
+      return run(asked, leader, warnings, (test, results) -> results.add(runOnce(test, earlier)));
+    }
+  }
+
+  /** Thrown if an iteration cannot be repeated because the run did not have it. */
+  public static final class NoSuchIterationException extends IllegalArgumentException {
+    private static final long serialVersionUID = 1L;
+
+    NoSuchIterationException(String message) {
+      super(message);
+    }
+  }
+
+  /** Runs iterations of a prepared test. */
+  private interface Load {
+    void run(DroneTestContext test, List<ScenarioResult> results) throws InterruptedException;
+  }
+
+  private static DebugRun run(
+      Orca.Builder asked, TestLifecycle leader, List<String> planWarnings, Load load)
+      throws InterruptedException {
+    List<ScenarioResult> results = new ArrayList<>();
+    List<String> warnings = new ArrayList<>(planWarnings);
+    Optional<String> failure = Optional.empty();
+    try {
+      Message.Announcement announce = leader.announce(leader.setUp(() -> false), 0);
+      DroneTestContext drone = prepare(asked, announce);
+      try {
+        failure =
+            PlanDigest.refusal(leader.plan().canonical(), PlanDigest.of(drone.plan().canonical()));
+        if (failure.isEmpty()) {
+          load.run(drone, results);
+        }
+      } finally {
+        drone.cleanUp().ifPresent(warnings::add);
+        drone.loaded().close();
+      }
+    } catch (TestLifecycle.SetUpException | Preparation.RefusedException e) {
+      failure = Optional.of(String.valueOf(e.getMessage()));
+    } finally {
+      leader.tearDown().ifPresent(warnings::add);
+    }
+    return new DebugRun(results, failure, warnings);
+  }
+
+  private static TestLifecycle plan(Orca.Builder asked, TestBundle found, RunSettings options)
       throws TestNotFoundException {
-    RunSettings options = StartedRun.options(asked, found);
     LoadedBundle loaded = found.open();
     try {
       return new TestLifecycle(loaded, options, Parameters.of(options.parameters(), asked.secrets));
@@ -136,17 +189,24 @@ public record DebugRun(
       throws InterruptedException {
     for (Schedule schedule : test.plan().schedules()) {
       for (int place = 0; place < schedule.workload().scenarios().size(); place++) {
-        results.add(runOnce(schedule, place, test.loaded().classLoader(), test.errors()));
+        results.add(runOnce(test, schedule, LoneIteration.first(schedule, place)));
       }
     }
   }
 
-  private static ScenarioResult runOnce(
-      Schedule schedule, int place, ClassLoader tests, ErrorReader reader)
+  private static ScenarioResult runOnce(DroneTestContext test, EarlierIteration earlier)
       throws InterruptedException {
-    Scenario scenario = schedule.workload().scenarios().get(place);
-    try (StandaloneIteration iteration =
-        new StandaloneIteration(LoneIteration.first(schedule, place))) {
+    Schedule schedule = earlier.schedule(test.plan());
+    return runOnce(
+        test, schedule, LoneIteration.of(schedule, earlier.number(), earlier.user(schedule)));
+  }
+
+  private static ScenarioResult runOnce(
+      DroneTestContext test, Schedule schedule, LoneIteration lone) throws InterruptedException {
+    ClassLoader tests = test.loaded().classLoader();
+    ErrorReader reader = test.errors();
+    Scenario scenario = schedule.scenario(schedule.scenarioOf(lone.iteration().number()));
+    try (StandaloneIteration iteration = new StandaloneIteration(lone)) {
       long begin = System.nanoTime();
       Optional<Throwable> failure =
           TestCodeRunner.call(

@@ -32,11 +32,12 @@ public final class BundleLock {
     if (!found.lock().equals(lock)) {
       throw new TestNotFoundException(
           "the files of %s do not match %s: %s"
-              .formatted(found.address(), whose, text(found, lock)));
+              .formatted(found.address(), whose, differences(found, lock)));
     }
   }
 
-  private static String text(TestBundle found, List<LockedFile> lock) {
+  /** Describes how the files of a test differ from a lock that they do not match. */
+  public static String differences(TestBundle found, List<LockedFile> lock) {
     Map<String, String> here = byName(found.lock());
     Map<String, String> expected = byName(lock);
     List<String> differences = new ArrayList<>();

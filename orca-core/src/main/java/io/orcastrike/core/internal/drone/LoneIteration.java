@@ -25,13 +25,13 @@ public final class LoneIteration implements AutoCloseable {
   private final User user;
   private final IterationRun iteration;
 
-  private LoneIteration(Schedule schedule, long number) {
+  private LoneIteration(Schedule schedule, long number, long userNumber) {
     Clock clock = Clock.system();
     long now = clock.nanos();
     MetricsRecorder recorder = new MetricsRecorder(now, Set.of(), text -> text);
     WorkloadRun workload =
         new WorkloadRun(schedule, new Partition(0, 1), clock, Lease.endless(clock), now, recorder);
-    this.user = new User(number);
+    this.user = new User(userNumber);
     this.iteration = new IterationRun(workload, number, user, now);
   }
 
@@ -42,7 +42,12 @@ public final class LoneIteration implements AutoCloseable {
             NO_PLAN,
             new PlanOverrides(0, 1, Optional.empty()),
             LoneIteration.class.getClassLoader());
-    return new LoneIteration(plan.schedules().get(0), number);
+    return new LoneIteration(plan.schedules().get(0), number, number);
+  }
+
+  /** Creates the iteration of a workload that has this number, as the given user runs it. */
+  public static LoneIteration of(Schedule schedule, long number, long user) {
+    return new LoneIteration(schedule, number, user);
   }
 
   /**
@@ -55,7 +60,7 @@ public final class LoneIteration implements AutoCloseable {
     while (schedule.scenarioOf(number) != scenario) {
       number++; // bounded by the sum of the weights
     }
-    return new LoneIteration(schedule, number);
+    return new LoneIteration(schedule, number, number);
   }
 
   /** Returns the iteration, for a scenario's body. */

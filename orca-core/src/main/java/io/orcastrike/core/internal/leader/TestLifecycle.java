@@ -148,6 +148,7 @@ public final class TestLifecycle {
     return thrown.map(e -> "tearDown failed: " + TestCodeRunner.text(e, mask()));
   }
 
+
   /** Returns what readers and final checks are told about the run. */
   FinishedRun finished(String runId, String prefix) {
     return new FinishedRun(runId, prefix, parameters, values);
@@ -156,6 +157,12 @@ public final class TestLifecycle {
   /** Describes what the test's code threw, on one line and without secrets. */
   String text(Throwable thrown) {
     return TestCodeRunner.text(thrown, mask()).replaceAll("[\\s\\p{Cc}]+", " ");
+  }
+
+  
+  /** Unloads a test whose {@code setUp} was never called. */
+  public void discard() {
+    loaded.close();
   }
 
   SecretMask mask() {

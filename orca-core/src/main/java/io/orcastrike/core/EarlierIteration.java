@@ -1,0 +1,171 @@
+package io.orcastrike.core;
+
+import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Feeder;
+import io.orcastrike.api.Iterations;
+import io.orcastrike.api.Users;
+import io.orcastrike.core.DebugRun.NoSuchIterationException;
+import io.orcastrike.core.internal.bundle.BundleLock;
+import io.orcastrike.core.internal.leader.RunSettings;
+import io.orcastrike.core.internal.leader.RunSettingsBuilder;
+import io.orcastrike.core.internal.load.PlanOverrides;
+import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Totals;
+import io.orcastrike.spi.TestBundle;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * An iteration of a finished run, and what the run's result says about it.
+ *
+ * <p>Immutable.
+ */
+record EarlierIteration(RunReport run, String workload, long number) {
+
+  /** The number follows the last colon, since the name of a workload may contain colons. */
+  private static final Pattern ID = Pattern.compile("(.+):([0-9]{1,18})", Pattern.DOTALL);
+
+  /** Reads a name such as {@code buyers:48213}. */
+  static EarlierIteration of(RunReport run, String id) {
+    Matcher parts = ID.matcher(id);
+    if (!parts.matches()) {
+      throw new NoSuchIterationException(
+          "iteration must be WORKLOAD:NUMBER, such as buyers:48213, was \"%s\"".formatted(id));
+    }
+    return new EarlierIteration(run, parts.group(1), Long.parseLong(parts.group(2)));
+  }
+
+  /**
+   * Returns settings with the run's seed, scale and parameters. A maximum duration, a steady load
+   * and steering change only which numbers run and when, so they need not be known.
+   */
+  RunSettings settings(RunSettings asked) {
+    Map<String, String> parameters = new HashMap<>(run.info().parameters());
+    parameters.putAll(asked.parameters());
+    return RunSettingsBuilder.builder(asked)
+        .parameters(parameters)
+        .overrides(new PlanOverrides(run.info().seed(), run.info().scale(), Optional.empty()))
+        .build();
+  }
+
+  /** Checks that the result is of this plan, and that the iteration may have run. */
+  void requireIn(RunPlan plan) {
+    if (!plan.plan().name().equals(run.info().plan())) {
+      throw new NoSuchIterationException(
+          "the result is of plan \"%s\", but the test's plan is \"%s\""
+              .formatted(run.info().plan(), plan.plan().name()));
+    }
+    Schedule schedule = schedule(plan);
+    if (recorded().isEmpty() && !mayHaveRun(schedule)) {
+      throw new NoSuchIterationException(
+          String.format(
+              Locale.ROOT,
+              "iteration %d of workload \"%s\" never ran (iterations started: %,d, numbered from"
+                  + " 0)",
+              number,
+              workload,
+              totals().started()));
+    }
+  }
+
+  Schedule schedule(RunPlan plan) {
+    List<String> names = plan.schedules().stream().map(each -> each.workload().name()).toList();
+    if (!names.contains(workload)) {
+      throw new NoSuchIterationException(
+          "unknown workload \"%s\"; the plan has \"%s\""
+              .formatted(workload, String.join("\", \"", names)));
+    }
+    return plan.schedules().get(names.indexOf(workload));
+  }
+
+  /** A result has counts and not every number, so this excludes only what the counts exclude. */
+  private boolean mayHaveRun(Schedule schedule) {
+    Totals totals = totals();
+    if (totals.started() + totals.undelivered() == 0) {
+      return false;
+    }
+    if (schedule.profile() instanceof Users) {
+      // One user may have had all turns. Those of a user that another drone took over jump ahead.
+      return !schedule.hasRunOut(number)
+          && (number / Math.max(1, schedule.users()) < totals.planned() || !run.losses().isEmpty());
+    }
+    // If the load ended early, one drone may have been ahead of all others.
+    long reached = totals.planned() - totals.notReached();
+    return number < Math.min(totals.planned(), reached * run.info().drones().size());
+  }
+
+  private Totals totals() {
+    return run.workloads().getOrDefault(workload, Totals.ZERO);
+  }
+
+  /** Returns the iteration if the result lists it. */
+  private Optional<ErrorGroup.Example> recorded() {
+    return Stream.concat(
+            run.errors().stream().flatMap(group -> group.examples().stream()),
+            run.slowest().stream()
+                .map(slow -> new ErrorGroup.Example(slow.workload(), slow.number(), slow.user())))
+        .filter(each -> each.workload().equals(workload) && each.number() == number)
+        .findFirst();
+  }
+
+  /** Returns the number of the user that ran the iteration. */
+  long user(Schedule schedule) {
+    return recorded()
+        .map(ErrorGroup.Example::user)
+        .orElseGet(
+            () ->
+                schedule.profile() instanceof ArrivalRate
+                    ? number
+                    : number % Math.max(1, schedule.users()));
+  }
+
+  /**
+   * Describes why the inputs may differ from those in the run.
+   *
+   * @param given the parameters that replace the run's
+   */
+  List<String> warnings(RunPlan plan, TestBundle found, Map<String, String> given) {
+    List<String> warnings = new ArrayList<>();
+    if (found.lock().isEmpty() || run.info().lock().isEmpty()) {
+      warnings.add("cannot tell whether a test on the class path has changed since the run");
+    } else if (!found.lock().equals(run.info().lock())) {
+      warnings.add(
+          "the test or its data has changed since the run, so the inputs may differ: "
+              + BundleLock.differences(found, run.info().lock()));
+    }
+    new TreeMap<>(given)
+        .forEach(
+            (name, value) -> {
+              if (!value.equals(run.info().parameters().get(name))) {
+                warnings.add("parameter \"%s\" differs from the run's".formatted(name));
+              }
+            });
+    Schedule schedule = schedule(plan);
+    // The users of one drone take the next number when they are free.
+    if (recorded().isEmpty()
+        && schedule.profile() instanceof Iterations fixed
+        && fixed.users() > run.info().drones().size()) {
+      warnings.add(
+          "the result does not say which user ran this iteration; using user " + user(schedule));
+    }
+    schedule.scenario(schedule.scenarioOf(number)).feeders().stream()
+        .filter(Feeder::isSameOnEveryDrone)
+        .forEach(
+            feeder ->
+                warnings.add(
+                    "the row of %s is not reproduced, because it is sameOnEveryDrone"
+                        .formatted(feeder)));
+    return warnings;
+  }
+}
