@@ -68,7 +68,8 @@ public final class Examples {
               3,
               70,
               List.of("IOException: timeout after 10 s", "IOException: reset"),
-              ""),
+              "",
+              List.of(new ErrorGroup.Example("buyers", 48_213, 13))),
           new ErrorGroup(
               new ErrorKey("browse", "", "io.orcastrike.http.HttpStatusException", 503, ""),
               87,

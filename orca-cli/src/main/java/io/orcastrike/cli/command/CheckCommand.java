@@ -14,19 +14,23 @@ import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.ExitGuard;
 import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.process.TestErrorExplainer;
+import io.orcastrike.cli.source.SwarmTestArgument;
 import io.orcastrike.cli.source.TestArgument;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.cli.terminal.TextChart;
+import io.orcastrike.core.DebugRun;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Preview;
 import io.orcastrike.core.Preview.WorkloadPreview;
 import io.orcastrike.core.TestEnvironment;
+import io.orcastrike.core.loader.InlineAddress;
 import io.orcastrike.core.loader.TestAddress;
 import io.orcastrike.importer.TestFromRecording;
 import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.report.internal.text.TextStyle;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestLoader;
@@ -39,6 +43,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -55,6 +60,8 @@ import picocli.CommandLine.Parameters;
       "  orca check samples/shop                      chart the load over time",
       "  orca check shop.jar --param rate=500         override a parameter",
       "  orca check ShopTest.java --once              run each scenario once, print every step",
+      "  orca check ShopTest.java --from result.json --iteration buyers:48213",
+      "                                               run one iteration of an earlier run again",
       "",
       "orca check [OPTIONS] TEST",
     })
@@ -82,6 +89,20 @@ public final class CheckCommand implements Callable<Integer> {
       description = "Run each scenario once, with setUp and tearDown, and print every step.")
   private boolean once;
 
+  @Option(
+      names = "--from",
+      paramLabel = "RESULT",
+      description = "The result.json or folder of the run that --iteration refers to.")
+  private @Nullable Path from;
+
+  @Option(
+      names = "--iteration",
+      paramLabel = "WORKLOAD:NUMBER",
+      description =
+          "Run this iteration again with the run's seed, scale and parameters, and print every"
+              + " request and response.")
+  private @Nullable String iteration;
+
   @Mixin private MavenOptions maven = new MavenOptions();
   @Mixin private CommonOptions common = new CommonOptions();
 
@@ -99,8 +120,30 @@ public final class CheckCommand implements Callable<Integer> {
     }
     LoadOptions.checkNames("--param", parameters, test);
     TestEnvironment secrets = new TestEnvironment(console.environment());
-    TestLoader loader = new TestArgument(console, maven).loader(test);
+    if ((from == null) != (iteration == null)) {
+      throw CliException.of(
+          from == null ? "--iteration requires --from" : "--from requires --iteration",
+          "the options",
+          "an iteration is identified by its run, workload and number",
+          "--from orca-out/RUN --iteration WORKLOAD:NUMBER");
+    }
+    RunReport earlier = from == null ? null : StoredResult.read(console, from).report();
+    if (earlier != null && scale != 1 && scale != earlier.info().scale()) {
+      throw LoadOptions.slip("--scale differs from the scale of the run in --from", "omit --scale");
+    }
+    // The files of a test that was packed for its run can only be compared in that form.
+    SwarmTestArgument packed =
+        earlier != null && InlineAddress.parse(earlier.info().test()).isPresent()
+            ? SwarmTestArgument.of(test, console, maven)
+            : null;
+    TestLoader loader =
+        packed == null ? new TestArgument(console, maven).loader(test) : packed.loader();
     try (ExitGuard guard = ExitGuard.begin(console.screen())) {
+      if (earlier != null && iteration != null) {
+        Orca.Builder asked = Orca.test(loader, packed == null ? test : packed.name());
+        return DebugRunPrinter.ofEveryExchange(console, common.verbose)
+            .repeat(asked.parameters(parameters).secrets(secrets), earlier, iteration);
+      }
       if (once) {
         int exitCode =
             new DebugRunPrinter(console, common.verbose)
@@ -115,6 +158,12 @@ public final class CheckCommand implements Callable<Integer> {
       return Verdict.PASSED.exitCode();
     } catch (TestNotFoundException e) {
       throw TestErrorExplainer.of(e);
+    } catch (DebugRun.NoSuchIterationException e) {
+      throw CliException.of(
+          String.valueOf(e.getMessage()),
+          String.valueOf(from),
+          "a typo, or the result of another run",
+          "an iteration from the run's report, under Errors or Slowest iterations");
     } catch (RuntimeException e) {
       throw TestErrorExplainer.of(test, e);
     } catch (Error e) {

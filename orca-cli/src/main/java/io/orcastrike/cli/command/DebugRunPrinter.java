@@ -12,6 +12,7 @@ import io.orcastrike.report.internal.text.TextStyle;
 import io.orcastrike.report.internal.text.TextTable;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.IterationEvent;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
 import java.time.Duration;
@@ -19,7 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Runs each scenario once and prints every step. */
+/** Runs each scenario once, or one iteration again, and prints every step. */
 final class DebugRunPrinter {
   /** How often the same event is shown, so that a loop does not fill the screen. */
   private static final int MAX_REPEATS = 10;
@@ -31,6 +32,7 @@ final class DebugRunPrinter {
   private final Console console;
   private final TerminalCapabilities capabilities;
   private final boolean verbose;
+  private final boolean everyExchange;
 
   /**
    * Creates a printer.
@@ -38,9 +40,19 @@ final class DebugRunPrinter {
    * @param verbose whether to print phases, trace ids and what was sent and received, too
    */
   DebugRunPrinter(Console console, boolean verbose) {
+    this(console, verbose, false);
+  }
+
+  private DebugRunPrinter(Console console, boolean verbose, boolean everyExchange) {
     this.console = console;
     this.capabilities = console.outCapabilities().whole();
     this.verbose = verbose;
+    this.everyExchange = everyExchange;
+  }
+
+  /** Returns a printer that shows all that was sent and received, however often it repeats. */
+  static DebugRunPrinter ofEveryExchange(Console console, boolean verbose) {
+    return new DebugRunPrinter(console, verbose, true);
   }
 
   /**
@@ -49,7 +61,22 @@ final class DebugRunPrinter {
    * @param asked the run that is to come
    */
   int run(Orca.Builder asked) throws CliException, TestNotFoundException, InterruptedException {
-    DebugRun debugRun = DebugRun.of(asked);
+    return print(DebugRun.of(asked));
+  }
+
+  /** Runs an iteration of an earlier run again, and returns the exit code: 0 if it succeeded. */
+  int repeat(Orca.Builder asked, RunReport earlier, String iteration)
+      throws CliException, TestNotFoundException, InterruptedException {
+    int exitCode = print(DebugRun.repeat(asked, earlier, iteration));
+    console
+        .screen()
+        .line(
+            "note: this repeats the iteration's inputs, not its outcome; user state and"
+                + " sameOnEveryDrone rows are not reproduced");
+    return exitCode;
+  }
+
+  private int print(DebugRun debugRun) throws CliException {
     debugRun.results().forEach(this::print);
     debugRun.warnings().forEach(warning -> console.screen().line("warning: " + warning));
     if (debugRun.failure().isPresent()) {
@@ -83,10 +110,14 @@ final class DebugRunPrinter {
   }
 
   private void add(List<IterationEvent> events, TextTable table) {
-    int max = verbose ? MAX_VERBOSE_REPEATS : MAX_REPEATS;
+    int max = everyExchange ? Integer.MAX_VALUE : verbose ? MAX_VERBOSE_REPEATS : MAX_REPEATS;
     Map<String, Integer> seen = new LinkedHashMap<>();
     for (IterationEvent event : events) {
-      if ((verbose || !isDetail(event)) && seen.merge(kind(event), 1, Integer::sum) <= max) {
+      boolean isShown =
+          verbose
+              || !isDetail(event)
+              || (everyExchange && event instanceof IterationEvent.Exchange);
+      if (isShown && seen.merge(kind(event), 1, Integer::sum) <= max) {
         add(event, table);
       }
     }

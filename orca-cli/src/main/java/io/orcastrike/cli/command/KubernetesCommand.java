@@ -14,6 +14,7 @@ import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.process.SignalHandler;
 import io.orcastrike.cli.source.JavaSource;
 import io.orcastrike.cli.terminal.Console;
+import io.orcastrike.cli.terminal.RepeatHint;
 import io.orcastrike.maven.Coordinates;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.file.ResultJson;
@@ -278,7 +279,8 @@ public final class KubernetesCommand {
                       + maven.flags()
                       + probes.flags(),
                   load.flags(report.info().seed()));
-      console.print(console.summary(report).files(files).next(next).text());
+      String repeat = RepeatHint.text(report, ShellQuoting.quote(test) + maven.flags(), folder);
+      console.print(console.summary(report).explanation(repeat).files(files).next(next).text());
     }
   }
 }

@@ -134,6 +134,7 @@ public final class LeadCommand implements Callable<Integer> {
     led.inline().ifPresent(jar -> builder.sink(new BundleSaver(jar, files::folder)));
     int exitCode =
         new Runner(console.whole(common.verbose), output, baseline)
+            .repeatableWith((lock == null ? given() : "TEST") + maven.flags())
             .run(builder, given, report -> next(given(), report), report -> "");
     if (fetchWithin != null && output.out != null) {
       ResultsPickup.await(console.directory().resolve(output.out), fetchWithin, console);

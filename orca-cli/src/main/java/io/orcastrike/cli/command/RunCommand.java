@@ -104,6 +104,7 @@ public final class RunCommand implements Callable<Integer> {
     try (HttpLog log =
         httpLog == null ? null : HttpLog.open(console.directory().resolve(httpLog))) {
       return new Runner(console.whole(common.verbose), output, baseline)
+          .repeatableWith(ShellQuoting.quote(test) + maven.flags())
           .run(
               builder,
               test,

@@ -10,6 +10,7 @@ import io.orcastrike.cli.process.TestErrorExplainer;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.cli.terminal.GitHubAnnotations;
 import io.orcastrike.cli.terminal.LiveTerminal;
+import io.orcastrike.cli.terminal.RepeatHint;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.TestEnvironment;
@@ -30,6 +31,8 @@ final class Runner {
   private final OutputOptions output;
   private final Optional<BaselineCheck> baseline;
 
+  private Optional<String> testArguments = Optional.empty();
+
   Runner(Console console, OutputOptions output) {
     this.console = console;
     this.output = output;
@@ -47,12 +50,23 @@ final class Runner {
   }
 
   /**
+   * Makes the summary show the command that repeats an iteration.
+   *
+   * @param testArguments what {@code orca check} needs to find the test, quoted for a shell
+   */
+  Runner repeatableWith(String testArguments) {
+    this.testArguments = Optional.of(testArguments);
+    return this;
+  }
+
+  /**
    * Runs a test.
    *
    * @param builder the run's builder; this method adds the sinks
    * @param test as named on the command line
    * @param next the command to type next
-   * @param lesson supplies an explanation for the summary
+   * @param lesson supplies an explanation for the summary, unless {@link #repeatableWith} was
+   *     called
    * @return the exit code
    */
   int run(
@@ -88,7 +102,11 @@ final class Runner {
       live.ifPresent(terminal -> terminal.steers(run));
       try (SignalHandler signals = SignalHandler.end(run, console.screen())) {
         RunReport report = run.await();
-        printResult(report, files, next(report, files, next), lesson.apply(report));
+        String explanation =
+            testArguments
+                .map(given -> RepeatHint.text(report, given, files.named(report.info().runId())))
+                .orElseGet(() -> lesson.apply(report));
+        printResult(report, files, next(report, files, next), explanation);
         Path folder = files.folder(report.info().runId());
         return baseline
             .map(check -> check.exitCode(report, folder))

@@ -33,6 +33,9 @@ public final class Configuration {
   /** Not looked up in the environment or the file. */
   private static final Set<String> OF_FLAGS_ONLY = Set.of("config", "show-config");
 
+  /** Flags only, since the key {@code from} is the first rate of {@code orca find}. */
+  private static final Set<String> OF_CHECK_FLAGS_ONLY = Set.of("from", "iteration");
+
   public record Value(String text, String origin) {}
 
   private final Map<String, String> environment;
@@ -113,6 +116,7 @@ public final class Configuration {
     return !option.usageHelp()
         && !option.versionHelp()
         && !OF_FLAGS_ONLY.contains(key)
+        && !(OF_CHECK_FLAGS_ONLY.contains(key) && option.command().name().equals("check"))
         && (!option.typeInfo().isMap() || MAPS.contains(key));
   }
 

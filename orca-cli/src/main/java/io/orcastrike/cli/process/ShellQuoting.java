@@ -18,6 +18,6 @@ public final class ShellQuoting {
           ? text
           : '"' + text.replaceAll("(\\\\+)(?=\"|$)", "$1$1").replace("\"", "\"\"") + '"';
     }
-    return text.matches("[\\w@%+=:,./#-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    return text.matches("(?!#)[\\w@%+=:,./#-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
   }
 }

@@ -3,6 +3,7 @@ package io.orcastrike.report.html;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.SeriesStats;
 import java.util.List;
 
@@ -17,7 +18,7 @@ final class ErrorsSection {
    *
    * @param run the series of the run
    */
-  static void write(HtmlWriter html, List<ErrorGroup> errors, List<SeriesStats> run) {
+  static void write(HtmlWriter html, List<ErrorGroup> errors, List<SeriesStats> run, RunInfo info) {
     html.begin("section", "id", "errors").element("h2", "Errors");
     if (errors.isEmpty()) {
       html.element("p", "None.", "class", "quiet").end();
@@ -35,7 +36,8 @@ final class ErrorsSection {
             HtmlTable.Column.text("line"),
             HtmlTable.Column.text("message and response"),
             HtmlTable.Column.number("first seen"),
-            HtmlTable.Column.number("last seen"));
+            HtmlTable.Column.number("last seen"),
+            HtmlTable.Column.number("iteration"));
 
     for (ErrorGroup group : errors.stream().limit(MAX_GROUPS).toList()) {
       table.row(
@@ -53,6 +55,12 @@ final class ErrorsSection {
           group.samples().stream().skip(1).toList());
       table.number(NumberFormatter.clock(group.firstSecond()), (double) group.firstSecond());
       table.number(NumberFormatter.clock(group.lastSecond()), (double) group.lastSecond());
+      if (group.examples().isEmpty()) {
+        table.cell("");
+      } else {
+        ErrorGroup.Example first = group.examples().getFirst();
+        table.iteration(first.id(), first.number(), RerunSection.command(info, first.id()));
+      }
       table.endRow();
     }
     table.end();

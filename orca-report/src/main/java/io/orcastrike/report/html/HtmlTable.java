@@ -103,6 +103,14 @@ final class HtmlTable {
     return this;
   }
 
+  /** Adds a cell with the name of an iteration, which expands to the command that repeats it. */
+  HtmlTable iteration(String id, long number, String command) {
+    html.begin("td", "align", side(columns.get(column++)), "data-v", Long.toString(number));
+    html.begin("details", "class", "repeat").element("summary", id, "dir", "auto");
+    html.element("pre", command, "dir", "ltr").end().end();
+    return this;
+  }
+
   HtmlTable number(String text, double value) {
     return cell(text, Double.isFinite(value) ? number(value) : "");
   }

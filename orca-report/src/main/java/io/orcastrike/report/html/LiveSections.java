@@ -42,7 +42,7 @@ final class LiveSections {
     ThresholdSection.write(html, progress.thresholds());
     ChartsSection.writePlaces(html);
     StepsSection.write(html, rows, progress.rates());
-    ErrorsSection.write(html, progress.errors(), progress.series());
+    ErrorsSection.write(html, progress.errors(), progress.series(), info);
     drones();
   }
 

@@ -81,7 +81,7 @@ public final class ReportPage {
     ChartsSection.write(html, report, rows, earlier);
     StepsSection.write(html, rows, report.rates());
     SlowestSection.write(html, report);
-    ErrorsSection.write(html, report.errors(), report.series());
+    ErrorsSection.write(html, report.errors(), report.series(), report.info());
     CustomMetricsSection.write(html, report);
     DronesSection.write(html, report);
     RerunSection.write(html, report.info());

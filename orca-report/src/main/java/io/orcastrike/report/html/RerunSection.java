@@ -20,6 +20,12 @@ final class RerunSection {
         "class",
         "quiet");
     html.element("pre", "orca run " + command(info), "dir", "ltr");
+    html.element(
+        "p",
+        "To repeat one iteration after the run, expand it under Slowest iterations or Errors. If"
+            + " the run's folder is not in orca-out, give its path to --from.",
+        "class",
+        "quiet");
     html.end();
   }
 
@@ -38,8 +44,19 @@ final class RerunSection {
     return String.join(" \\\n  ", words);
   }
 
+  /** Returns the command that repeats one iteration. */
+  static String command(RunInfo info, String iteration) {
+    // Neither a test on the class path nor one that the leader sent has an address to type.
+    boolean hasAddress = !info.lock().isEmpty() && !info.test().startsWith("inline:");
+    return "orca check %s --from %s --iteration %s"
+        .formatted(
+            hasAddress ? quote(info.test()) : "TEST",
+            quote("orca-out/" + info.runId()),
+            quote(iteration));
+  }
+
   /** Quotes text as a single shell word. */
   private static String quote(String text) {
-    return text.matches("[\\w@%+=:,./#-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    return text.matches("(?!#)[\\w@%+=:,./#-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
   }
 }

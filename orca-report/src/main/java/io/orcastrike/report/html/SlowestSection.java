@@ -45,7 +45,9 @@ final class SlowestSection {
       table.cell(word(iteration.outcome()));
       long second = iteration.beganMicros() / 1_000_000;
       table.number(NumberFormatter.clock(second), (double) second);
-      table.count(iteration.number()).count(iteration.user());
+      table.iteration(
+          iteration.id(), iteration.number(), RerunSection.command(report.info(), iteration.id()));
+      table.count(iteration.user());
       table.cell(drone(report.drones(), iteration.drone()));
       SlowSteps steps = SlowSteps.of(iteration);
       table.expandable(steps.longest(), "step", steps.all());

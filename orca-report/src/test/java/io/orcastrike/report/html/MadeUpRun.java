@@ -229,7 +229,8 @@ public final class MadeUpRun {
         2,
         seconds - 2,
         List.of("refused: " + name, name + " 1", name + " 2"),
-        "HTTP/1.1 503 Service Unavailable\n" + name);
+        "HTTP/1.1 503 Service Unavailable\n" + name,
+        List.of(new ErrorGroup.Example(name, 48_213, 13)));
   }
 
   private SlowIteration slow(String name) {

@@ -25,7 +25,11 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
     if (report.errors().isEmpty()) {
       return List.of();
     }
-    TextTable table = new TextTable(capabilities, "count", "of calls", "seen", "where").left(2, 3);
+    boolean hasExamples = report.errors().stream().anyMatch(group -> !group.examples().isEmpty());
+    TextTable table =
+        new TextTable(
+                capabilities, "count", "of calls", "seen", "where", hasExamples ? "iteration" : "")
+            .left(2, 3, 4);
 
     for (ErrorGroup group : report.errors().stream().limit(MAX_ERRORS).toList()) {
       table.row(
@@ -35,7 +39,8 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
           NumberFormatter.clock(group.firstSecond())
               + "-"
               + NumberFormatter.clock(group.lastSecond()),
-          capabilities.brief(ErrorText.where(group.key()), MAX_COLUMNS / 2));
+          capabilities.brief(ErrorText.where(group.key()), MAX_COLUMNS / 2),
+          group.examples().isEmpty() ? "" : group.examples().getFirst().id());
       ErrorText text = new ErrorText(group, capabilities, MAX_COLUMNS);
       table.row(TextStyle.PLAIN, "  " + text.message());
       text.more().forEach(line -> table.row(TextStyle.DIM, "  " + line));
