@@ -14,7 +14,6 @@ import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.process.SignalHandler;
 import io.orcastrike.cli.source.JavaSource;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.cli.terminal.RepeatHint;
 import io.orcastrike.maven.Coordinates;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.file.ResultJson;

@@ -10,7 +10,6 @@ import io.orcastrike.cli.process.TestErrorExplainer;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.cli.terminal.GitHubAnnotations;
 import io.orcastrike.cli.terminal.LiveTerminal;
-import io.orcastrike.cli.terminal.RepeatHint;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.TestEnvironment;

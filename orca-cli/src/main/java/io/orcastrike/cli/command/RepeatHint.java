@@ -1,4 +1,4 @@
-package io.orcastrike.cli.terminal;
+package io.orcastrike.cli.command;
 
 import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.report.internal.text.TerminalText;
@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** The summary's section with the command that repeats one iteration. */
-public final class RepeatHint {
+final class RepeatHint {
 
   private RepeatHint() {}
 
@@ -20,7 +20,7 @@ public final class RepeatHint {
    * @param testArguments what {@code orca check} needs to find the test, quoted for a shell
    * @param folder of the run
    */
-  public static String text(RunReport report, String testArguments, Path folder) {
+  static String text(RunReport report, String testArguments, Path folder) {
     Optional<ErrorGroup.Example> failed =
         report.errors().stream().flatMap(group -> group.examples().stream()).findFirst();
     if (failed.isPresent()) {
