@@ -18,6 +18,7 @@ import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.SlowIteration;
+import io.orcastrike.result.Verdict;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -26,7 +27,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,9 +105,20 @@ class RepeatedIterationTest {
     return builder.jvmWarmUp(JvmWarmUp.NONE).start().await();
   }
 
+  @Test
+  void repeatsScenarioRowsUserAndRandomNumbers() throws Exception {
+    assertRepeatsEveryIteration(3, 1.5, false);
+  }
+
+  @Tag("machine")
   @ParameterizedTest
-  @CsvSource({"1, 1, false", "3, 1.5, false", "3, 0.5, true"})
-  void repeatsScenarioRowsUserAndRandomNumbers(int drones, double scale, boolean steady)
+  @CsvSource({"1, 1, false", "3, 0.5, true"})
+  void repeatsIterationsOfOtherTeamsAndLoads(int drones, double scale, boolean steady)
+      throws Exception {
+    assertRepeatsEveryIteration(drones, scale, steady);
+  }
+
+  private void assertRepeatsEveryIteration(int drones, double scale, boolean steady)
       throws Exception {
     Script script = new Script().plan(this::plan);
     Orca.Builder builder = script.run().seed(drones + 40).drones(drones).scale(scale);
@@ -152,20 +166,29 @@ class RepeatedIterationTest {
 
   @Test
   void namesIterationThatWasCutOff() throws Exception {
+    Semaphore hanging = new Semaphore(0);
     Script script =
         new Script()
             .load(
-                iterations(4).users(2).maxDuration(ofMillis(1_000)).grace(ofMillis(50)),
+                iterations(4).grace(ofMillis(50)),
                 it -> {
                   if (it.number() == 2) {
-                    it.step("hang", () -> new CountDownLatch(1).await());
+                    it.step(
+                        "hang",
+                        () -> {
+                          hanging.release();
+                          new CountDownLatch(1).await();
+                        });
                   }
                 });
+    try (Run run = script.run().start()) {
+      hanging.acquire();
+      run.stop(Verdict.FAILED, "enough");
 
-    assertThat(run(script.run()).errors())
-        .flatExtracting(ErrorGroup::examples)
-        .extracting(ErrorGroup.Example::id)
-        .containsExactly("load:2");
+      assertThat(run.await().errors())
+          .flatExtracting(ErrorGroup::examples)
+          .containsExactly(new ErrorGroup.Example("load", 2, 0));
+    }
   }
 
   @Test

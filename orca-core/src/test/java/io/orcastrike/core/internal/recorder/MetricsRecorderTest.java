@@ -129,6 +129,18 @@ class MetricsRecorderTest {
   }
 
   @Test
+  void namesOldestOfUnfinishedIterations() {
+    MetricsRecorder own = new MetricsRecorder(0, Set.of(), text -> text);
+    for (long number : List.of(5L, 9L, 7L)) {
+      own.scenario("load", "a").unfinished(number, 1, false, 0, 0, 0, number * 1_000_000, "", 0);
+    }
+
+    assertThat(own.cutAll(1, DroneHealth.UNKNOWN).unfinished())
+        .extracting(unfinished -> unfinished.oldest().id())
+        .containsExactly("load:9");
+  }
+
+  @Test
   void masksErrors() {
     MetricsRecorder masking =
         new MetricsRecorder(T0, Set.of(), text -> text.replace("s3cret", "***"));
