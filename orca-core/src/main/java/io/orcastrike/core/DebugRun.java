@@ -11,6 +11,9 @@ import io.orcastrike.core.internal.drone.LoneIteration;
 import io.orcastrike.core.internal.drone.Preparation;
 import io.orcastrike.core.internal.leader.RunSettings;
 import io.orcastrike.core.internal.leader.TestLifecycle;
+import io.orcastrike.core.internal.leader.Verifier;
+import io.orcastrike.core.internal.ledger.WriteHistory;
+import io.orcastrike.core.internal.ledger.WriteRecorder;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.PlanDigest;
@@ -19,6 +22,8 @@ import io.orcastrike.core.internal.recorder.ErrorReader;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestNotFoundException;
@@ -36,18 +41,23 @@ import java.util.Optional;
  * <p>Immutable.
  *
  * @param results in plan order; empty if the load could not start
+ * @param verified the thresholds of the ledgers and final checks; empty for a repeated iteration
  * @param failure why the load could not start, as a run would report it; empty if it could
  * @param warnings problems that would occur later in a real run, differences from an earlier run,
  *     and failures during cleanup
  */
 public record DebugRun(
-    List<ScenarioResult> results, Optional<String> failure, List<String> warnings) {
+    List<ScenarioResult> results,
+    List<ThresholdResult> verified,
+    Optional<String> failure,
+    List<String> warnings) {
   /** Long, because the author may be using a debugger. */
   private static final Duration MAX_TIME = Duration.ofHours(1);
 
   /** Copies the lists. */
   public DebugRun {
     results = List.copyOf(results);
+    verified = List.copyOf(verified);
     warnings = List.copyOf(warnings);
   }
 
@@ -73,7 +83,7 @@ public record DebugRun(
   }
 
   /**
-   * Runs each scenario once.
+   * Runs each scenario once, then verifies the ledgers and runs the final checks.
    *
    * @param asked the configuration of the run to debug
    * @throws TestNotFoundException if there is no such test
@@ -82,15 +92,16 @@ public record DebugRun(
   public static DebugRun of(Orca.Builder asked) throws TestNotFoundException, InterruptedException {
     try (TestBundle found = asked.loader.find(asked.test)) {
       TestLifecycle leader = plan(asked, found, StartedRun.options(asked, found));
-      return run(asked, leader, leader.plan().tooFewRows(), DebugRun::runOnce);
+      return run(asked, leader, leader.plan().tooFewRows(), Optional.empty());
     }
   }
 
   /**
    * Runs one iteration of an earlier run again, with the same scenario, rows, user number and
    * random numbers. This promises the same inputs, not the same failure: the test's {@code setUp}
-   * runs anew, the user starts without state, and rows of {@code sameOnEveryDrone} feeders are not
-   * reproduced. The warnings say if the test's files have changed since the run.
+   * runs anew, writes get new ids and are not verified, the user starts without state, and rows of
+   * {@code sameOnEveryDrone} feeders are not reproduced. The warnings say if the test's files have
+   * changed since the run.
    *
    * @param asked the test and its secrets. Seed, scale and parameters are those of the run, except
    *     for parameters that are set here.
@@ -115,7 +126,7 @@ public record DebugRun(
         leader.discard();
         throw e;
       }
-      return run(asked, leader, warnings, (test, results) -> results.add(runOnce(test, earlier)));
+      return run(asked, leader, warnings, Optional.of(earlier));
     }
   }
 
@@ -128,36 +139,52 @@ public record DebugRun(
     }
   }
 
-  /** Runs iterations of a prepared test. */
-  private interface Load {
-    void run(DroneTestContext test, List<ScenarioResult> results) throws InterruptedException;
-  }
-
   private static DebugRun run(
-      Orca.Builder asked, TestLifecycle leader, List<String> planWarnings, Load load)
+      Orca.Builder asked,
+      TestLifecycle leader,
+      List<String> planWarnings,
+      Optional<EarlierIteration> earlier)
       throws InterruptedException {
-    List<ScenarioResult> results = new ArrayList<>();
+    List<ScenarioResult> results = List.of();
     List<String> warnings = new ArrayList<>(planWarnings);
+    List<ThresholdResult> verified = List.of();
     Optional<String> failure = Optional.empty();
     try {
       Message.Announcement announce = leader.announce(leader.setUp(() -> false), 0);
       DroneTestContext drone = prepare(asked, announce);
+      WriteRecorder writes = drone.writeRecorder(0);
       try {
         failure =
             PlanDigest.refusal(leader.plan().canonical(), PlanDigest.of(drone.plan().canonical()));
         if (failure.isEmpty()) {
-          load.run(drone, results);
+          results =
+              earlier.isPresent()
+                  ? List.of(runOnce(drone, earlier.get(), writes))
+                  : runOnce(drone, writes);
         }
       } finally {
         drone.cleanUp().ifPresent(warnings::add);
         drone.loaded().close();
+      }
+      if (failure.isEmpty() && earlier.isEmpty()) {
+        verified = verify(leader, drone.runId(), writes);
       }
     } catch (TestLifecycle.SetUpException | Preparation.RefusedException e) {
       failure = Optional.of(String.valueOf(e.getMessage()));
     } finally {
       leader.tearDown().ifPresent(warnings::add);
     }
-    return new DebugRun(results, failure, warnings);
+    return new DebugRun(results, verified, failure, warnings);
+  }
+
+  private static List<ThresholdResult> verify(
+      TestLifecycle leader, String runId, WriteRecorder writes) throws InterruptedException {
+    WriteHistory history =
+        new WriteHistory(leader.plan().plan().ledgers(), 1, Runtime.getRuntime().maxMemory());
+    history.add(0, writes.cut(true));
+    return new Verifier(leader, runId, history, drone -> true)
+        .verify(Clock.system(), () -> false)
+        .thresholds();
   }
 
   private static TestLifecycle plan(Orca.Builder asked, TestBundle found, RunSettings options)
@@ -185,20 +212,25 @@ public record DebugRun(
     }
   }
 
-  private static void runOnce(DroneTestContext test, List<ScenarioResult> results)
+  private static List<ScenarioResult> runOnce(DroneTestContext test, WriteRecorder writes)
       throws InterruptedException {
+    List<ScenarioResult> results = new ArrayList<>();
     for (Schedule schedule : test.plan().schedules()) {
       for (int place = 0; place < schedule.workload().scenarios().size(); place++) {
-        results.add(runOnce(test, schedule, LoneIteration.first(schedule, place)));
+        results.add(runOnce(test, schedule, LoneIteration.first(schedule, place, writes)));
       }
     }
+    return results;
   }
 
-  private static ScenarioResult runOnce(DroneTestContext test, EarlierIteration earlier)
+  private static ScenarioResult runOnce(
+      DroneTestContext test, EarlierIteration earlier, WriteRecorder writes)
       throws InterruptedException {
     Schedule schedule = earlier.schedule(test.plan());
     return runOnce(
-        test, schedule, LoneIteration.of(schedule, earlier.number(), earlier.user(schedule)));
+        test,
+        schedule,
+        LoneIteration.of(schedule, earlier.number(), earlier.user(schedule), writes));
   }
 
   private static ScenarioResult runOnce(

@@ -300,6 +300,23 @@ class LedgerRunTest {
   }
 
   @Test
+  void verifiesTheWritesOfADebugRun() throws Exception {
+    Plan plan =
+        plan(this::store)
+            .scenario("refund", it -> it.write(REFUNDS, id -> {}))
+            .verify(ORDERS, Duration.ZERO, readsAll)
+            .verify(REFUNDS, Duration.ZERO, readsAll)
+            .build();
+    DebugRun debugRun = DebugRun.of(new Script().plan(parameters -> plan).run());
+
+    assertThat(debugRun.verified())
+        .hasSize(6)
+        .filteredOn(result -> result.state() != ThresholdResult.State.PASSED)
+        .extracting(ThresholdResult::expression)
+        .containsExactly("lost(refunds) <= 0 by default");
+  }
+
+  @Test
   void stopsReadingWhenTheRunIsStopped() throws Exception {
     CountDownLatch reading = new CountDownLatch(1);
     Ledger.Reader hangs =

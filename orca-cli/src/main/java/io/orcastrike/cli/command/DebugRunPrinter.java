@@ -10,9 +10,12 @@ import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.report.internal.text.TextStyle;
 import io.orcastrike.report.internal.text.TextTable;
+import io.orcastrike.report.internal.text.ThresholdMark;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
 import java.time.Duration;
@@ -78,13 +81,30 @@ final class DebugRunPrinter {
 
   private int print(DebugRun debugRun) throws CliException {
     debugRun.results().forEach(this::print);
+    debugRun.verified().forEach(this::print);
     debugRun.warnings().forEach(warning -> console.screen().line("warning: " + warning));
     if (debugRun.failure().isPresent()) {
       throw new CliException(Verdict.NOT_PREPARED, debugRun.failure().get(), null);
     }
     boolean allSucceeded =
         debugRun.results().stream().allMatch(result -> result.failure().isEmpty());
-    return (allSucceeded ? Verdict.PASSED : Verdict.FAILED).exitCode();
+    // One iteration of each scenario need not make a write, so missing data is no failure here.
+    boolean allVerified =
+        debugRun.verified().stream()
+            .map(ThresholdResult::state)
+            .allMatch(state -> state == State.PASSED || state == State.NO_DATA);
+    return (allSucceeded && allVerified ? Verdict.PASSED : Verdict.FAILED).exitCode();
+  }
+
+  private void print(ThresholdResult result) {
+    ThresholdMark mark = new ThresholdMark(result);
+    String text =
+        result.expression() + (result.explanation().isEmpty() ? "" : ": " + result.explanation());
+    console.print(
+        "%s  %s%n"
+            .formatted(
+                mark.paint().on(mark.mark(capabilities), capabilities),
+                TerminalText.harmless(text)));
   }
 
   private void print(ScenarioResult result) {

@@ -3,10 +3,12 @@ package io.orcastrike.core.internal.drone;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
+import io.orcastrike.core.internal.ledger.WriteRecorder;
 import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.core.internal.recorder.ErrorReader;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.spi.Clock;
 import java.util.Optional;
@@ -25,10 +27,11 @@ public final class LoneIteration implements AutoCloseable {
   private final User user;
   private final IterationRun iteration;
 
-  private LoneIteration(Schedule schedule, long number, long userNumber) {
+  private LoneIteration(Schedule schedule, long number, long userNumber, WriteRecorder writes) {
     Clock clock = Clock.system();
     long now = clock.nanos();
-    MetricsRecorder recorder = new MetricsRecorder(now, Set.of(), text -> text);
+    MetricsRecorder recorder =
+        new MetricsRecorder(now, Set.of(), new ErrorReader("", text -> text), writes);
     WorkloadRun workload =
         new WorkloadRun(schedule, new Partition(0, 1), clock, Lease.endless(clock), now, recorder);
     this.user = new User(userNumber);
@@ -42,12 +45,12 @@ public final class LoneIteration implements AutoCloseable {
             NO_PLAN,
             new PlanOverrides(0, 1, Optional.empty()),
             LoneIteration.class.getClassLoader());
-    return new LoneIteration(plan.schedules().get(0), number, number);
+    return new LoneIteration(plan.schedules().get(0), number, number, WriteRecorder.NONE);
   }
 
   /** Creates the iteration of a workload that has this number, as the given user runs it. */
-  public static LoneIteration of(Schedule schedule, long number, long user) {
-    return new LoneIteration(schedule, number, user);
+  public static LoneIteration of(Schedule schedule, long number, long user, WriteRecorder writes) {
+    return new LoneIteration(schedule, number, user, writes);
   }
 
   /**
@@ -55,12 +58,12 @@ public final class LoneIteration implements AutoCloseable {
    *
    * @param scenario its index in the workload's mix
    */
-  public static LoneIteration first(Schedule schedule, int scenario) {
+  public static LoneIteration first(Schedule schedule, int scenario, WriteRecorder writes) {
     long number = 0;
     while (schedule.scenarioOf(number) != scenario) {
       number++; // bounded by the sum of the weights
     }
-    return new LoneIteration(schedule, number, number);
+    return new LoneIteration(schedule, number, number, writes);
   }
 
   /** Returns the iteration, for a scenario's body. */

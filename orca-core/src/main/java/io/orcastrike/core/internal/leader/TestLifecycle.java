@@ -148,7 +148,6 @@ public final class TestLifecycle {
     return thrown.map(e -> "tearDown failed: " + TestCodeRunner.text(e, mask()));
   }
 
-
   /** Returns what readers and final checks are told about the run. */
   FinishedRun finished(String runId, String prefix) {
     return new FinishedRun(runId, prefix, parameters, values);
@@ -159,7 +158,6 @@ public final class TestLifecycle {
     return TestCodeRunner.text(thrown, mask()).replaceAll("[\\s\\p{Cc}]+", " ");
   }
 
-  
   /** Unloads a test whose {@code setUp} was never called. */
   public void discard() {
     loaded.close();
