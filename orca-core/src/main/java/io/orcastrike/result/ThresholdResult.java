@@ -35,7 +35,9 @@ public record ThresholdResult(
     String explanation) {
 
   private static final int MAX_DIGITS = 9;
-  private static final Pattern UNIT = Pattern.compile("[<>]=? \\S+? ?(ms|%|/s)(?: |$)");
+
+  /** Matches the last operator, since the name of a final check may look like a threshold. */
+  private static final Pattern UNIT = Pattern.compile("[<>]=? \\S+? ?(ms|%|/s)(?: [^<>]*)?$");
 
   /** Matches the last operator, since the name of a sub-step contains one too. */
   private static final Pattern MINIMUM = Pattern.compile(" >=? [^<>]*$");
