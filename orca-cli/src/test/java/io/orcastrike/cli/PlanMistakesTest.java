@@ -141,6 +141,29 @@ class PlanMistakesTest {
   }
 
   @Test
+  void listsLedgersAndFinalChecks() throws Exception {
+    write(
+        "",
+        "iterations(1)",
+        "",
+        """
+        .verify(Ledger.named("orders"), ofSeconds(30), (run, found) -> {})
+        .verify(Ledger.named("mails").allowingDuplicates(), ZERO, (run, found) -> {})
+        .finalCheck("stock >= 0", run -> {})
+        """);
+
+    assertThat(console.run("check", "Mistaken.java")).isZero();
+    assertThat(console.out().lines())
+        .containsSequence(
+            "ledgers",
+            "  orders  writes must appear within 30s",
+            "  mails  read once, duplicates allowed",
+            "",
+            "final checks",
+            "  stock >= 0");
+  }
+
+  @Test
   void reportsTooFewRowsForArrivals() throws Exception {
     String load = "arrivalRate(perSecond(20)).hold(ofMinutes(10))";
     write("", load, "it.row(once);", ".feed(once)");

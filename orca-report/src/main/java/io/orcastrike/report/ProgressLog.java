@@ -11,7 +11,8 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * Logs a run's progress as one line of {@code key=value} every ten seconds.
+ * Logs a run's progress as one line of {@code key=value} every ten seconds, and one line when
+ * verification begins.
  *
  * <pre>{@code
  * Orca.test(ShopTest::new).sink(new ProgressLog(log::info)).start();
@@ -24,6 +25,7 @@ public final class ProgressLog implements ResultSink {
 
   private final Consumer<String> lines;
   private long printed;
+  private boolean isVerifying;
 
   /** Creates a sink that passes each line, without a line break, to a consumer. */
   public ProgressLog(Consumer<String> lines) {
@@ -49,7 +51,12 @@ public final class ProgressLog implements ResultSink {
   @Override
   public void progressed(Progress progress) {
     long tens = progress.elapsed().toSeconds() / SECONDS;
-    if (tens > printed) {
+    if (progress.state() == Progress.State.VERIFYING) {
+      if (!isVerifying) {
+        lines.accept("t=%ss state=verifying".formatted(progress.elapsed().toSeconds()));
+      }
+      isVerifying = true;
+    } else if (tens > printed) {
       printed = tens;
       lines.accept(line(progress));
     }

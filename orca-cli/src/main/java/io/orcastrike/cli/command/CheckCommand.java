@@ -221,13 +221,29 @@ public final class CheckCommand implements Callable<Integer> {
               text ->
                   lines.add("  " + TextStyle.BAD.on(TerminalText.harmless(text), capabilities)));
     }
-    if (!plan.thresholds().isEmpty()) {
-      lines.add("");
-      lines.add(TextStyle.BOLD.on("thresholds", capabilities));
-      plan.thresholds().forEach(each -> lines.add("  " + TerminalText.harmless(each.toString())));
-    }
+    addList(lines, "thresholds", plan.thresholds().stream().map(Object::toString).toList());
+    addList(lines, "ledgers", plan.verifications().stream().map(CheckCommand::text).toList());
+    addList(lines, "final checks", plan.finalChecks().stream().map(Plan.FinalCheck::name).toList());
     lines.add("");
     return lines;
+  }
+
+  private void addList(List<String> lines, String title, List<String> items) {
+    if (!items.isEmpty()) {
+      lines.add("");
+      lines.add(TextStyle.BOLD.on(title, console.outCapabilities()));
+      items.forEach(item -> lines.add("  " + TerminalText.harmless(item)));
+    }
+  }
+
+  private static String text(Plan.Verification verification) {
+    return "%s  %s%s"
+        .formatted(
+            verification.ledger().name(),
+            verification.deadline().isZero()
+                ? "read once"
+                : "writes must appear within " + TerminalText.duration(verification.deadline()),
+            verification.ledger().allowsDuplicates() ? ", duplicates allowed" : "");
   }
 
   private static String mix(Workload workload) {

@@ -22,6 +22,7 @@ public final class SearchOptions {
       converter = ThresholdConverter.class,
       description =
           "A threshold to meet, e.g. \"p95(checkout) < 800 ms\" or \"errorRate < 1%%\";"
+              + " for a ledger, lost, duplicated or unexpected, e.g. \"lost(orders) <= 0\";"
               + " may be repeated; the plan's thresholds by default.")
   private List<Threshold> thresholds = new ArrayList<>();
 

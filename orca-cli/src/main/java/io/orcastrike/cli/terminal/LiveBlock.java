@@ -75,7 +75,7 @@ public final class LiveBlock {
       return line.add("  finishing: waiting for running iterations", TextStyle.DOUBTFUL).toString();
     }
     if (progress.state() == Progress.State.VERIFYING) {
-      return line.add("  verifying what the target has stored", TextStyle.DOUBTFUL).toString();
+      return line.add("  verifying", TextStyle.DOUBTFUL).toString();
     }
     int bar = Math.min(Math.max(48, width * 2 / 5), line.left() - 2 - percent.length());
     if (bar >= 8) {
@@ -91,6 +91,9 @@ public final class LiveBlock {
 
   private String load() {
     TerminalLine line = new TerminalLine(capabilities, width).label("load");
+    if (progress.state() == Progress.State.VERIFYING) {
+      return line.add("ended; verifying what the target has stored").toString();
+    }
     if (!progress.hasCurrentData()) {
       return line.add("no current data" + steered(), TextStyle.DOUBTFUL).toString();
     }

@@ -162,7 +162,8 @@ public final class LiveTerminal implements ResultSink {
 
   private List<String> lines(RunInfo run, Progress progress, int width, boolean listening) {
     List<String> lines = new ArrayList<>(LiveBlock.lines(run, progress, capabilities, width));
-    if (listening && lines.size() < TerminalDisplay.MAX_LINES) {
+    boolean canSteer = listening && progress.state() != Progress.State.VERIFYING;
+    if (canSteer && lines.size() < TerminalDisplay.MAX_LINES) {
       lines.add(
           new TerminalLine(capabilities, width).add(SteeringKeys.HINT, TextStyle.DIM).toString());
     }

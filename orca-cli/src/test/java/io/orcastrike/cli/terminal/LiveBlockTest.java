@@ -39,6 +39,15 @@ class LiveBlockTest {
   }
 
   @Test
+  void showsNoRatesWhileVerifying() {
+    Progress verifying =
+        ProgressBuilder.builder(Examples.progress()).state(Progress.State.VERIFYING).build();
+    List<String> lines = LiveBlock.lines(Examples.INFO, verifying, UNICODE, 80);
+    assertThat(lines.get(0)).endsWith("  verifying");
+    assertThat(lines.get(1)).isEqualTo("load      ended; verifying what the target has stored");
+  }
+
+  @Test
   void truncatesOverflow() {
     List<String> lines = LiveBlock.lines(Examples.INFO, Examples.progress(), UNICODE, 80);
     assertThat(lines.get(2))

@@ -33,6 +33,16 @@ class ProgressLogTest {
   }
 
   @Test
+  void printsOneLineWhenVerificationBegins() {
+    List<String> lines = new ArrayList<>();
+    ProgressLog log = new ProgressLog(lines::add);
+    for (int second : new int[] {3, 14}) {
+      log.progressed(ProgressBuilder.builder(at(second)).state(Progress.State.VERIFYING).build());
+    }
+    assertThat(lines).containsExactly("t=3s state=verifying");
+  }
+
+  @Test
   void reportsUnknownValidityWithoutDroneData() {
     List<Progress.DroneStatus> silent =
         Examples.progress().drones().stream()

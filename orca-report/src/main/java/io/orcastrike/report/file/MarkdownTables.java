@@ -7,6 +7,8 @@ import static io.orcastrike.report.internal.format.NumberFormatter.millis;
 import static io.orcastrike.report.internal.format.NumberFormatter.percent;
 import static io.orcastrike.report.internal.format.NumberFormatter.threeDigits;
 
+import io.orcastrike.report.internal.format.LedgerCounts;
+import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.format.ThresholdFormatter;
 import io.orcastrike.report.internal.format.ThresholdList;
@@ -18,6 +20,7 @@ import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.ledger.LedgerResult;
 import java.util.List;
 import java.util.Locale;
 
@@ -58,7 +61,26 @@ record MarkdownTables(RunReport report) {
   }
 
   private static String figure(double value, String unit) {
-    return unit.equals("%") ? percent(value) : (threeDigits(value) + " " + unit).strip();
+    return switch (unit) {
+      case "%" -> percent(value);
+      case "" -> NumberFormatter.rate(value); // a count has no decimals
+      default -> threeDigits(value) + " " + unit;
+    };
+  }
+
+  String ledgers() {
+    if (report.ledgers().isEmpty()) {
+      return "";
+    }
+    StringBuilder table = new StringBuilder("\n");
+    table.append(row("ledger", String.join(" | ", LedgerCounts.TITLES)));
+    table.append("|---|").append("---:|".repeat(LedgerCounts.TITLES.size())).append('\n');
+    for (LedgerResult ledger : report.ledgers()) {
+      LedgerCounts counts = new LedgerCounts(ledger);
+      String note = counts.note().isEmpty() ? "" : " (%s)".formatted(counts.note());
+      table.append(row(plain(ledger.name()) + note, String.join(" | ", counts.cells())));
+    }
+    return table.toString();
   }
 
   /** The steps, or scenarios where there are no steps, with the longest 99th percentile. */

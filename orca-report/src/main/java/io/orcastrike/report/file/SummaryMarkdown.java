@@ -56,6 +56,7 @@ public final class SummaryMarkdown implements ResultSink {
     addTexts(document, "", report.reasons());
     addTexts(document, "In the target", report.findings().stream().map(Finding::text).toList());
     document.append(tables.thresholds());
+    document.append(tables.ledgers());
     document.append(timeBreakdown(report));
     document.append(tables.slowest());
     document.append(tables.errors());

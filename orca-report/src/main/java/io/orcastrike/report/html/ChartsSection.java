@@ -158,7 +158,8 @@ final class ChartsSection {
     html.element("summary", "Chart markers: " + NumberFormatter.plural(marks.size(), "event"));
     html.begin("ul");
     for (ChartTimeline.Mark mark : marks.subList(0, Math.min(200, marks.size()))) {
-      html.begin("li", "dir", "auto").element("strong", NumberFormatter.clock(mark.second()));
+      String end = mark.isPeriod() ? "–" + NumberFormatter.clock(mark.toSecond()) : "";
+      html.begin("li", "dir", "auto").element("strong", NumberFormatter.clock(mark.second()) + end);
       html.text(" " + mark.text()).end();
     }
     html.end().end();

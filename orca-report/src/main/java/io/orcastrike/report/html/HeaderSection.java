@@ -121,7 +121,7 @@ final class HeaderSection {
       case FAILED -> "A threshold failed, or nothing was measured.";
       case INVALID ->
           "The drones did not generate the planned load, or may have distorted the result.";
-      case INCONCLUSIVE -> "Lost data could change the verdict.";
+      case INCONCLUSIVE -> "Missing data could change the verdict.";
       case INTERNAL_ERROR -> "Orca had an internal error.";
       case USAGE -> "The command, the plan or a parameter was invalid.";
       case NO_QUORUM -> "Too few drones were ready, or a server was unreachable.";

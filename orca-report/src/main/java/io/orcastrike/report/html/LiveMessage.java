@@ -23,6 +23,7 @@ record LiveMessage(long version, String json, boolean isLast) {
   enum Kind {
     WAITING("waiting"),
     RUNNING("running"),
+    VERIFYING("verifying"),
     ENDED("ended");
 
     private final String word;

@@ -56,6 +56,9 @@ final class LiveSections {
     String at =
         "%s of %s".formatted(NumberFormatter.clock(progress.elapsedOfPlan()), clockOfPlan());
     html.element("p", at, "id", "elapsed");
+    if (isVerifying()) {
+      html.element("p", "The load has ended. Orca is verifying what the target has stored.");
+    }
     if (broken > 0) {
       html.element("p", NumberFormatter.plural(broken, "threshold") + " failed");
     }
@@ -73,7 +76,7 @@ final class LiveSections {
   }
 
   private String state() {
-    if (progress.steering().paused()) {
+    if (progress.steering().paused() && !isVerifying()) {
       return "PAUSED";
     }
     return switch (progress.state()) {
@@ -81,6 +84,10 @@ final class LiveSections {
       case FINISHING -> "FINISHING";
       case VERIFYING -> "VERIFYING";
     };
+  }
+
+  private boolean isVerifying() {
+    return progress.state() == Progress.State.VERIFYING;
   }
 
   private static boolean isBroken(ThresholdResult threshold) {

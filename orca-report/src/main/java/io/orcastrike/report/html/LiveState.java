@@ -162,6 +162,8 @@ final class LiveState {
             ChartTimeline.marks(progress.losses(), progress.thresholds()),
             Lanes.of(target.series(), List.of(), progress.thresholds()));
     double factor = progress.steering().factor();
-    return LiveMessage.of(version, LiveMessage.Kind.RUNNING, factor, main, data);
+    boolean isVerifying = progress.state() == Progress.State.VERIFYING;
+    LiveMessage.Kind kind = isVerifying ? LiveMessage.Kind.VERIFYING : LiveMessage.Kind.RUNNING;
+    return LiveMessage.of(version, kind, factor, main, data);
   }
 }

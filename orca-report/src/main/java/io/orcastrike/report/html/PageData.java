@@ -192,6 +192,7 @@ final class PageData {
     for (ChartTimeline.Mark mark : marks) {
       json.writeStartObject();
       json.writeNumberField("at", mark.second());
+      json.writeNumberField("to", mark.toSecond());
       json.writeStringField("ink", mark.ink().word());
       json.writeStringField("label", HtmlWriter.brief(mark.label()));
       json.writeEndObject();

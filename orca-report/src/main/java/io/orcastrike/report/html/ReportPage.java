@@ -78,6 +78,7 @@ public final class ReportPage {
       CapacitySection.write(html, capacity);
     }
     ThresholdSection.write(html, report.thresholds());
+    LedgersSection.write(html, report.ledgers());
     ChartsSection.write(html, report, rows, earlier);
     StepsSection.write(html, rows, report.rates());
     SlowestSection.write(html, report);

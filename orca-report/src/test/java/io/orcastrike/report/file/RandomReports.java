@@ -27,6 +27,9 @@ import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.TotalsBuilder;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.ledger.AffectedWrites;
+import io.orcastrike.result.ledger.LedgerResult;
+import io.orcastrike.result.ledger.LedgerResultBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -90,7 +93,35 @@ final class RandomReports {
             list(() -> new SteeringEvent(whole(), text(), text(), random.nextBoolean(), text())))
         .deliveries(list(() -> new Delivery(text(), random.nextBoolean(), text())))
         .warnings(list(this::text))
+        .ledgers(list(this::ledger))
         .build();
+  }
+
+  private LedgerResult ledger() {
+    return LedgerResultBuilder.builder()
+        .name(text())
+        .prefix(text())
+        .attempted(whole())
+        .acknowledged(whole())
+        .found(whole())
+        .lost(writes(OptionalLong.of(whole())))
+        .duplicated(writes(OptionalLong.of(whole())))
+        .unexpected(writes(OptionalLong.empty()))
+        .recovered(AffectedWrites.NONE)
+        .resent(whole())
+        .unreported(whole())
+        .ignored(whole())
+        .readings(few())
+        .failure(text())
+        .gap(text())
+        .build();
+  }
+
+  private AffectedWrites writes(OptionalLong second) {
+    return new AffectedWrites(
+        whole(),
+        list(() -> new AffectedWrites.Example(text(), second)),
+        list(() -> new AffectedWrites.Period(few(), max + few(), whole())));
   }
 
   private SlowIteration slow() {

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.orcastrike.report.internal.chart.ChartPoint;
 import io.orcastrike.result.Interval;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.ProgressBuilder;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.SampleReports;
@@ -45,6 +47,17 @@ class LiveStateTest {
     state.started(REPORT.info());
     state.progressed(SampleReports.progress(REPORT, 26));
     assertThat(next(0).path("main").asText()).contains("FINISHING", "00:20 of 00:20");
+  }
+
+  @Test
+  void announcesVerificationSoThatThePageHidesItsButtons() throws Exception {
+    state.started(REPORT.info());
+    state.progressed(
+        ProgressBuilder.builder(SampleReports.progress(REPORT, 26))
+            .state(Progress.State.VERIFYING)
+            .build());
+    assertThat(next(0).path("kind").asText()).isEqualTo("verifying");
+    assertThat(next(0).path("main").asText()).contains("VERIFYING", "The load has ended.");
   }
 
   @Test

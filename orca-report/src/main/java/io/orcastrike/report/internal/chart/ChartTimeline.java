@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.chart;
 
+import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.report.internal.format.ThresholdFormatter;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneLoss;
@@ -7,18 +8,38 @@ import io.orcastrike.result.Interval;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ledger.AffectedWrites;
+import io.orcastrike.result.ledger.LedgerResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** How a run went over time, as charts show it. */
 public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
+  /** Limits the size of the page, where each chart repeats the marks. */
+  private static final int MAX_PERIODS = 100;
+
+  /** Matches the thresholds that are marked by the periods of their writes instead. */
+  private static final Pattern ON_WRITES = Pattern.compile("(lost|duplicated)\\(");
+
   /**
-   * An event that is marked in the charts.
+   * An event or a period that is marked in the charts.
    *
+   * @param toSecond the end of a period; for an event, the same as {@code second}
    * @param label a few words to write beside the mark; may be empty
    */
-  public record Mark(long second, ChartColor ink, String text, String label) {}
+  public record Mark(long second, long toSecond, ChartColor ink, String text, String label) {
+    Mark(long second, ChartColor ink, String text, String label) {
+      this(second, second, ink, text, label);
+    }
+
+    public boolean isPeriod() {
+      return toSecond > second;
+    }
+  }
 
   public static ChartTimeline of(RunReport report) {
     List<Mark> marks = marks(report.losses(), report.thresholds());
@@ -27,7 +48,37 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
       String label = steering.accepted() ? came : "refused: " + came;
       marks.add(new Mark(steering.second(), ChartColor.PURPLE, label, ""));
     }
+    Stream.of(
+            periods(report, "lost", ChartColor.RED, LedgerResult::lost),
+            periods(report, "duplicated", ChartColor.PURPLE, LedgerResult::duplicated),
+            periods(report, "recovered", ChartColor.SKY, LedgerResult::recovered))
+        .flatMap(List::stream)
+        .limit(MAX_PERIODS)
+        .forEach(marks::add);
     return new ChartTimeline(report.timeline(), marks);
+  }
+
+  /** Marks when writes with one outcome began. Only a ledger's first period has a label. */
+  private static List<Mark> periods(
+      RunReport report, String outcome, ChartColor ink, Function<LedgerResult, AffectedWrites> of) {
+    List<Mark> marks = new ArrayList<>();
+    for (LedgerResult ledger : report.ledgers()) {
+      AffectedWrites writes = of.apply(ledger);
+      String label =
+          "%s: %s%s %s"
+              .formatted(
+                  ledger.name(),
+                  writes.periods().size() > 1 ? "first of " : "",
+                  NumberFormatter.count(writes.count()),
+                  outcome);
+      for (AffectedWrites.Period period : writes.periods()) {
+        String text =
+            "%s: %s %s".formatted(ledger.name(), NumberFormatter.count(period.count()), outcome);
+        marks.add(new Mark(period.fromSecond(), period.toSecond(), ink, text, label));
+        label = "";
+      }
+    }
+    return marks;
   }
 
   public static List<Mark> marks(List<DroneLoss> losses, List<ThresholdResult> thresholds) {
@@ -37,6 +88,9 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
       marks.add(new Mark(loss.second(), ChartColor.RED, text, ""));
     }
     for (ThresholdResult threshold : thresholds) {
+      if (ON_WRITES.matcher(threshold.expression()).lookingAt()) {
+        continue;
+      }
       String load = threshold.loadAtBreach().isEmpty() ? "" : " at " + threshold.loadAtBreach();
       String text = "first failed%s: %s".formatted(load, threshold.expression());
       String label = "failed at " + new ThresholdFormatter(threshold).breach();

@@ -134,7 +134,13 @@ public final class StaticCharts {
   }
 
   private HtmlWriter marked(SvgChart plot) {
-    timeline.marks().forEach(mark -> plot.mark(mark.ink(), (double) mark.second(), mark.text()));
+    for (ChartTimeline.Mark mark : timeline.marks()) {
+      if (mark.isPeriod()) {
+        plot.band(mark.ink(), (double) mark.second(), (double) mark.toSecond(), mark.text());
+      } else {
+        plot.mark(mark.ink(), (double) mark.second(), mark.text());
+      }
+    }
     return plot.svg();
   }
 

@@ -150,6 +150,14 @@ public final class SvgChart {
     return this;
   }
 
+  /** Shades a range of x, with a tooltip. */
+  SvgChart band(ChartColor ink, double fromX, double toX, String text) {
+    html.begin("g").element("title", text);
+    boxes(ink, 0.2, box(fromX, toX, y.min(), y.max()));
+    html.end();
+    return this;
+  }
+
   /** Adds a legend entry, unless the legend is full. */
   SvgChart legend(String name, ChartColor ink) {
     if (name.isEmpty() || legendAt > RIGHT - 60) {

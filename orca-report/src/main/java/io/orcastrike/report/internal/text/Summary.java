@@ -47,10 +47,11 @@ public final class Summary {
     summary.lines.addAll(head.drones());
     summary.lines.addAll(head.setup());
     summary.lines.addAll(head.timeShares());
-    summary.addThresholds();
+    summary.addThresholds(head);
+    SummaryTables tables = new SummaryTables(report, capabilities);
+    summary.add("ledgers", tables.ledgers());
     summary.addLoad();
     summary.addLatency();
-    SummaryTables tables = new SummaryTables(report, capabilities);
     summary.add("errors", tables.errors());
     summary.add("checks", tables.checks());
     summary.add("custom metrics", tables.own());
@@ -82,7 +83,7 @@ public final class Summary {
     return String.join(System.lineSeparator(), lines) + System.lineSeparator();
   }
 
-  private void addThresholds() {
+  private void addThresholds(SummaryHead head) {
     if (report.thresholds().isEmpty()) {
       return;
     }
@@ -92,14 +93,15 @@ public final class Summary {
     for (ThresholdResult threshold : thresholds.shown()) {
       ThresholdMark mark = new ThresholdMark(threshold);
       String breach = new ThresholdFormatter(threshold).breachText();
-      boolean isReason =
-          report.reasons().stream().anyMatch(reason -> reason.contains(threshold.expression()));
       table.row(
           style(mark),
           mark.mark(capabilities),
           capabilities.brief(threshold.expression(), 72),
           mark.observed(),
-          joined(threshold.marginText(), breach, isReason ? "" : threshold.explanation()));
+          joined(threshold.marginText(), breach));
+      if (!head.explains(threshold)) {
+        head.wrapped(threshold.explanation()).forEach(line -> table.row(style(mark), "   " + line));
+      }
     }
     if (!thresholds.folded().isEmpty()) {
       ThresholdMark passed = new ThresholdMark(thresholds.folded().getFirst());

@@ -4,6 +4,7 @@ import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.DroneResult.State;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.TimeShare;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
@@ -16,6 +17,7 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
   private static final int MAX_TEXTS = 10;
   private static final int MAX_SHARES = 5;
   private static final int MAX_COLUMNS = 98;
+  private static final int NARROW_COLUMNS = 80;
 
   /** The verdict and its reasons. */
   List<String> verdict() {
@@ -30,8 +32,40 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
                 TerminalText.threeDigits(report.elapsed().toNanos() / 1e9),
                 drones,
                 drones == 1 ? "" : "s"));
-    lines.addAll(texts(report.reasons(), TextStyle.PLAIN, capabilities));
+    texts(report.reasons(), TextStyle.PLAIN, capabilities)
+        .forEach(reason -> lines.addAll(withExplanationBelow(reason)));
     return lines;
+  }
+
+  /** Moves a long explanation to lines of its own, so that a terminal does not break an id. */
+  private List<String> withExplanationBelow(String reason) {
+    if (capabilities.terminal() && TerminalText.columns(reason) > NARROW_COLUMNS) {
+      for (ThresholdResult threshold : report.thresholds()) {
+        String end = "; " + TerminalText.harmless(threshold.explanation());
+        if (reason.endsWith(end)) {
+          List<String> lines = new ArrayList<>();
+          lines.add(reason.substring(0, reason.length() - end.length()));
+          wrapped(threshold.explanation()).forEach(line -> lines.add("    " + line));
+          return lines;
+        }
+      }
+    }
+    return List.of(reason);
+  }
+
+  /** Returns the whole of an explanation; on a terminal, in lines that leave room to indent. */
+  List<String> wrapped(String explanation) {
+    return capabilities.terminal()
+        ? TerminalText.wrapped(explanation, NARROW_COLUMNS - 5, Integer.MAX_VALUE)
+        : List.of(explanation);
+  }
+
+  /** Tells whether a threshold's explanation is empty, or already shown with the verdict. */
+  boolean explains(ThresholdResult threshold) {
+    return threshold.explanation().isEmpty()
+        || report.reasons().stream()
+            .limit(MAX_TEXTS)
+            .anyMatch(reason -> reason.endsWith(threshold.explanation()));
   }
 
   /** What coincided with slow responses in the target. */

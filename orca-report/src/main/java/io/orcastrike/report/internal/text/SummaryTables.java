@@ -1,10 +1,12 @@
 package io.orcastrike.report.internal.text;
 
+import io.orcastrike.report.internal.format.LedgerCounts;
 import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ledger.LedgerResult;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The summary's tables. Each is empty if there is nothing to show. */
 record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
@@ -52,6 +55,26 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
               .formatted(report.errors().size() - MAX_ERRORS));
     }
     return lines;
+  }
+
+  List<String> ledgers() {
+    if (report.ledgers().isEmpty()) {
+      return List.of();
+    }
+    TextTable table = new TextTable(capabilities, row("", LedgerCounts.TITLES)).left(0);
+    for (LedgerResult ledger : report.ledgers()) {
+      LedgerCounts counts = new LedgerCounts(ledger);
+      String name = capabilities.brief(ledger.name(), MAX_NAME);
+      table.row(TextStyle.PLAIN, row(name, counts.cells()));
+      if (!counts.note().isEmpty()) {
+        table.row(TextStyle.DOUBTFUL, "  " + counts.note());
+      }
+    }
+    return table.lines();
+  }
+
+  private static String[] row(String first, List<String> rest) {
+    return Stream.concat(Stream.of(first), rest.stream()).toArray(String[]::new);
   }
 
   List<String> checks() {

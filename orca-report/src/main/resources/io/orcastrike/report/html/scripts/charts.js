@@ -110,6 +110,10 @@ function drawMarks(page, plot, isLabelled = true) {
   ctx.lineWidth = devicePixelRatio;
   for (const mark of page.data.marks) {
     const x = plot.valToPos(mark.at, 'x', true);
+    if (mark.to > mark.at) {
+      shade(plot, mark);
+      continue;
+    }
     if (x < bbox.left || x > bbox.left + bbox.width) continue;
     ctx.strokeStyle = ink(mark.ink);
     ctx.beginPath();
@@ -118,6 +122,21 @@ function drawMarks(page, plot, isLabelled = true) {
     ctx.stroke();
   }
   if (isLabelled) labelMarks(page, plot);
+  ctx.restore();
+}
+
+/** Shades the visible part of a period. In a long run it is widened, so that it can be seen. */
+function shade(plot, mark) {
+  const { ctx, bbox } = plot;
+  const left = Math.max(bbox.left, plot.valToPos(mark.at, 'x', true));
+  const right = Math.min(bbox.left + bbox.width, plot.valToPos(mark.to, 'x', true));
+  if (right <= left) return;
+  const minWidth = 3 * devicePixelRatio;
+  ctx.save();
+  ctx.globalCompositeOperation = 'destination-over'; // behind the lines
+  ctx.fillStyle = ink(mark.ink);
+  ctx.globalAlpha = right - left < minWidth ? 0.6 : 0.25;
+  ctx.fillRect(left, bbox.top, Math.max(right - left, minWidth), bbox.height);
   ctx.restore();
 }
 

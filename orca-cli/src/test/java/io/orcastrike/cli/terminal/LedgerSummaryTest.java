@@ -1,0 +1,90 @@
+package io.orcastrike.cli.terminal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.report.TextSummary;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.RunReportBuilder;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.ledger.AffectedWrites;
+import io.orcastrike.result.ledger.LedgerResultBuilder;
+import io.orcastrike.testkit.SampleReports;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+class LedgerSummaryTest {
+  private static final String MISSING =
+      "2 acknowledged writes are missing, all written between 00:06 and 00:08: abcdefghij-a0-300,"
+          + " abcdefghij-a0-301";
+  private static final String REASON = "threshold failed: lost(orders) was 2 (limit 0)";
+
+  private static LedgerResultBuilder ledger(String name) {
+    return LedgerResultBuilder.builder()
+        .name(name)
+        .attempted(1_200)
+        .acknowledged(1_190)
+        .lost(new AffectedWrites(2, List.of(), List.of()))
+        .duplicated(AffectedWrites.NONE)
+        .unexpected(AffectedWrites.NONE)
+        .recovered(AffectedWrites.NONE)
+        .failure("")
+        .gap("");
+  }
+
+  private static RunReport report(int limit, State state, String... reasons) {
+    ThresholdResult lost =
+        new ThresholdResult(
+            "lost(orders) <= " + limit,
+            state,
+            OptionalDouble.of(2),
+            limit,
+            OptionalLong.empty(),
+            MISSING);
+    return RunReportBuilder.builder(SampleReports.passed())
+        .reasons(List.of(reasons))
+        .thresholds(List.of(lost))
+        .ledgers(
+            List.of(
+                ledger("orders").build(),
+                ledger("mails").failure("the reader failed").build(),
+                ledger("refunds").gap("a drone died").build()))
+        .build();
+  }
+
+  @Test
+  void showsCountsOnlyWhereTheyAreKnown() {
+    assertThat(TextSummary.of(report(4, State.PASSED)).text().lines())
+        .containsSequence(
+            "ledgers",
+            "           attempted  acknowledged  lost  duplicated  unexpected  recovered",
+            "  orders       1,200         1,190     2           0           0          0",
+            "  mails        1,200         1,190     ?           ?           ?          ?",
+            "    nothing was compared",
+            "  refunds      1,200         1,190     2           0           0          0",
+            "    the counts are incomplete");
+  }
+
+  @Test
+  void explainsAFailureOnceAndWrapsItOnlyOnATerminal() {
+    TextSummary summary = TextSummary.of(report(0, State.FAILED, REASON + "; " + MISSING));
+
+    assertThat(summary.text()).contains(REASON + "; " + MISSING).containsOnlyOnce("are missing");
+    assertThat(summary.truncate(true).text().lines())
+        .containsSequence(
+            "  " + REASON,
+            "    2 acknowledged writes are missing, all written between 00:06 and 00:08:",
+            "    abcdefghij-a0-300, abcdefghij-a0-301");
+  }
+
+  @Test
+  void explainsToleratedLossesBelowTheirThreshold() {
+    assertThat(TextSummary.of(report(4, State.PASSED)).unicode(true).truncate(true).text().lines())
+        .containsSequence(
+            "  ✓  lost(orders) <= 4  2  margin 50%",
+            "     2 acknowledged writes are missing, all written between 00:06 and 00:08:",
+            "     abcdefghij-a0-300, abcdefghij-a0-301");
+  }
+}

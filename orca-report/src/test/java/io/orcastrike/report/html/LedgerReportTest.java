@@ -1,0 +1,145 @@
+package io.orcastrike.report.html;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.orcastrike.report.file.SummaryMarkdown;
+import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.RunReportBuilder;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ledger.AffectedWrites;
+import io.orcastrike.result.ledger.AffectedWrites.Example;
+import io.orcastrike.result.ledger.AffectedWrites.Period;
+import io.orcastrike.result.ledger.LedgerResult;
+import io.orcastrike.result.ledger.LedgerResultBuilder;
+import io.orcastrike.testkit.SampleReports;
+import java.util.Collections;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class LedgerReportTest {
+  private static LedgerResultBuilder ledger(String name) {
+    return LedgerResultBuilder.builder()
+        .name(name)
+        .prefix("p-")
+        .attempted(1_200)
+        .acknowledged(1_190)
+        .lost(AffectedWrites.NONE)
+        .duplicated(AffectedWrites.NONE)
+        .unexpected(AffectedWrites.NONE)
+        .recovered(AffectedWrites.NONE)
+        .failure("")
+        .gap("");
+  }
+
+  /** Returns one write in each of these seconds. */
+  private static AffectedWrites writes(int... seconds) {
+    return new AffectedWrites(
+        seconds.length,
+        IntStream.of(seconds).mapToObj(at -> new Example("p-" + at, OptionalLong.of(at))).toList(),
+        IntStream.of(seconds).mapToObj(at -> new Period(at, at + 1, 1)).toList());
+  }
+
+  private static RunReport report(List<LedgerResult> ledgers) {
+    ThresholdResult lost =
+        new ThresholdResult(
+            "lost(orders) <= 0",
+            ThresholdResult.State.FAILED,
+            OptionalDouble.of(4),
+            0,
+            OptionalLong.of(3),
+            "");
+    return RunReportBuilder.builder(SampleReports.passed())
+        .thresholds(List.of(lost))
+        .steering(List.of())
+        .ledgers(ledgers)
+        .build();
+  }
+
+  private static String text(LedgerResultBuilder ledger) {
+    HtmlWriter html = new HtmlWriter();
+    LedgersSection.write(html, List.of(ledger.build()));
+    return html.toString().replaceAll("(<[^>]*>|\\s)+", " ");
+  }
+
+  @Test
+  void showsCountsAndTheFirstExamples() {
+    assertThat(text(ledger("orders").lost(writes(2, 4, 6, 8)).resent(7)))
+        .contains("attempted 1,200", "acknowledged 1,190", "duplicated 0", "resent 7")
+        .contains("lost 4 acknowledged, but not found p-2 at 00:02 p-4 at 00:04 p-6 at 00:06 more")
+        .doesNotContain("p-8", "unreported", "ignored");
+  }
+
+  @Test
+  void showsNoLossesAsKnownWhenTheReaderFailed() {
+    assertThat(text(ledger("orders").failure("the reader failed").gap("a drone died")))
+        .contains("acknowledged 1,190", "the reader failed", "a drone died")
+        .doesNotContain("lost", "found");
+  }
+
+  @Test
+  void escapesIdsFromTheTarget() {
+    for (String id : Hostile.NAMES) {
+      var ids = new AffectedWrites(1, List.of(new Example(id, OptionalLong.empty())), List.of());
+      LedgerResult ledger = ledger(id).unexpected(ids).lost(writes(2)).build();
+      HtmlWriter html = new HtmlWriter();
+      ReportPage.of(report(List.of(ledger))).writeSections(html);
+      assertThat(html.toString()).doesNotContain("<script", "<img", "<svg/", "<!--", "\u001b");
+    }
+  }
+
+  @Test
+  void marksPeriodsInsteadOfTheFirstBreach() throws Exception {
+    RunReport report =
+        report(
+            List.of(
+                ledger("orders").lost(writes(2, 4)).recovered(writes(9)).build(),
+                ledger("refunds").duplicated(writes(7)).build()));
+
+    JsonNode marks = new ObjectMapper().readTree(PageData.of(report)).path("marks");
+    assertThat(marks)
+        .map(mark -> mark.path("at") + "-" + mark.path("to") + " " + mark.path("label").asText())
+        .containsExactly(
+            "2-3 orders: first of 2 lost",
+            "4-5 ",
+            "7-8 refunds: 1 duplicated",
+            "9-10 orders: 1 recovered");
+    assertThat(ReportPage.of(report).html())
+        .contains("<title>refunds: 1 duplicated</title><path", "<strong>00:07–00:08</strong>");
+  }
+
+  @Test
+  void prefersLostWritesWhenThereAreTooManyPeriods() throws Exception {
+    AffectedWrites many = writes(IntStream.range(0, 50).map(i -> 2 * i).toArray());
+    LedgerResult ledger = ledger("orders").lost(many).duplicated(many).recovered(many).build();
+
+    String data = PageData.of(report(Collections.nCopies(26, ledger)));
+    assertThat(new ObjectMapper().readTree(data).path("marks").findValuesAsText("ink"))
+        .hasSize(100)
+        .containsOnly("red");
+  }
+
+  @Test
+  void givesEachLedgerARowInMarkdown() {
+    RunReport report =
+        report(
+            List.of(
+                ledger("orders").lost(writes(2, 4, 6, 8)).build(),
+                ledger("a|b").failure("the reader failed").build()));
+
+    assertThat(SummaryMarkdown.text(report))
+        .contains("| lost(orders) &lt;= 0 | 4 | 00:03 |")
+        .contains(
+            """
+            | ledger | attempted | acknowledged | lost | duplicated | unexpected | recovered |
+            |---|---:|---:|---:|---:|---:|---:|
+            | orders | 1,200 | 1,190 | 4 | 0 | 0 | 0 |
+            | a\\|b (nothing was compared) | 1,200 | 1,190 | ? | ? | ? | ? |
+            """);
+  }
+}
