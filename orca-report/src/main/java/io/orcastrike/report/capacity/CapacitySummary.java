@@ -26,7 +26,14 @@ final class CapacitySummary {
   private String text() {
     return switch (ending) {
       case FOUND -> ends() + between();
-      case NEVER_FAILED -> ends() + ", the maximum rate of the search";
+      case NEVER_FAILED ->
+          tried.everBroken().isEmpty()
+              ? ends() + ", the maximum rate of the search"
+              : "%sno rate failed every time, but a trial at %s did%s"
+                  .formatted(
+                      ends().isEmpty() ? "" : ends() + "; ",
+                      rate(tried.everBroken()),
+                      why(Outcome.FAILED));
       case NEVER_PASSED -> ends() + ", the minimum rate of the search" + why(Outcome.FAILED);
       case OUT_OF_REACH ->
           "%s%s the results are invalid%s: the drones reached their limit before the target did; add drones"

@@ -10,6 +10,7 @@ import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -161,6 +162,18 @@ class CapacitySearchTest {
     assertThat(found.conclusion())
         .isEqualTo(
             "failed at 1.56/s in 3 of 3 trials, the minimum rate of the search (FAILED it was)");
+  }
+
+  @Test
+  void reportsASingleFailureWhenTheHighestRatePasses() {
+    CapacitySearch search = new CapacitySearch(100, 1, 500, 0.05, 2, 40);
+    List<Trial> trials = new ArrayList<>();
+    for (OptionalDouble next = search.next(trials); next.isPresent(); next = search.next(trials)) {
+      Outcome outcome = trials.size() == 1 ? Outcome.FAILED : Outcome.PASSED;
+      trials.add(SimulatedTarget.trial(next.getAsDouble(), outcome));
+    }
+    assertThat(search.conclude(List.of(), trials).conclusion())
+        .endsWith("no rate failed every time, but a trial at 200/s did (FAILED it was)");
   }
 
   @Test
