@@ -3,9 +3,11 @@ package io.orcastrike.core.internal.ledger;
 import io.orcastrike.core.internal.ledger.Writes.Kind;
 import io.orcastrike.core.internal.ledger.Writes.Range;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.LongStream;
 
 /**
@@ -62,6 +64,7 @@ public final class WriteRecorder {
     private final String ledger;
     private final String idStart;
     private final List<Writes> attempted = new ArrayList<>();
+    private final Set<Long> open = new HashSet<>();
     private LongStream.Builder resent = LongStream.builder();
     private LongStream.Builder acknowledged = LongStream.builder();
     private int second;
@@ -88,6 +91,7 @@ public final class WriteRecorder {
         endRange();
         second = now;
       }
+      open.add(next);
       return next++;
     }
 
@@ -97,6 +101,7 @@ public final class WriteRecorder {
 
     /** Records how a write ended. */
     public synchronized void end(long counter, boolean isAcknowledged, boolean wasResent) {
+      open.remove(counter);
       if (wasResent) {
         resent.add(counter);
       }
@@ -118,6 +123,10 @@ public final class WriteRecorder {
       LongStream cutAcknowledged;
       synchronized (this) {
         isClosed = isLast;
+        if (isLast) {
+          // Nobody will learn whether these were sent again, so two copies prove nothing.
+          open.forEach(resent::add);
+        }
         endRange();
         parts.addAll(attempted);
         attempted.clear();

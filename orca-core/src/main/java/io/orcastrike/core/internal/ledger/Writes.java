@@ -20,7 +20,7 @@ public record Writes(String ledger, Kind kind, int second, List<Range> ranges) {
   /** What happened to the writes. */
   public enum Kind {
     ATTEMPTED,
-    /** A client sent a request of the write again. */
+    /** A client sent a request of the write again, or still could when the load ended. */
     RESENT,
     ACKNOWLEDGED
   }
