@@ -111,16 +111,17 @@ public final class LedgerReading implements Consumer<String> {
 
   /** Repeats of an id are recognized only among the examples. */
   private void addUnexpected(String id) {
-    if (unexpectedIds.size() == AffectedWrites.MAX_EXAMPLES) {
-      unexpected += unexpectedIds.contains(id) ? 0 : 1;
-    } else if (unexpectedIds.add(printable(id))) {
-      unexpected++;
+    unexpected += unexpectedIds.contains(id) ? 0 : 1;
+    if (unexpectedIds.size() < AffectedWrites.MAX_EXAMPLES) {
+      unexpectedIds.add(id);
     }
   }
 
   private String printable(String id) {
     String text = mask.apply(id).replaceAll("\\p{Cc}", " ");
-    return text.length() <= MAX_ID_LENGTH ? text : text.substring(0, MAX_ID_LENGTH - 1) + "…";
+    return text.codePointCount(0, text.length()) <= MAX_ID_LENGTH
+        ? text
+        : text.substring(0, text.offsetByCodePoints(0, MAX_ID_LENGTH - 1)) + "…";
   }
 
   /**
@@ -146,7 +147,7 @@ public final class LedgerReading implements Consumer<String> {
     }
     List<AffectedWrites.Example> examples =
         unexpectedIds.stream()
-            .map(id -> new AffectedWrites.Example(id, OptionalLong.empty()))
+            .map(id -> new AffectedWrites.Example(printable(id), OptionalLong.empty()))
             .toList();
     return LedgerResultBuilder.builder(failure(readings, ""))
         .found(found)
