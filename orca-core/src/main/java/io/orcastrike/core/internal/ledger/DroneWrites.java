@@ -75,6 +75,11 @@ final class DroneWrites {
     return resent.get(counter);
   }
 
+  /** Returns how many writes are kept. */
+  int limit() {
+    return limit;
+  }
+
   /** Tells whether the drone made more writes than are kept. */
   boolean overflowed() {
     return overflowed;

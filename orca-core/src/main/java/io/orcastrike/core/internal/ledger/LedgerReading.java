@@ -191,7 +191,7 @@ public final class LedgerReading implements Consumer<String> {
         return String.format(
             Locale.ROOT,
             "the leader can verify only %,d writes per drone; give it more memory, or write less",
-            drone.writes.attempted());
+            drone.writes.limit());
       }
     }
     return drones.values().stream().allMatch(Found::isComplete)
