@@ -9,10 +9,17 @@ import java.util.List;
 final class DroneWrites {
   private static final int MAX_INTERVALS = 4_096;
 
+  /**
+   * Bounds the work for a hostile drone that repeats huge ranges, as a multiple of the limit. An
+   * honest drone lists a write at most three times.
+   */
+  private static final long MAX_LISTED = 16;
+
   private final int limit;
   private final BitSet acknowledged = new BitSet();
   private final BitSet resent = new BitSet();
   private int attempted;
+  private long listed;
   private boolean overflowed;
 
   /** For each interval of the run, the counter after its last write; 0 if it had none. */
@@ -33,6 +40,11 @@ final class DroneWrites {
       overflowed |= range.to() > limit;
       int from = (int) Math.min(range.from(), limit);
       int to = (int) Math.min(range.to(), limit);
+      listed += to - from;
+      if (listed > MAX_LISTED * limit) {
+        overflowed = true;
+        return;
+      }
       switch (writes.kind()) {
         case ATTEMPTED -> attempt(writes.second(), from, to);
         case RESENT -> resent.set(from, to);
