@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.protocol.sim;
 
+import io.orcastrike.api.Ledger;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.leader.LeaderInbox;
@@ -20,7 +21,11 @@ import java.util.Optional;
 /** The leader's real inbox, which may be paused at each reading of a clock or a message. */
 final class PausingInbox implements Transport {
   private static final Plan PLAN =
-      Plan.named("shop").load("load", LoadProfile.iterations(1)).scenario("pay", it -> {}).build();
+      Plan.named("shop")
+          .load("load", LoadProfile.iterations(1))
+          .scenario("pay", it -> {})
+          .verify(Ledger.named(SimLedger.NAME), Duration.ZERO, (run, found) -> {})
+          .build();
 
   private final SimLeader leader;
   private final World world;

@@ -20,6 +20,7 @@ final class Sides {
             List.of(
                 new MetricsSnapshot.WorkloadCounts(
                     "load", true, both.planned(), both.started(), both.dropped())))
+        .writes(snapshot.writes())
         .drone(snapshot.drone())
         .build();
   }

@@ -13,6 +13,7 @@ import io.orcastrike.core.internal.protocol.Identity;
 import io.orcastrike.core.internal.protocol.Loss;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.Message.Membership;
+import io.orcastrike.core.internal.recorder.ErrorReader;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.result.DroneHealth;
 import java.util.HashSet;
@@ -44,6 +45,7 @@ final class SimDrone extends Participant {
   private long overAt;
   private int cut;
   private MetricsRecorder recorder;
+  private SimLedger.Writer writer;
   private String failure = "";
   private long controls;
   private long dataSentAt = Long.MIN_VALUE;
@@ -201,10 +203,15 @@ final class SimDrone extends Participant {
   }
 
   private void advance() {
-    load.advance((number, warm) -> world.truth(run).started(identity, process, number, warm));
+    load.advance(
+        (number, warm) -> {
+          world.truth(run).started(identity, process, number, warm);
+          writer.write(recorder.second(clock.nanos()));
+        });
   }
 
   private MetricsSnapshot snapshot(int to) {
+    writer.beforeCut(to);
     MetricsSnapshot snapshot =
         overAt == 0
             ? recorder.cut(to, DroneHealth.UNKNOWN, 0, 0)
@@ -297,7 +304,10 @@ final class SimDrone extends Participant {
     t0 = begin.t0();
     overAt = 0;
     cut = 0;
-    recorder = new MetricsRecorder(t0, Set.of(), UnaryOperator.identity());
+    writer = truth.ledger.new Writer(begin.number());
+    recorder =
+        new MetricsRecorder(
+            t0, Set.of(), new ErrorReader("", UnaryOperator.identity()), writer.recorder);
     failure = "";
     load =
         new SimulatedLoad(

@@ -297,6 +297,7 @@ final class SimLeader extends Participant {
     merged.clear();
     nextBatch.clear();
     lasts.clear();
+    truth.ledger.forget();
     boolean went = !truth.team().isEmpty();
     wentSeen = false;
     machine = new LeaderStateMachine(role, clock.now());
@@ -321,6 +322,7 @@ final class SimLeader extends Participant {
           next);
     }
     if (went) {
+      truth.ledger.verify(machine::isContiguous);
       world.counts.recovered++;
     }
   }
@@ -371,6 +373,9 @@ final class SimLeader extends Participant {
     truth.check(
         started <= recorded, "merged ≤ recorded", "%d of %d of %s", started, recorded, process);
     truth.part(process).merged(sums.build(), false);
+    if (batch.snapshot() != null) {
+      truth.ledger.merge(drone, batch.snapshot());
+    }
   }
 
   private long started(int drone) {
@@ -438,6 +443,7 @@ final class SimLeader extends Participant {
     }
     if (!truth.team().isEmpty()) {
       new Accounts(truth, spec, machine, merged, lasts).check(world.mistake, complete);
+      truth.ledger.verify(machine::isContiguous);
     }
     world.ended(this, complete, machine.failure().orElse(""), ordered);
   }

@@ -36,6 +36,8 @@ class SimulationTest {
     assertThat(counts.excess).isGreaterThan(SEEDS / 100);
     assertThat(counts.joinedSlices).isGreaterThan(SEEDS / 50);
     assertThat(counts.paused).isGreaterThan(SEEDS / 10);
+    assertThat(counts.faultyStores).isGreaterThan(SEEDS / 10);
+    assertThat(counts.unreportedWrites).isGreaterThan(SEEDS / 25);
   }
 
   /**

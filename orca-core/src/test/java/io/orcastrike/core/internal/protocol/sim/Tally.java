@@ -19,13 +19,16 @@ public final class Tally {
   int notSteered;
   int excess;
   int paused;
+  int faultyStores;
+  int unreportedWrites;
 
   @Override
   public String toString() {
     return ("%s runs, %s went, %s complete, %s lost drones, %s respread (%s numbers taken over), "
             + "%s carried on, %s recovered, %s lapsed, %s kept a remainder, %s without quorum, "
             + "%s ordered, %s changes of the load and %s refused, %s excesses, "
-            + "%s slices over the end of warm-up, %s pauses within a round")
+            + "%s slices over the end of warm-up, %s pauses within a round, "
+            + "%s stores caught losing writes, %s sound stores with unreported writes")
         .formatted(
             runs,
             went,
@@ -43,6 +46,8 @@ public final class Tally {
             notSteered,
             excess,
             joinedSlices,
-            paused);
+            paused,
+            faultyStores,
+            unreportedWrites);
   }
 }

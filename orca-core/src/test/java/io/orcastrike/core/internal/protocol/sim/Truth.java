@@ -12,6 +12,7 @@ import java.util.Map;
 
 /** What is true of a run, as nobody in it can know; throws once an invariant does not hold. */
 final class Truth {
+  final SimLedger ledger;
   private final World world;
   private final Spec spec;
   private final Map<String, Part> parts = new HashMap<>();
@@ -25,6 +26,7 @@ final class Truth {
   Truth(World world, Spec spec) {
     this.world = world;
     this.spec = spec;
+    this.ledger = new SimLedger(world, this, spec.run());
   }
 
   void check(boolean holds, String invariant, String details, Object... arguments) {

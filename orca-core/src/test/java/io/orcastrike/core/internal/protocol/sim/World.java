@@ -27,6 +27,7 @@ final class World {
 
   final Channels channels = new Channels("sim");
   final Codec codec = CODEC;
+  final long seed;
   final Mistake mistake;
   final Tally counts;
   final Bus bus;
@@ -62,6 +63,7 @@ final class World {
   }
 
   World(long seed, Mistake mistake, Tally counts) {
+    this.seed = seed;
     this.mistake = mistake;
     this.counts = counts;
     this.random = new SplittableRandom(seed * 0x9E3779B97F4A7C15L + 1);
