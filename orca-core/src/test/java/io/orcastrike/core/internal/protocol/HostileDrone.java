@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.protocol;
 
+import io.orcastrike.core.internal.ledger.Writes;
 import io.orcastrike.core.internal.metrics.DroneStatsBuilder;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
@@ -18,6 +19,7 @@ import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.SlowIterationBuilder;
 import io.orcastrike.result.Totals;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -47,6 +49,7 @@ final class HostileDrone {
   private final double lies;
   private final double names;
   private final boolean floods;
+  private final boolean inflatesWrites;
   private long number;
   private long nextBatch = 1;
   private int cut;
@@ -56,6 +59,7 @@ final class HostileDrone {
     this.lies = SHARES[random.nextInt(SHARES.length)];
     this.names = random.nextDouble();
     this.floods = random.nextInt(64) == 0;
+    this.inflatesWrites = random.nextInt(8) == 0;
   }
 
   /**
@@ -132,6 +136,7 @@ final class HostileDrone {
             some(() -> new MetricsSnapshot.CustomDistribution(anyName(), distribution(value()))))
         .errors(some(this::failures))
         .slowest(some(this::slow))
+        .writes(writes(from))
         .drone(
             DroneStatsBuilder.builder()
                 .lag(distribution(1_000))
@@ -144,6 +149,20 @@ final class HostileDrone {
                 .namesOverflowed(lies())
                 .build())
         .build();
+  }
+
+  /** The kinds are unrelated, so that writes are also acknowledged without an attempt. */
+  private List<Writes> writes(int second) {
+    List<Writes> parts = new ArrayList<>();
+    long next = random.nextInt(20);
+    for (int i = random.nextInt(floods || random.nextInt(100) == 0 ? 2_500 : 6); i > 0; i--) {
+      Writes.Kind kind = Writes.Kind.values()[random.nextInt(3)];
+      long length = 1L << random.nextInt(inflatesWrites ? 48 : 4);
+      Writes.Range range = new Writes.Range(any(next), any(next + length));
+      parts.add(new Writes(name("orders"), kind, (int) any(second), List.of(range)));
+      next += length + random.nextInt(3);
+    }
+    return parts;
   }
 
   private Totals.Dropped dropped() {

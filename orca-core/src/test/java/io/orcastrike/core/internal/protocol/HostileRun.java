@@ -7,12 +7,18 @@ import static io.orcastrike.core.internal.protocol.Times.RUN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.orcastrike.api.Ledger;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Rate;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.internal.leader.DroneMessageReader;
 import io.orcastrike.core.internal.leader.RunResults;
+import io.orcastrike.core.internal.ledger.LedgerReading;
+import io.orcastrike.core.internal.ledger.WriteHistory;
+import io.orcastrike.core.internal.ledger.WriteIds;
+import io.orcastrike.core.internal.ledger.WriteRecorder;
+import io.orcastrike.core.internal.ledger.Writes;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
@@ -21,9 +27,11 @@ import io.orcastrike.core.internal.metrics.RunAggregator;
 import io.orcastrike.core.internal.protocol.LeaderStateMachine.State;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.ledger.LedgerResult;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -52,7 +60,10 @@ final class HostileRun {
               "shoppers",
               LoadProfile.arrivalRate(Rate.perSecond(5)).hold(Duration.ofSeconds(SECONDS)))
           .scenario("pay", it -> {})
+          .verify(Ledger.named("orders"), Duration.ZERO, (run, found) -> {})
           .build();
+
+  private static final WriteIds IDS = WriteIds.of(RUN, TEST.ledgers());
 
   private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
   private final Times times = new Times();
@@ -64,6 +75,9 @@ final class HostileRun {
   private final List<Honest> honest = new ArrayList<>();
   private final LeaderStateMachine leader;
   private @Nullable RunAggregator aggregation;
+  private @Nullable WriteHistory history;
+  private final List<String> stored = new ArrayList<>();
+  private final List<String> duplicated = new ArrayList<>();
   private List<TeamMember> team = List.of();
   private long starts;
   private long t0;
@@ -76,6 +90,7 @@ final class HostileRun {
     private final Identity identity;
     private final DroneStateMachine machine;
     private final List<MetricsSnapshot> snapshots = new ArrayList<>();
+    private WriteRecorder writes = WriteRecorder.NONE;
     private long begunAt;
     private boolean loads;
 
@@ -92,6 +107,7 @@ final class HostileRun {
           case Effect.Prepare unused -> perform(machine.prepared(PLAN, 0, times.now()));
           case Effect.Begin begin -> {
             begunAt = begin.t0();
+            writes = new WriteRecorder(IDS, begin.number());
             loads = true;
           }
           case Effect.Abort abort -> assertThat(snapshots).as(abort.failure()).hasSize(SECONDS);
@@ -136,7 +152,20 @@ final class HostileRun {
           .from(second)
           .to(second + 1)
           .series(series)
+          .writes(write(second))
           .build();
+    }
+
+    /** Makes three writes, which are stored never, once and twice. */
+    private List<Writes> write(int second) {
+      WriteRecorder.Log log = writes.log("orders");
+      for (int copies = 0; copies < 3; copies++) {
+        long counter = log.attempt(second);
+        log.end(counter, true, false);
+        stored.addAll(Collections.nCopies(copies, log.id(counter)));
+      }
+      duplicated.add(stored.getLast());
+      return writes.cut(false);
     }
   }
 
@@ -221,14 +250,11 @@ final class HostileRun {
               RunPlan.of(
                   TEST, new PlanOverrides(0, 1, Optional.empty()), getClass().getClassLoader());
           List<String> names = team.stream().map(TeamMember::name).toList();
-          aggregation =
+          RunResults results =
               new RunResults(
-                      () -> plan,
-                      names,
-                      Duration.ZERO,
-                      (unfinished, drone) -> {},
-                      second -> settled++)
-                  .aggregation();
+                  () -> plan, names, Duration.ZERO, (unfinished, drone) -> {}, second -> settled++);
+          aggregation = results.aggregation();
+          history = results.writes();
         }
         case Effect.Merge merge -> merge(merge.drone(), merge.batch());
         case Effect.Lost lost -> {
@@ -251,6 +277,7 @@ final class HostileRun {
   private void merge(int drone, Message.Batch batch) {
     if (batch.snapshot() != null) {
       aggregation.add(drone, batch.snapshot(), batch.closes());
+      history.add(drone, batch.snapshot().writes());
     }
     if (batch.last() != null) {
       aggregation.finish(drone);
@@ -287,13 +314,27 @@ final class HostileRun {
           .hasSize(SECONDS)
           .allMatch(series -> series.count() == 1);
     }
+    checkLedger();
     assertThat(settled).isLessThan(MAX_SECONDS);
     // Nobody holds more than was allocated; what is garbage does not count.
     if (allocated > MAX_MEMORY) {
       long held = used();
       aggregation = null;
+      history = null;
       assertThat(held - used()).isLessThan(MAX_MEMORY);
     }
+  }
+
+  /** Nothing of the hostile drone is stored, so whatever it has acknowledged is lost. */
+  private void checkLedger() {
+    LedgerReading reading = history.reading("orders", IDS, leader::isContiguous, id -> id);
+    stored.forEach(reading);
+    LedgerResult result = reading.result(1);
+    assertThat(List.of(result.found(), result.acknowledged() - result.lost().count()))
+        .containsOnly(2L * HONEST * SECONDS);
+    assertThat(result.lost().count()).isGreaterThanOrEqualTo(HONEST * SECONDS);
+    assertThat(result.duplicated().ids()).containsExactlyInAnyOrderElementsOf(duplicated);
+    assertThat(List.of(result.unexpected().count(), result.recovered().count())).containsOnly(0L);
   }
 
   private static long used() {

@@ -1,11 +1,16 @@
 package io.orcastrike.core.internal.protocol;
 
+import static io.orcastrike.core.internal.ledger.Writes.Kind.ACKNOWLEDGED;
+import static io.orcastrike.core.internal.ledger.Writes.Kind.ATTEMPTED;
+import static io.orcastrike.core.internal.ledger.Writes.Kind.RESENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.api.Ledger;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.leader.DroneMessageReader;
+import io.orcastrike.core.internal.ledger.Writes;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.core.internal.metrics.Unfinished;
@@ -14,18 +19,22 @@ import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What the leader accepts about the end of a load, 10 s into the run. */
+/** What the leader accepts about the end of a load and about writes, 10 s into the run. */
 class MessageLimitsTest {
   private static final long TOO_LONG = 60_000_000;
   private static final Plan PLAN =
       Plan.named("shop")
           .load("shoppers", LoadProfile.iterations(1))
           .scenario("pay", it -> {})
+          .verify(Ledger.named("orders"), Duration.ZERO, (run, found) -> {})
+          .verify(Ledger.named("refunds"), Duration.ZERO, (run, found) -> {})
           .build();
   private static final Distribution TWO = Slices.micros(5, 7);
   private static final Unfinished STUCK = Slices.unfinished("card", TWO);
@@ -66,6 +75,10 @@ class MessageLimitsTest {
             .stoppedMicros(Map.of(workload, micros))
             .build();
     return new Message.Batch(1, 1, null, false, last);
+  }
+
+  private static Message.Batch writes(Writes... parts) {
+    return batch(snapshot -> snapshot.writes(List.of(parts)));
   }
 
   @Test
@@ -143,6 +156,43 @@ class MessageLimitsTest {
                 TWO,
                 OLDEST))) {
       assertRejected(unfinished(wrong), "inconsistent counts of unfinished iterations");
+    }
+  }
+
+  /** The leader's history ignores the counters that it has no room for, or no attempt. */
+  @Test
+  void acceptsAnyAscendingWrites() throws CodecException {
+    Writes all = Slices.writes(ACKNOWLEDGED, 0, 0, Long.MAX_VALUE);
+    for (Message.Batch batch :
+        List.of(
+            writes(Slices.writes(ATTEMPTED, 9, 0, 5), Slices.writes(ATTEMPTED, 10, 5, 6)),
+            writes(
+                all,
+                Slices.writes(RESENT, 0, 0, 1),
+                new Writes("refunds", ACKNOWLEDGED, 0, all.ranges())),
+            writes(
+                IntStream.range(0, 2_500)
+                    .mapToObj(i -> Slices.writes(RESENT, 0, i, i + 1))
+                    .toArray(Writes[]::new)))) {
+      assertThat(read(batch)).isEqualTo(batch);
+    }
+  }
+
+  @Test
+  void rejectsImpossibleWrites() {
+    assertRejected(writes(new Writes("thefts", ATTEMPTED, 0, List.of())), "ledger");
+    for (int second : new int[] {Integer.MIN_VALUE, -1, 60, Integer.MAX_VALUE}) {
+      assertRejected(writes(Slices.writes(ATTEMPTED, second, 0, 1)), "second of a write");
+    }
+    long[][] impossible = {
+      {-1, 1}, {Long.MIN_VALUE, Long.MAX_VALUE}, {3, 3}, {3, 2}, {0, 5, 4, 6}, {7, 8, 0, 1}
+    };
+    for (Writes.Kind kind : Writes.Kind.values()) {
+      for (long[] bounds : impossible) {
+        assertRejected(writes(Slices.writes(kind, 0, bounds)), "must be ascending");
+      }
+      Writes all = Slices.writes(kind, 0, 0, Long.MAX_VALUE);
+      assertRejected(writes(all, Slices.writes(kind, 0), all), "must be ascending");
     }
   }
 }

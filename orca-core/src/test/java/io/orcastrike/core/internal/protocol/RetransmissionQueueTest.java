@@ -129,6 +129,7 @@ class RetransmissionQueueTest {
     assertSame(parts, large, MetricsSnapshot::distributions);
     assertSame(parts, large, MetricsSnapshot::errors);
     assertSame(parts, large, MetricsSnapshot::slowest);
+    assertSame(parts, large, MetricsSnapshot::writes);
     assertThat(parts).allMatch(part -> part.from() == 3 && part.to() == 5);
     assertThat(batches).filteredOn(Message.Batch::closes).hasSize(1);
     Message.Batch closing = batches.get(batches.size() - 2);

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.protocol;
 
+import io.orcastrike.core.internal.ledger.Writes;
 import io.orcastrike.core.internal.metrics.CountAggregator;
 import io.orcastrike.core.internal.metrics.DroneStatsBuilder;
 import io.orcastrike.core.internal.metrics.MetricsChecksum;
@@ -73,6 +74,11 @@ final class Slices {
         .errors(
             List.of(new MetricsSnapshot.Failures(error(hostile), 2, List.of(hostile, ""), hostile)))
         .slowest(List.of(slow(1, hostile, 2)))
+        .writes(
+            List.of(
+                writes(Writes.Kind.ATTEMPTED, 4, 0, Long.MAX_VALUE),
+                writes(Writes.Kind.ACKNOWLEDGED, 0, 0, 2, 3, 7),
+                new Writes(hostile, Writes.Kind.RESENT, 0, List.of())))
         .drone(
             DroneStatsBuilder.builder()
                 .lag(micros(1))
@@ -95,6 +101,15 @@ final class Slices {
         step,
         step.isEmpty() ? Distribution.EMPTY : times,
         new ErrorGroup.Example("shoppers", 7, 1));
+  }
+
+  /** Writes to the ledger "orders"; each two bounds are a range. */
+  static Writes writes(Writes.Kind kind, int second, long... bounds) {
+    return new Writes(
+        "orders",
+        kind,
+        second,
+        numbered(bounds.length / 2, i -> new Writes.Range(bounds[2 * i], bounds[2 * i + 1])));
   }
 
   private static ErrorKey error(String text) {
@@ -133,6 +148,7 @@ final class Slices {
                     new MetricsSnapshot.Failures(
                         error(text + i), i, List.of(text, text + i), text)))
         .slowest(numbered(names, i -> slow(i, text, SlowIteration.MAX_STEPS)))
+        .writes(numbered(names, i -> writes(Writes.Kind.ATTEMPTED, 3, i, i + 1)))
         .drone(
             DroneStatsBuilder.builder()
                 .lag(micros(1))
