@@ -11,12 +11,19 @@ import io.orcastrike.api.Ledger;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.core.config.ProtocolTiming;
+import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.bundle.PrivateFolder;
+import io.orcastrike.core.loader.ClassPathLoader;
+import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.ledger.LedgerResult;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +33,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Runs with ledgers and final checks, against a store that is a queue. */
 @Timeout(60)
@@ -339,5 +347,44 @@ class LedgerRunTest {
     assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);
     assertThat(report.ledgers().getFirst().failure()).contains("the run was stopped");
     assertThat(script.calls()).endsWith("cleanup", "tearDown");
+  }
+
+  @Test
+  void neitherReadsNorPassesWhenRecoveredFromTheJournal(@TempDir Path folder) throws Exception {
+    Path copy = folder.resolve("copy");
+    AtomicInteger calls = new AtomicInteger();
+    Ledger.Reader copiesJournal =
+        (run, found) -> {
+          calls.incrementAndGet();
+          Files.copy(
+              PrivateFolder.in(folder).resolve("journal"),
+              PrivateFolder.makeIn(copy).resolve("journal"));
+          stored.forEach(found);
+        };
+    Plan plan =
+        plan(this::store)
+            .verify(ORDERS, Duration.ZERO, copiesJournal)
+            .finalCheck("balanced", run -> calls.incrementAndGet())
+            .build();
+    ClassPathLoader loader = new ClassPathLoader(() -> parameters -> plan);
+    try (InProcessTransport transport = new InProcessTransport()) {
+      Swarm swarm = Swarm.on(transport).timing(ProtocolTiming.SWARM.scaled(0.1));
+      try (SwarmDrone drone = Orca.drone(loader, swarm).start()) {
+        Orca.test(loader, loader.name()).on(swarm).folder(folder).start().await();
+      }
+    }
+    assertThat(calls).hasValue(2);
+
+    RunReport report = Orca.report(loader, copy).start().await();
+
+    assertThat(calls).hasValue(2);
+    assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
+    LedgerResult orders = report.ledgers().getFirst();
+    assertThat(orders.acknowledged()).isEqualTo(60);
+    assertThat(orders.lost().count()).isZero();
+    assertThat(report.thresholds())
+        .filteredOn(each -> each.expression().matches(".*(orders|balanced).*"))
+        .extracting(ThresholdResult::state)
+        .containsExactly(ThresholdResult.State.INCONCLUSIVE, ThresholdResult.State.INCONCLUSIVE);
   }
 }

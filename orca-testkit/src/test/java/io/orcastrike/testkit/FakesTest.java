@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.Feeder;
+import io.orcastrike.api.Ledger;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.Row;
@@ -37,6 +38,41 @@ class FakesTest {
     assertThat(it.values("size")).containsExactly(4L);
     assertThat(it.values("age")).isEmpty();
     assertThat(it.events()).hasSize(7);
+  }
+
+  @Test
+  void listsAcknowledgedWritesByLedger() throws Exception {
+    Ledger orders = Ledger.named("orders");
+    Ledger refunds = Ledger.named("refunds");
+    List<String> sent = new ArrayList<>();
+    IOException refused = new IOException("refused");
+
+    it.write(orders, sent::add);
+    assertThatThrownBy(
+            () ->
+                it.write(
+                    orders,
+                    id -> {
+                      sent.add(id);
+                      throw refused;
+                    }))
+        .isSameAs(refused);
+    it.write(refunds, sent::add);
+    int size =
+        it.writeAndGet(
+            orders,
+            id -> {
+              sent.add(id);
+              return sent.size();
+            });
+    try (FakeIteration next = new FakeIteration(1)) {
+      next.write(orders, sent::add);
+    }
+
+    assertThat(size).isEqualTo(4);
+    assertThat(sent).doesNotHaveDuplicates().allMatch(id -> id.matches("[a-z0-9-]{1,32}"));
+    assertThat(it.acknowledged(orders)).containsExactly(sent.get(0), sent.get(3));
+    assertThat(it.acknowledged(refunds.allowingDuplicates())).containsExactly(sent.get(2));
   }
 
   @Test

@@ -33,6 +33,7 @@ class VerdictRulesTest {
   private boolean mostFailed;
   private Map<String, Long> endless = Map.of();
   private List<String> invalid = List.of();
+  private List<ThresholdResult> finalThresholds = List.of();
   private List<ThresholdResult> thresholds = List.of(threshold(State.PASSED));
 
   private VerdictRules judgement() {
@@ -44,6 +45,7 @@ class VerdictRulesTest {
             .lost(lost)
             .workloads(Map.of("shoppers", totals))
             .endless(endless)
+            .finalThresholds(finalThresholds)
             .build();
     return new VerdictRules(end, List.of(), measured, mostFailed, invalid, thresholds);
   }
@@ -73,6 +75,28 @@ class VerdictRulesTest {
   void passesWithoutAReason() {
     assertThat(judgement().verdict()).isEqualTo(Verdict.PASSED);
     assertThat(judgement().reasons()).isEmpty();
+  }
+
+  @Test
+  void failsOnLostWriteAlthoughTheGeneratorLagged() {
+    invalid = List.of("north was late");
+    thresholds(State.FAILED);
+    assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
+
+    finalThresholds =
+        List.of(
+            new ThresholdResult(
+                "lost(orders) <= 0",
+                State.FAILED,
+                OptionalDouble.of(2),
+                0,
+                OptionalLong.empty(),
+                ""));
+    thresholds = finalThresholds;
+    assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(judgement().reasons())
+        .contains("north was late")
+        .anyMatch(reason -> reason.startsWith("threshold failed: lost(orders) was 2"));
   }
 
   @Test
