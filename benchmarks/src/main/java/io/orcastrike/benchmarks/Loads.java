@@ -40,8 +40,17 @@ final class Loads {
   /** Runs a load to its end, with a snapshot cut each second as a drone does. */
   static void run(RunPlan plan, long t0, long tickNanos, Consumer<MetricsSnapshot> snapshots)
       throws InterruptedException {
+    run(plan, t0, tickNanos, recorder(t0), snapshots);
+  }
+
+  static void run(
+      RunPlan plan,
+      long t0,
+      long tickNanos,
+      MetricsRecorder recorder,
+      Consumer<MetricsSnapshot> snapshots)
+      throws InterruptedException {
     Clock clock = Clock.system();
-    MetricsRecorder recorder = recorder(t0);
     DroneLoad load = load(plan, t0, recorder);
     load.start();
     int cut = 0;
