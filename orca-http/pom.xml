@@ -86,7 +86,7 @@
 
   <build>
     <plugins>
-      <!-- orca-http2 runs these tests again. -->
+      <!-- orca-http2 runs these tests again, and samples/orders uses RunningServer. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

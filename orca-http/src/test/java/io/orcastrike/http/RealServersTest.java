@@ -1,6 +1,5 @@
 package io.orcastrike.http;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Named.named;
@@ -12,10 +11,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.apache.catalina.Context;
@@ -51,15 +48,7 @@ class RealServersTest {
 
   /** How a server is started, which keeps its files in a folder. */
   private interface Start {
-    Running in(Path folder) throws Exception;
-  }
-
-  /** A server. */
-  record Running(String url, AutoCloseable end) implements AutoCloseable {
-    @Override
-    public void close() throws Exception {
-      end.close();
-    }
+    RunningServer in(Path folder) throws Exception;
   }
 
   static Stream<Named<Start>> servers() {
@@ -74,7 +63,7 @@ class RealServersTest {
   @ParameterizedTest
   @MethodSource("servers")
   void reusesOneConnection(Start start, @TempDir Path folder) throws Exception {
-    try (Running server = start.in(folder);
+    try (RunningServer server = start.in(folder);
         Http http = Protocol.to(server.url()).sharedConnections(1).open();
         FakeIteration it = new FakeIteration()) {
       HttpUser user = http.user(it);
@@ -95,7 +84,7 @@ class RealServersTest {
     }
   }
 
-  private static Running jetty() throws Exception {
+  private static RunningServer jetty() throws Exception {
     Server server = new Server();
     ServerConnector connector =
         new ServerConnector(
@@ -122,7 +111,7 @@ class RealServersTest {
           }
         });
     server.start();
-    return new Running("http://127.0.0.1:" + connector.getLocalPort(), server::stop);
+    return new RunningServer("http://127.0.0.1:" + connector.getLocalPort(), server::stop);
   }
 
   private static void writeCompressed(OutputStream out) throws IOException {
@@ -131,7 +120,7 @@ class RealServersTest {
     }
   }
 
-  private static Running tomcat(Path folder) throws Exception {
+  private static RunningServer tomcat(Path folder) throws Exception {
     Tomcat server = new Tomcat();
     server.setBaseDir(folder.toString());
     server.setHostname("127.0.0.1");
@@ -156,7 +145,7 @@ class RealServersTest {
             })
         .addMapping("/*");
     server.start();
-    return new Running(
+    return new RunningServer(
         "http://127.0.0.1:" + server.getConnector().getLocalPort(),
         () -> {
           server.stop();
@@ -164,7 +153,7 @@ class RealServersTest {
         });
   }
 
-  private static Running node(Path folder) throws Exception {
+  private static RunningServer node(Path folder) throws Exception {
     int port = FreePort.find();
     Path script = folder.resolve("server.js");
     Files.writeString(
@@ -182,11 +171,11 @@ class RealServersTest {
         }).listen(%s, '127.0.0.1');
         """
             .formatted(Protocol.HTTP2 ? "http2" : "http", port));
-    return started(port, folder, "node", script.toString());
+    return RunningServer.start(port, folder, "node", script.toString());
   }
 
-  private static Running haproxy(Path folder) throws Exception {
-    Running behind = jetty();
+  private static RunningServer haproxy(Path folder) throws Exception {
+    RunningServer behind = jetty();
     int port = FreePort.find();
     Path configuration = folder.resolve("haproxy.cfg");
     Files.writeString(
@@ -202,8 +191,9 @@ class RealServersTest {
           server behind %s
         """
             .formatted(port, behind.url().substring("http://".length())));
-    Running proxy = started(port, folder, "haproxy", "-f", configuration.toString());
-    return new Running(
+    RunningServer proxy =
+        RunningServer.start(port, folder, "haproxy", "-f", configuration.toString());
+    return new RunningServer(
         proxy.url(),
         () -> {
           proxy.close();
@@ -211,71 +201,19 @@ class RealServersTest {
         });
   }
 
-  private static Running nginxProxy(Path folder) throws Exception {
-    Running behind = jetty();
-    Running proxy =
-        nginx(
+  private static RunningServer nginxProxy(Path folder) throws Exception {
+    RunningServer behind = jetty();
+    RunningServer proxy =
+        RunningServer.nginx(
             folder,
+            "",
             "location / { proxy_pass %s; proxy_set_header Host $http_host; }"
                 .formatted(behind.url()));
-    return new Running(
+    return new RunningServer(
         proxy.url(),
         () -> {
           proxy.close();
           behind.close();
         });
-  }
-
-  /** Starts nginx with further directives for its server. */
-  static Running nginx(Path folder, String directives) throws Exception {
-    int port = FreePort.find();
-    Path configuration = folder.resolve("nginx.conf");
-    Files.writeString(
-        configuration,
-        """
-        daemon off;
-        master_process off;
-        pid nginx.pid;
-        error_log stderr;
-        events {}
-        http {
-          access_log off;
-          client_body_temp_path body;
-          proxy_temp_path proxy;
-          fastcgi_temp_path fastcgi;
-          uwsgi_temp_path uwsgi;
-          scgi_temp_path scgi;
-          server {
-            %s
-            listen 127.0.0.1:%s %s;
-          }
-        }
-        """
-            .formatted(directives, port, Protocol.HTTP2 ? "http2" : ""));
-    return started(port, folder, "nginx", "-p", folder.toString(), "-c", configuration.toString());
-  }
-
-  private static Running started(int port, Path folder, String... command) throws Exception {
-    Path log = folder.resolve("log");
-    Process process =
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
-    while (!isListening(port)) {
-      assertThat(process.isAlive()).as(Files.readString(log, ISO_8859_1)).isTrue();
-      Thread.onSpinWait();
-    }
-    return new Running(
-        "http://127.0.0.1:" + port,
-        () -> {
-          process.destroy();
-          assertThat(process.waitFor(10, TimeUnit.SECONDS)).isTrue();
-        });
-  }
-
-  private static boolean isListening(int port) {
-    try (Socket socket = new Socket("127.0.0.1", port)) {
-      return socket.isConnected();
-    } catch (IOException e) {
-      return false;
-    }
   }
 }

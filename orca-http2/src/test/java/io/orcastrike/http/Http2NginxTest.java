@@ -36,7 +36,7 @@ class Http2NginxTest {
   private static final String LONG = "0123456789".repeat(500_000);
 
   @TempDir private static Path folder;
-  private static RealServersTest.Running nginx;
+  private static RunningServer nginx;
   private static String secure;
 
   @BeforeAll
@@ -46,8 +46,9 @@ class Http2NginxTest {
     int port = FreePort.find();
     secure = "https://localhost:" + port;
     nginx =
-        RealServersTest.nginx(
+        RunningServer.nginx(
             folder,
+            "",
             """
             listen 127.0.0.1:%s ssl http2;
             ssl_certificate both.pem;
