@@ -1,0 +1,125 @@
+package io.orcastrike.http;
+
+import static io.orcastrike.api.LoadProfile.iterations;
+import static io.orcastrike.testkit.OrcaAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Ledger;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Scenario;
+import io.orcastrike.core.Orca;
+import io.orcastrike.core.config.JvmWarmUp;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.result.ledger.LedgerResult;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A ledger does not blame the server for a duplicate that the client caused. */
+@Timeout(30)
+class ResentWriteTest {
+  private static final Ledger ORDERS = Ledger.named("orders");
+
+  private final List<String> stored = new CopyOnWriteArrayList<>();
+  private final Target target;
+  private final Http http;
+
+  ResentWriteTest() throws IOException {
+    target = new Target();
+    http = Http.to(target.url()).sharedConnections(1).open();
+  }
+
+  @AfterEach
+  void close() {
+    http.close();
+    target.close();
+  }
+
+  /** Stores the id in the query, and returns the number of rows. */
+  private int store(HttpExchange exchange) {
+    stored.add(exchange.getRequestURI().getQuery());
+    return stored.size();
+  }
+
+  private void putTwoOrders(Iteration it) throws Exception {
+    for (int i = 0; i < 2; i++) {
+      it.write(ORDERS, id -> http.user(it).step("order").rawQuery(id).put("/orders"));
+    }
+  }
+
+  private RunReport run(Scenario.Body body) throws Exception {
+    Plan plan =
+        Plan.named("shop")
+            .load("buyers", iterations(2).users(1))
+            .scenario("buy", body)
+            .verify(ORDERS, Duration.ZERO, (run, found) -> stored.forEach(found))
+            .build();
+    return Orca.test(() -> parameters -> plan)
+        .jvmWarmUp(JvmWarmUp.NONE)
+        .maxLag(Duration.ofHours(1))
+        .start()
+        .await();
+  }
+
+  @Test
+  void allowsDuplicateOfPutResentAfterReusedConnectionClosed() throws Exception {
+    target.on(
+        "/orders",
+        exchange -> {
+          if (store(exchange) != 2) { // closing an exchange without an answer disconnects
+            Target.answer(exchange, 200, "stored");
+          }
+        });
+    RunReport report = run(this::putTwoOrders);
+
+    assertThat(stored).hasSize(5).element(2).isEqualTo(stored.get(1));
+    assertThat(report).passed().counter("http retries").isEqualTo(1);
+    assertThat(report.ledgers().getFirst().resent()).isEqualTo(1);
+  }
+
+  @Test
+  void failsForDuplicateOfAnotherWriteInTheSameIteration() throws Exception {
+    target.on(
+        "/orders",
+        exchange -> {
+          int rows = store(exchange);
+          if (rows == 5) {
+            store(exchange);
+          }
+          if (rows != 3) {
+            Target.answer(exchange, 200, "stored");
+          }
+        });
+    RunReport report = run(this::putTwoOrders);
+
+    LedgerResult orders = report.ledgers().getFirst();
+    assertThat(stored).hasSize(6).element(3).isEqualTo(stored.get(2));
+    assertThat(orders.resent()).isEqualTo(1);
+    assertThat(orders.duplicated().ids()).containsExactly(stored.getLast());
+    assertThat(report).hasVerdict(Verdict.FAILED).hasReason("duplicated(orders) was 1");
+  }
+
+  @Test
+  void allowsDuplicateOfPostResentAfter401() throws Exception {
+    target.on("/token", exchange -> Target.answer(exchange, 200, "{\"access_token\": \"t\"}"));
+    target.on("/orders", exchange -> Target.answer(exchange, store(exchange) == 2 ? 401 : 200, ""));
+    AccessToken token = http.oauth(target.url() + "/token", "client", "secret").token();
+    RunReport report =
+        run(
+            it ->
+                it.write(
+                    ORDERS,
+                    id -> http.user(it).step("order").bearer(token).rawQuery(id).post("/orders")));
+
+    assertThat(stored).hasSize(3).element(2).isEqualTo(stored.get(1));
+    assertThat(report).passed().counter("http retries after 401").isEqualTo(1);
+    assertThat(report.ledgers().getFirst().resent()).isEqualTo(1);
+  }
+}
