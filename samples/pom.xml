@@ -23,6 +23,7 @@
     <module>echo</module>
     <module>embedded-leader</module>
     <module>messaging</module>
+    <module>orders</module>
     <module>shop</module>
   </modules>
 
