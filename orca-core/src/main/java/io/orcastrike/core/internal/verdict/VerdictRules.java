@@ -128,7 +128,7 @@ record VerdictRules(
     if (threshold.observed().isPresent()) {
       double observed = threshold.observed().getAsDouble();
       text.append(" was ").append(threshold.text(observed));
-      if (observed == threshold.bound()) {
+      if (observed == threshold.bound() && threshold.state() != State.INCONCLUSIVE) {
         text.append(", equal to the limit");
       }
     }

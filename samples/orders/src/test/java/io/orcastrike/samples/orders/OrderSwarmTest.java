@@ -119,8 +119,6 @@ class OrderSwarmTest {
           .containsExactlyInAnyOrderElementsOf(evidence.storedAnyway());
       assertThat(orders.unexpected().count()).isZero();
       assertThat(orders.unreported()).isZero();
-      System.out.println(
-          "LOST swarm " + orders.lost().count() + " dup " + orders.duplicated().count());
     }
   }
 
@@ -143,8 +141,6 @@ class OrderSwarmTest {
       assertThat(report)
           .doesNotHaveVerdict(Verdict.PASSED)
           .hasThreshold("lost(orders) <= 0 by default", State.INCONCLUSIVE);
-      System.out.println(
-          "LOST killed " + orders.unreported() + report.verdict() + report.reasons());
     }
   }
 }
