@@ -9,6 +9,7 @@ module io.orcastrike.core {
   requires org.slf4j;
   requires static io.soabase.recordbuilder.core;
   requires static java.compiler; // for what it generates
+  requires static java.sql;
   requires static org.jspecify;
 
   exports io.orcastrike.core;

@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Constructor;
 import java.net.URL;
 import java.security.CodeSigner;
 import java.security.CodeSource;
@@ -11,9 +12,12 @@ import java.security.SecureClassLoader;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An isolating class loader that sees a test's files and the JDK, so that its libraries cannot
@@ -28,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by many threads.
  */
 final class TestClassLoader extends SecureClassLoader implements Closeable {
+  private static final Logger LOG = LoggerFactory.getLogger(TestClassLoader.class);
+
   private static final String API = "io.orcastrike.api.";
 
   /** Shared, so that it is compiled and warmed up once for all tests of a drone. */
@@ -38,6 +44,7 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
       Set.of("org.slf4j", "org.slf4j.event", "org.slf4j.helpers", "org.slf4j.spi");
 
   private static final String GRPC = "io.orcastrike.grpc.";
+  private static final String JDBC_DRIVERS = "io.orcastrike.core.loader.JdbcDrivers";
   private static final String JACKSON_ANNOTATIONS = "com.fasterxml.jackson.annotation.";
   private static final String JACKSON_MAPPER = "com/fasterxml/jackson/databind/ObjectMapper.class";
   private static final Pattern JACKSON =
@@ -55,6 +62,7 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
   private final Map<String, byte[]> compiled;
   private final CodeSource compiledFrom;
   private final TestPackages packages = new TestPackages(this);
+  private volatile AutoCloseable drivers = () -> {};
 
   /**
    * Takes ownership of the class path and closes it later.
@@ -69,6 +77,22 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
     this.compiled = Map.copyOf(compiled);
     this.compiledFrom = new CodeSource(compiledFrom, (CodeSigner[]) null);
     this.host = host;
+  }
+
+  /** Registers the test's JDBC drivers, if it has any, until this loader is closed. */
+  void registerDrivers() throws IOException {
+    if (classPath.find("META-INF/services/java.sql.Driver") == null) {
+      return;
+    }
+    try (InputStream file = TestClassLoader.class.getResourceAsStream("JdbcDrivers.class")) {
+      byte[] copy = Objects.requireNonNull(file).readAllBytes();
+      Constructor<?> constructor =
+          defineClass(JDBC_DRIVERS, copy, 0, copy.length).getDeclaredConstructor();
+      constructor.setAccessible(true);
+      drivers = (AutoCloseable) constructor.newInstance();
+    } catch (ReflectiveOperationException | LinkageError e) {
+      LOG.warn("cannot register the test's JDBC drivers", e); // the test may not need them
+    }
   }
 
   /** Tells whether a class comes from the host, whatever the test's files hold. */
@@ -197,6 +221,11 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
   }
 
   private void closeFiles() {
+    try {
+      drivers.close();
+    } catch (Exception | LinkageError e) {
+      LOG.warn("cannot deregister the test's JDBC drivers", e);
+    }
     try {
       classPath.close();
     } catch (IOException e) {

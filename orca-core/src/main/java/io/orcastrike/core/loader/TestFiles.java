@@ -102,6 +102,7 @@ public record TestFiles(
       TestClassPath entries = openClassPath();
       TestClassLoader loader = new TestClassLoader(entries, compiled, main.toUri().toURL(), host);
       try {
+        loader.registerDrivers();
         TestClassScanner candidates = new TestClassScanner(entries, compiled, host);
         return new OpenedTest(new TestInstantiator(this, loader, candidates).make(), loader);
       } catch (TestNotFoundException | IOException | RuntimeException | Error e) {

@@ -9,6 +9,7 @@ import io.orcastrike.spi.TestNotFoundException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,50 @@ class JarLoaderTest {
         assertThat(loaded.test().getClass().getName()).isEqualTo("shop.Shop");
         assertThat(found.lock()).extracting(file -> file.name()).containsExactly("test.jar");
       }
+    }
+  }
+
+  @Test
+  void registersJdbcDriversOfEachLoadedTestUntilItIsClosed() throws Exception {
+    String driver =
+        """
+        import java.sql.*;
+        import java.util.*;
+        public class Db implements Driver {
+          static {
+            try {
+              DriverManager.registerDriver(new Db());
+            } catch (SQLException e) {
+              throw new IllegalStateException(e);
+            }
+          }
+          public boolean acceptsURL(String url) { return url.equals("jdbc:db"); }
+          public Connection connect(String url, Properties info) { return null; }
+          public DriverPropertyInfo[] getPropertyInfo(String url, Properties info) { return null; }
+          public int getMajorVersion() { return 1; }
+          public int getMinorVersion() { return 0; }
+          public boolean jdbcCompliant() { return false; }
+          public java.util.logging.Logger getParentLogger() { return null; }
+        }
+        """;
+    String test =
+        Compiled.test(
+            "public class Shop implements LoadTest, java.util.concurrent.Callable<Object>",
+            "public Object call() throws Exception {"
+                + " return java.sql.DriverManager.getDriver(\"jdbc:db\"); }");
+    Path jar =
+        new Jar()
+            .with("", Compiled.folder(folder, Map.of("Db.java", driver, "Shop.java", test)))
+            .with("META-INF/services/java.sql.Driver", "Db")
+            .write(folder.resolve("jdbc.jar"));
+
+    for (int i = 0; i < 2; i++) {
+      Callable<?> findDriver;
+      try (LoadedBundle loaded = new JarLoader().load(jar.toString())) {
+        findDriver = (Callable<?>) loaded.test();
+        assertThat(findDriver.call().getClass().getClassLoader()).isSameAs(loaded.classLoader());
+      }
+      assertThatThrownBy(findDriver::call).hasMessage("No suitable driver");
     }
   }
 
