@@ -199,11 +199,14 @@ public interface Iteration {
       throws Exception;
 
   /**
-   * Reports that a client has sent a request again without being asked to. Each {@linkplain #write
-   * write} of this iteration that is in progress may then be found twice without counting as
-   * duplicated.
+   * Reports a request of a client that can resend requests by itself. A {@linkplain #write write}
+   * that is in progress when a request is resent may be found twice without counting as duplicated.
+   * A resent safe request has that effect only if the write makes no other kind of request.
+   *
+   * @param isSafe whether the request is meant to change nothing, as a GET in HTTP
+   * @param times how often it was sent, from 1
    */
-  default void resent() {}
+  default void sent(boolean isSafe, int times) {}
 
   /**
    * Counts an assertion, which does not fail the iteration.

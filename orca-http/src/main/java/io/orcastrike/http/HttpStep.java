@@ -83,7 +83,7 @@ final class HttpStep {
     }
     call.replaceToken();
     iteration.count("http retries after 401", 1);
-    iteration.resent();
+    iteration.sent(route.hop(target, call.body() != null).isSafe(), 2);
     Response second = exchange.run();
     if (isUnauthorized(second)) {
       call.keepToken();
@@ -113,7 +113,6 @@ final class HttpStep {
     }
     if (exchange.parts().retries() > 0) {
       iteration.count("http retries", exchange.parts().retries());
-      iteration.resent();
     }
     if (exchange.parts().failedAddresses() > 0) {
       iteration.count("http address failovers", exchange.parts().failedAddresses());

@@ -67,4 +67,12 @@ record RedirectStep(
           e);
     }
   }
+
+  /** Tells whether the method is meant to change nothing (RFC 9110, 9.2.1). */
+  boolean isSafe() {
+    return switch (method) {
+      case "GET", "HEAD", "OPTIONS", "TRACE" -> true;
+      default -> false;
+    };
+  }
 }

@@ -61,6 +61,7 @@ final class RedirectingExchange {
           call.reader() instanceof Upgrade to ? asked.upgrading(to.fields()) : asked;
       PhaseTimings timings = new PhaseTimings(begin);
       Origin origin = hop.origin();
+      boolean isSafe = hop.isSafe();
       try (WireResponse reply = user.connections().exchange(origin, request, timings)) {
         if (DefaultHeaders.isAmong(call.headers(), "Connection")) { // always "close"
           reply.last();
@@ -88,6 +89,7 @@ final class RedirectingExchange {
         throw user.http().streams().explained(e);
       } finally {
         parts.add(timings);
+        user.iteration().sent(isSafe, 1 + timings.retried());
       }
     }
   }

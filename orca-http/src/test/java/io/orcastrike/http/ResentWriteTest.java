@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -104,6 +105,47 @@ class ResentWriteTest {
     assertThat(orders.resent()).isEqualTo(1);
     assertThat(orders.duplicated().ids()).containsExactly(stored.getLast());
     assertThat(report).hasVerdict(Verdict.FAILED).hasReason("duplicated(orders) was 1");
+  }
+
+  @Test
+  void allowsDuplicateOfResentGetThatIsTheWrite() throws Exception {
+    target.on(
+        "/pixel",
+        exchange -> {
+          if (store(exchange) != 2) {
+            Target.answer(exchange, 200, "stored");
+          }
+        });
+    RunReport report =
+        run(it -> it.write(ORDERS, id -> http.user(it).step("pixel").rawQuery(id).get("/pixel")));
+
+    assertThat(stored).hasSize(3);
+    assertThat(report).passed();
+  }
+
+  @Test
+  void failsForDuplicateOfPostWhoseRedirectWasResent() throws Exception {
+    AtomicInteger reads = new AtomicInteger();
+    target.on(
+        "/orders",
+        exchange -> {
+          store(exchange);
+          store(exchange);
+          exchange.getResponseHeaders().set("Location", "/receipt");
+          Target.answer(exchange, 303, "stored");
+        });
+    target.on(
+        "/receipt",
+        exchange -> {
+          if (reads.incrementAndGet() % 2 == 0) {
+            Target.answer(exchange, 200, "thanks");
+          }
+        });
+    RunReport report =
+        run(it -> it.write(ORDERS, id -> http.user(it).step("order").rawQuery(id).post("/orders")));
+
+    assertThat(report).counter("http retries").isEqualTo(2);
+    assertThat(report).hasVerdict(Verdict.FAILED).hasReason("duplicated(orders) was 2");
   }
 
   @Test

@@ -248,8 +248,8 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
   }
 
   @Override
-  public void resent() {
-    real.resent();
+  public void sent(boolean isSafe, int times) {
+    real.sent(isSafe, times);
   }
 
   @Override

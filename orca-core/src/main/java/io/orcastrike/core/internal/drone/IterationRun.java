@@ -8,6 +8,7 @@ import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Ledger;
 import io.orcastrike.api.Scenario;
+import io.orcastrike.core.internal.ledger.Resends;
 import io.orcastrike.core.internal.ledger.WriteRecorder;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.recorder.CountedErrors;
@@ -18,6 +19,7 @@ import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
@@ -59,8 +61,8 @@ public final class IterationRun implements Iteration {
   /** The poll that the iteration's own thread is in. */
   private volatile @Nullable Polling polling;
 
-  /** When a client last sent a request again. */
-  private volatile long resentAt = Long.MIN_VALUE;
+  /** Null until the first write, so that other iterations do not pay for it. */
+  private volatile @Nullable Resends resends;
 
   private @Nullable RandomGenerator random;
 
@@ -369,6 +371,7 @@ public final class IterationRun implements Iteration {
       throw new IllegalStateException(
           "cannot write to ledger \"%s\": the iteration has ended".formatted(ledger.name()));
     }
+    Resends requests = resends();
     long begin = workload.clock().nanos();
     long counter = log.attempt(workload.second(begin));
     boolean isAcknowledged = false;
@@ -377,13 +380,22 @@ public final class IterationRun implements Iteration {
       isAcknowledged = !ended.get(); // an action that was cut off may have swallowed the interrupt
       return result;
     } finally {
-      log.end(counter, isAcknowledged, resentAt >= begin);
+      log.end(counter, isAcknowledged, requests.since(begin));
     }
   }
 
   @Override
-  public void resent() {
-    resentAt = workload.clock().nanos();
+  public void sent(boolean isSafe, int times) {
+    Resends requests = resends;
+    if (requests != null) {
+      requests.sent(workload.clock().nanos(), isSafe, times);
+    }
+  }
+
+  private synchronized Resends resends() {
+    Resends requests = Objects.requireNonNullElseGet(resends, Resends::new);
+    resends = requests;
+    return requests;
   }
 
   @Override
