@@ -39,6 +39,9 @@ public enum Validity {
         if (!isComplete(report)) {
           yield INCOMPLETE;
         }
+        if (!report.losses().isEmpty()) {
+          yield NOT_AS_PLANNED; // its data arrived, but it had stopped
+        }
         GeneratorDelay delay = GeneratorDelay.of(report.drones());
         yield delay.warnings(report.series(), report.info().maxLag()).isEmpty() ? AS_PLANNED : LATE;
       }

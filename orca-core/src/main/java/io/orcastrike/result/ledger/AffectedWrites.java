@@ -13,7 +13,7 @@ import java.util.OptionalLong;
  * @param examples the earliest, at most {@value #MAX_EXAMPLES}
  * @param periods when they began, in order, at most {@value #MAX_PERIODS}; empty for unexpected ids
  */
-public record AffectedWrites(long count, List<Example> examples, List<Period> periods) {
+public record AffectedWrites(long count, List<ExampleWrite> examples, List<Period> periods) {
   /** The limit on examples. */
   public static final int MAX_EXAMPLES = 1_000;
 
@@ -34,7 +34,7 @@ public record AffectedWrites(long count, List<Example> examples, List<Period> pe
    *
    * @param second when it began; empty for an unexpected id
    */
-  public record Example(String id, OptionalLong second) {}
+  public record ExampleWrite(String id, OptionalLong second) {}
 
   /**
    * A time in which some of the writes began.
@@ -45,6 +45,6 @@ public record AffectedWrites(long count, List<Example> examples, List<Period> pe
 
   /** Returns the ids of the examples. */
   public List<String> ids() {
-    return examples.stream().map(Example::id).toList();
+    return examples.stream().map(ExampleWrite::id).toList();
   }
 }

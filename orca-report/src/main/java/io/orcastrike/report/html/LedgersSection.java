@@ -86,7 +86,7 @@ final class LedgersSection {
         .collect(joining("\n", "", more));
   }
 
-  private static String text(AffectedWrites.Example example) {
+  private static String text(AffectedWrites.ExampleWrite example) {
     return example.second().isEmpty()
         ? example.id()
         : example.id() + " at " + NumberFormatter.clock(example.second().getAsLong());

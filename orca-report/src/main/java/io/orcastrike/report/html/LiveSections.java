@@ -113,7 +113,7 @@ final class LiveSections {
       lag = Math.max(lag, drone.lagP99Micros());
       late += drone.late() ? 1 : 0;
     }
-    return "Worst of %s: lag p99 %s ms, CPU %s, late %s, lost %s"
+    return "Worst of %s: lag p99 %s ms, CPU %s, late %s, drones lost %s"
         .formatted(
             NumberFormatter.plural(progress.drones().size(), "drone"),
             NumberFormatter.millis(lag),

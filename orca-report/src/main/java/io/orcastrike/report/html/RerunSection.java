@@ -22,8 +22,8 @@ final class RerunSection {
     html.element("pre", "orca run " + command(info), "dir", "ltr");
     html.element(
         "p",
-        "To repeat one iteration after the run, expand it under Slowest iterations or Errors. If"
-            + " the run's folder is not in orca-out, give its path to --from.",
+        "To repeat one iteration after the run, expand it under Slowest iterations or Errors."
+            + " --from takes the run's folder.",
         "class",
         "quiet");
     html.end();

@@ -57,7 +57,7 @@ record ValiditySummary(StatusStyle tone, String headline, List<String> remarks) 
       cpu = Math.max(cpu, drone.health().cpuShare());
       gc = Math.max(gc, drone.health().gcShare());
     }
-    return "Worst of %s: lag p99 %s ms, CPU %s, garbage collection %s, lost %s"
+    return "Worst of %s: lag p99 %s ms, CPU %s, garbage collection %s, drones lost %s"
         .formatted(
             NumberFormatter.plural(report.drones().size(), "drone"),
             NumberFormatter.millis(lag),

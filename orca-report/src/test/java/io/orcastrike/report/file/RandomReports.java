@@ -120,7 +120,7 @@ final class RandomReports {
   private AffectedWrites writes(OptionalLong second) {
     return new AffectedWrites(
         whole(),
-        list(() -> new AffectedWrites.Example(text(), second)),
+        list(() -> new AffectedWrites.ExampleWrite(text(), second)),
         list(() -> new AffectedWrites.Period(few(), max + few(), whole())));
   }
 

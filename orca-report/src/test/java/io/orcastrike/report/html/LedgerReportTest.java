@@ -10,7 +10,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ledger.AffectedWrites;
-import io.orcastrike.result.ledger.AffectedWrites.Example;
+import io.orcastrike.result.ledger.AffectedWrites.ExampleWrite;
 import io.orcastrike.result.ledger.AffectedWrites.Period;
 import io.orcastrike.result.ledger.LedgerResult;
 import io.orcastrike.result.ledger.LedgerResultBuilder;
@@ -41,7 +41,9 @@ class LedgerReportTest {
   private static AffectedWrites writes(int... seconds) {
     return new AffectedWrites(
         seconds.length,
-        IntStream.of(seconds).mapToObj(at -> new Example("p-" + at, OptionalLong.of(at))).toList(),
+        IntStream.of(seconds)
+            .mapToObj(at -> new ExampleWrite("p-" + at, OptionalLong.of(at)))
+            .toList(),
         IntStream.of(seconds).mapToObj(at -> new Period(at, at + 1, 1)).toList());
   }
 
@@ -85,7 +87,8 @@ class LedgerReportTest {
   @Test
   void escapesIdsFromTheTarget() {
     for (String id : Hostile.NAMES) {
-      var ids = new AffectedWrites(1, List.of(new Example(id, OptionalLong.empty())), List.of());
+      var ids =
+          new AffectedWrites(1, List.of(new ExampleWrite(id, OptionalLong.empty())), List.of());
       LedgerResult ledger = ledger(id).unexpected(ids).lost(writes(2)).build();
       HtmlWriter html = new HtmlWriter();
       ReportPage.of(report(List.of(ledger))).writeSections(html);

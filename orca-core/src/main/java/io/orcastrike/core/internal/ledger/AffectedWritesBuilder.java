@@ -1,7 +1,7 @@
 package io.orcastrike.core.internal.ledger;
 
 import io.orcastrike.result.ledger.AffectedWrites;
-import io.orcastrike.result.ledger.AffectedWrites.Example;
+import io.orcastrike.result.ledger.AffectedWrites.ExampleWrite;
 import io.orcastrike.result.ledger.AffectedWrites.Period;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 
 /** Collects the writes of all drones that had the same outcome. */
 final class AffectedWritesBuilder {
-  private final List<Example> examples = new ArrayList<>();
+  private final List<ExampleWrite> examples = new ArrayList<>();
   private List<Period> periods = new ArrayList<>();
 
   /**
@@ -28,7 +28,7 @@ final class AffectedWritesBuilder {
       }
       for (int i = within.nextSetBit(0); i >= 0 && room > 0; i = within.nextSetBit(i + 1)) {
         String id = idStart + (interval.fromCounter() + i);
-        examples.add(new Example(id, OptionalLong.of(interval.fromSecond())));
+        examples.add(new ExampleWrite(id, OptionalLong.of(interval.fromSecond())));
         room--;
       }
     }

@@ -145,9 +145,9 @@ public final class LedgerReading implements Consumer<String> {
       found += drone.once.cardinality();
       resent += drone.twice.cardinality() - tooOften.cardinality();
     }
-    List<AffectedWrites.Example> examples =
+    List<AffectedWrites.ExampleWrite> examples =
         unexpectedIds.stream()
-            .map(id -> new AffectedWrites.Example(printable(id), OptionalLong.empty()))
+            .map(id -> new AffectedWrites.ExampleWrite(printable(id), OptionalLong.empty()))
             .toList();
     return LedgerResultBuilder.builder(failure(readings, ""))
         .found(found)

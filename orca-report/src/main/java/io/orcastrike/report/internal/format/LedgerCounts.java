@@ -2,6 +2,7 @@ package io.orcastrike.report.internal.format;
 
 import io.orcastrike.result.ledger.AffectedWrites;
 import io.orcastrike.result.ledger.LedgerResult;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A ledger as a row of a summary's table. */
@@ -21,12 +22,22 @@ public record LedgerCounts(LedgerResult ledger) {
         count(ledger.recovered()));
   }
 
-  /** Returns a few words if the counts are unknown or incomplete. The thresholds say why. */
+  /** Returns a few words on what the counts leave out, or an empty string. */
   public String note() {
     if (!ledger.failure().isEmpty()) {
       return "nothing was compared";
     }
-    return ledger.gap().isEmpty() ? "" : "the counts are incomplete";
+    List<String> notes = new ArrayList<>();
+    if (!ledger.gap().isEmpty()) {
+      notes.add("the counts are incomplete");
+    }
+    if (ledger.unreported() > 0) {
+      notes.add(NumberFormatter.count(ledger.unreported()) + " found but unreported");
+    }
+    if (ledger.resent() > 0) {
+      notes.add(NumberFormatter.count(ledger.resent()) + " found twice after Orca resent them");
+    }
+    return String.join("; ", notes);
   }
 
   private String count(AffectedWrites writes) {

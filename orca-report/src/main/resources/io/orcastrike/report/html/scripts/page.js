@@ -93,7 +93,19 @@ class Page {
 }
 
 /** Starts the page with what stands in it. */
+/** Points the commands that repeat an iteration to the folder that this file is in. */
+function useOwnFolder() {
+  if (location.protocol !== 'file:') return;
+  const folder = decodeURIComponent(new URL('.', location).pathname).replace(/^\/(?=[A-Za-z]:)/, '');
+  if (folder.includes("'")) return;
+  const word = /^[\w@%+=:,./-]+$/.test(folder) ? folder : `'${folder}'`;
+  document.querySelectorAll('.repeat pre').forEach((command) => {
+    command.textContent = command.textContent.replace(/(?<= --from )orca-out\/\S+/, () => word);
+  });
+}
+
 function start() {
+  useOwnFolder();
   startWith(JSON.parse(document.getElementById('orca-data').textContent));
 }
 

@@ -127,7 +127,7 @@ class OrderFaultsTest {
     // Allows for the difference between the drone's monotonic clock and the log's wall clock.
     Instant start = report.info().startedAt().minusMillis(100);
     List<Entry> log = service.log(RECEIVED);
-    for (AffectedWrites.Example write : writes.examples()) {
+    for (AffectedWrites.ExampleWrite write : writes.examples()) {
       long counter = Long.parseLong(write.id().substring(write.id().lastIndexOf('-') + 1));
       Entry received =
           log.stream().filter(entry -> entry.ref().equals(write.id())).findFirst().orElseThrow();
