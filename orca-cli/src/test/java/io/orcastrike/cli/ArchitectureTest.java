@@ -300,7 +300,8 @@ class ArchitectureTest {
       names = {"CLI", "MAVEN_PLUGIN", "JUNIT", "TESTKIT"})
   void librariesDoNotPrintExitReadEnvironmentOrLoadServices(Module module) {
     noClasses()
-        .that(named("TlsEngines|Http2Engine").negate()) // they find the optional modules
+        // These find the optional modules, and the drivers on a test's own class path.
+        .that(named("TlsEngines|Http2Engine|JdbcDrivers").negate())
         .should()
         .accessField(System.class, "out")
         .orShould()
