@@ -34,8 +34,16 @@ class ReportPageTest {
   private static final RunReport REPORT = MadeUpRun.of(60);
 
   @Test
+  void doesNotCallLoadAsPlannedAfterDroneWasLost() throws Exception {
+    assertThat(REPORT.complete()).as("its data arrived later").isTrue();
+    assertThat(body(REPORT).getElementsByTagName("section").item(1).getTextContent())
+        .contains("Load not generated as planned", "drones lost 1");
+  }
+
+  @Test
   void startsWithVerdictValidityAndTimeBreakdown() throws Exception {
-    NodeList sections = body(REPORT).getElementsByTagName("section");
+    RunReport withoutLoss = RunReportBuilder.builder(REPORT).losses(List.of()).build();
+    NodeList sections = body(withoutLoss).getElementsByTagName("section");
     assertThat(sections.item(0).getTextContent())
         .startsWith("Did it pass?")
         .contains("FAILED")
