@@ -68,8 +68,7 @@ final class EventDocuments {
   }
 
   private void addBreaches(List<Document> documents, List<ThresholdResult> thresholds) {
-    for (int i = 0; i < thresholds.size(); i++) {
-      ThresholdResult threshold = thresholds.get(i);
+    for (ThresholdResult threshold : thresholds) {
       if (threshold.firstBreach().isPresent()) {
         long second = threshold.firstBreach().getAsLong();
         String message = "threshold failed: %s".formatted(threshold.expression());
@@ -77,7 +76,9 @@ final class EventDocuments {
             begin("threshold-crossed", "warn", message, second)
                 .put(Fields.THRESHOLD, threshold.expression())
                 .put(Fields.THRESHOLD_BOUND, threshold.bound());
-        addNew(documents, run.end(Dataset.EVENT, body, "threshold-crossed", i));
+        // Not by position, which changes as defaults come and go.
+        addNew(
+            documents, run.end(Dataset.EVENT, body, "threshold-crossed", threshold.expression()));
       }
     }
   }
