@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.HdrHistogram.Recorder;
 
@@ -35,6 +36,7 @@ public record RealRun(
     RunReport report,
     List<RecordedInterval> recorded) {
   private static final Duration LOAD = Duration.ofSeconds(11);
+  private static final AtomicInteger PAYMENTS = new AtomicInteger();
 
   /** Returns the one that the tests of this JVM share; the first who asks waits for it. */
   public static RealRun shared() {
@@ -112,7 +114,9 @@ public record RealRun(
     it.step(
         "pay",
         () -> {
-          if (it.number() % 5 == 0) {
+          // Evenly spaced, or the default threshold could fail briefly: an event that no replay
+          // has.
+          if (PAYMENTS.incrementAndGet() % 5 == 0) {
             throw new IllegalStateException("no money");
           }
         });
