@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toMap;
 import io.orcastrike.core.internal.probe.SlowSeconds.Second;
 import io.orcastrike.result.probe.Finding;
 import io.orcastrike.result.probe.TargetMetric;
+import io.orcastrike.result.probe.TargetMetric.Kind;
 import io.orcastrike.result.probe.TargetSeries;
 import io.orcastrike.result.probe.TargetSeries.Point;
 import java.math.BigDecimal;
@@ -20,7 +21,7 @@ import java.util.function.ToDoubleFunction;
  * What one series shows in the slow seconds and in the fast ones. Only seconds in which it has data
  * count, because an overloaded target often fails to answer a probe.
  *
- * @param slow its mean in the slow seconds
+ * @param slow its mean in the slow seconds; for a capacity, its median
  * @param fast its mean in the fast seconds; 0 without any
  * @param before its mean in the fast seconds; without any, its first value
  * @param waiting how many more iterations waited in the slow seconds than in the fast ones
@@ -44,9 +45,10 @@ record Evidence(
     // With few completions, Little's law underestimates.
     double more = Math.max(waiting - mean(fast, Second::waiting), Math.max(waiting / 2, 0.01));
     double before = fast.isEmpty() ? series.points().getFirst().mean() : mean(fast, value);
+    // A capacity cannot exceed 100%, so one second that is only partly slow would hide a full one.
+    double level = series.metric().kind() == Kind.SHARE ? median(slow, value) : mean(slow, value);
     return Optional.of(
-        new Evidence(
-            series.metric(), mean(slow, value), mean(fast, value), before, more, inFlight));
+        new Evidence(series.metric(), level, mean(fast, value), before, more, inFlight));
   }
 
   /** Returns by how much the slow seconds exceed the fast ones. */
@@ -98,6 +100,11 @@ record Evidence(
 
   private static List<Second> covered(List<Second> seconds, Map<Integer, Double> values) {
     return seconds.stream().filter(s -> values.containsKey(s.interval().fromSecond())).toList();
+  }
+
+  /** Returns the highest value that at least half of the seconds reach. */
+  private static double median(List<Second> seconds, ToDoubleFunction<Second> value) {
+    return seconds.stream().mapToDouble(value).sorted().toArray()[seconds.size() / 2];
   }
 
   private static double mean(List<Second> seconds, ToDoubleFunction<Second> value) {

@@ -139,6 +139,17 @@ class FindingsTest {
   }
 
   @Test
+  void namesComputationInShortOverload() {
+    TargetModel target =
+        new TargetModel(start -> 2.5)
+            .lasting(4)
+            .series("a", SHARE, "CPU", s -> new double[] {0.7, 1, 1, 0.3}[s])
+            .series("a", RUNNING, "hash", s -> new double[] {1.3, 1.8, 1.8, 0.5}[s]);
+
+    assertThat(named(target)).containsExactly("hash");
+  }
+
+  @Test
   void ranksPausesAboveTheWaitsTheyProlong() {
     TargetModel target =
         slowThroughout().waiting("a", "pool", 0.8, 999).series("a", PAUSED, "paused", s -> 0.4);
@@ -182,6 +193,19 @@ class FindingsTest {
     assertThat(target.findings(true))
         .extracting(Finding::text)
         .containsExactly("while p95 was above 2 s, CPU was at 95%");
+  }
+
+  @Test
+  void namesCapacityThatWasFullInMostSlowSeconds() {
+    TargetModel most =
+        slowInSecondHalf().series("a", SHARE, "CPU", s -> s >= 16 && s < 26 ? 0.95 : 0.3);
+    TargetModel some =
+        slowInSecondHalf().series("a", SHARE, "CPU", s -> s >= 16 && s < 21 ? 0.95 : 0.3);
+
+    assertThat(most.findings(true))
+        .extracting(Finding::text)
+        .containsExactly("while p95 was above 2 s, CPU was at 95%");
+    assertThat(named(some)).isEmpty();
   }
 
   @Test

@@ -22,6 +22,7 @@ final class TargetModel {
 
   private final List<Request> requests = new ArrayList<>();
   private final List<TargetSeries> series = new ArrayList<>();
+  private int seconds = SECONDS;
   private boolean closed;
   private double timeout = Double.MAX_VALUE;
 
@@ -41,6 +42,12 @@ final class TargetModel {
     return this;
   }
 
+  /** Cuts the run short. Call before adding series. */
+  TargetModel lasting(int seconds) {
+    this.seconds = seconds;
+    return this;
+  }
+
   /** Counts requests that take this long as failed. */
   TargetModel failingAfter(double seconds) {
     timeout = seconds;
@@ -55,7 +62,7 @@ final class TargetModel {
   /** Adds a series by second; NaN stands for no data. */
   TargetModel series(String source, Kind kind, String description, IntToDoubleFunction value) {
     List<Point> points =
-        IntStream.range(0, SECONDS)
+        IntStream.range(0, seconds)
             .mapToObj(s -> new Point(s, s + 1, value.applyAsDouble(s), value.applyAsDouble(s)))
             .filter(point -> !Double.isNaN(point.mean()))
             .toList();
@@ -65,7 +72,7 @@ final class TargetModel {
 
   List<Finding> findings(boolean failed) {
     return Findings.of(
-        IntStream.range(0, SECONDS).mapToObj(this::interval).toList(), series, failed);
+        IntStream.range(0, seconds).mapToObj(this::interval).toList(), series, failed);
   }
 
   private double underWay(int second) {
