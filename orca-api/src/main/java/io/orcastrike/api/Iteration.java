@@ -204,7 +204,8 @@ public interface Iteration {
    * A resent safe request has that effect only if the write makes no other kind of request.
    *
    * @param isSafe whether the request is meant to change nothing, as a GET in HTTP
-   * @param times how often it was sent, from 1
+   * @param times how often it was sent, from 1, without attempts that the server is known not to
+   *     have processed
    */
   default void sent(boolean isSafe, int times) {}
 

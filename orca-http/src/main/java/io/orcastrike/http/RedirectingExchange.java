@@ -89,7 +89,7 @@ final class RedirectingExchange {
         throw user.http().streams().explained(e);
       } finally {
         parts.add(timings);
-        user.iteration().sent(isSafe, 1 + timings.retried());
+        user.iteration().sent(isSafe, timings.deliveries());
       }
     }
   }

@@ -27,6 +27,7 @@ final class FrameServer implements AutoCloseable {
   static final int END_STREAM = 1;
   static final int END_HEADERS = 4;
   static final int MAX_FRAME = 16_384;
+  static final int REFUSED_STREAM = 7;
 
   final AtomicInteger connections = new AtomicInteger();
 

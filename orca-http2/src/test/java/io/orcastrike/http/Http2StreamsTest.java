@@ -4,6 +4,7 @@ import static io.orcastrike.http.FrameServer.DATA;
 import static io.orcastrike.http.FrameServer.END_STREAM;
 import static io.orcastrike.http.FrameServer.HEADERS;
 import static io.orcastrike.http.FrameServer.MAX_FRAME;
+import static io.orcastrike.http.FrameServer.REFUSED_STREAM;
 import static io.orcastrike.http.FrameServer.RST_STREAM;
 import static io.orcastrike.http.FrameServer.WINDOW_UPDATE;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -44,7 +45,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** How requests are spread over streams and connections, and when they are resent. */
 @Timeout(30)
 class Http2StreamsTest {
-  private static final int REFUSED_STREAM = 7;
 
   private final ExecutorService users = Executors.newVirtualThreadPerTaskExecutor();
   private final FakeIteration it = new FakeIteration();

@@ -8,6 +8,7 @@ import io.orcastrike.http.internal.wire.RequestBody;
 import io.orcastrike.http.internal.wire.Timeouts;
 import io.orcastrike.http.internal.wire.WireRequest;
 import io.orcastrike.http.internal.wire.WireResponse;
+import io.orcastrike.http2.internal.Inbox.Resend;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -67,8 +68,9 @@ final class Http2Pool implements Connections.Pool {
       try {
         return exchange.run(body);
       } catch (IOException e) {
+        Resend resend = exchange.resend();
         boolean mayResend =
-            switch (exchange.resend()) {
+            switch (resend) {
               case NEVER -> false;
               case REFUSED -> ++refusals <= MAX_REFUSALS;
               case MISSED -> ++misses <= MAX_MISSES;
@@ -82,7 +84,7 @@ final class Http2Pool implements Connections.Pool {
           throw e;
         }
         body = body == null ? null : exchange.bodyToResend(e);
-        timings.retry();
+        timings.retry(resend != Resend.IF_IDEMPOTENT);
         connector.settings().timeouts().requireTimeLeft(timings, connector.origin());
       }
     }

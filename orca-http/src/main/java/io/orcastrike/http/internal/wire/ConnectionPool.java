@@ -97,7 +97,7 @@ final class ConnectionPool implements Connections.Pool {
       try {
         return new WireExchange(connection, request, timings).run();
       } catch (UnansweredException e) {
-        timings.retry();
+        timings.retry(false);
         connection = reopen(connection, timings);
       }
     }

@@ -20,6 +20,7 @@ public final class PhaseTimings {
   private boolean hasArrived;
   private boolean http2;
   private int retried;
+  private int refused;
   private int failedAddresses;
 
   /** Creates the timings for a call that begins now. */
@@ -66,9 +67,14 @@ public final class PhaseTimings {
     return body;
   }
 
-  /** Returns how often the request was sent again, since the target had not taken it. */
+  /** Returns how often the request was sent again. */
   public int retried() {
     return retried;
+  }
+
+  /** Returns how often the target may have processed the request. */
+  public int deliveries() {
+    return 1 + retried - refused;
   }
 
   /** Returns how often connecting failed and another address of the host was tried. */
@@ -123,7 +129,9 @@ public final class PhaseTimings {
     body = nanos;
   }
 
-  public void retry() {
+  /** Counts a resend, after an attempt that the target either refused or may have processed. */
+  public void retry(boolean wasRefused) {
     retried++;
+    refused += wasRefused ? 1 : 0;
   }
 }
