@@ -35,20 +35,20 @@ public abstract class BasicLoaderContract {
 
   @Test
   void findsSameTestByItsAddress() throws Exception {
-    TestBundle found = loader().find(test());
-    TestBundle again = loader().find(found.address());
-    assertThat(again.address()).isEqualTo(found.address());
-    assertThat(again.lock()).isEqualTo(found.lock());
-    try (LoadedBundle one = found.open();
+    try (TestBundle found = loader().find(test());
+        TestBundle again = loader().find(found.address());
+        LoadedBundle one = found.open();
         LoadedBundle other = again.open()) {
+      assertThat(again.address()).isEqualTo(found.address());
+      assertThat(again.lock()).isEqualTo(found.lock());
       assertThat(other.test().getClass().getName()).isEqualTo(one.test().getClass().getName());
     }
   }
 
   @Test
   void createsNewInstanceOnEachOpen() throws Exception {
-    TestBundle found = loader().find(test());
-    try (LoadedBundle one = found.open();
+    try (TestBundle found = loader().find(test());
+        LoadedBundle one = found.open();
         LoadedBundle other = found.open()) {
       assertThat(one.test()).isNotNull().isSameAs(one.test()).isNotSameAs(other.test());
     }
@@ -68,11 +68,11 @@ public abstract class BasicLoaderContract {
     String test = test();
     Callable<List<LockedFile>> find =
         () -> {
-          TestBundle found = shared.find(test);
-          try (LoadedBundle loaded = found.open()) {
+          try (TestBundle found = shared.find(test);
+              LoadedBundle loaded = found.open()) {
             assertThat(loaded.test()).isNotNull();
+            return found.lock();
           }
-          return found.lock();
         };
     Set<List<LockedFile>> locks = new HashSet<>();
     try (ExecutorService finders = Executors.newFixedThreadPool(FINDERS)) {

@@ -89,13 +89,20 @@ public abstract class TestLoaderContract extends BasicLoaderContract {
     return System.getProperty(SampleTestFiles.CALLS, "").lines().toList();
   }
 
+  private List<LockedFile> lock(String address) throws Exception {
+    try (TestBundle found = loader().find(address)) {
+      return found.lock();
+    }
+  }
+
   @Test
   void findRunsNoTestCode() throws Exception {
-    TestBundle found = loader().find(test);
-    assertThat(calls()).isEmpty();
-    try (LoadedBundle loaded = found.open()) {
-      assertThat(loaded.test()).isNotNull();
-      assertThat(calls()).containsExactly("class", "constructor");
+    try (TestBundle found = loader().find(test)) {
+      assertThat(calls()).isEmpty();
+      try (LoadedBundle loaded = found.open()) {
+        assertThat(loaded.test()).isNotNull();
+        assertThat(calls()).containsExactly("class", "constructor");
+      }
     }
   }
 
@@ -111,17 +118,17 @@ public abstract class TestLoaderContract extends BasicLoaderContract {
 
   @Test
   void lockListsEachFileWithDigest() throws Exception {
-    List<LockedFile> lock = loader().find(test).lock();
+    List<LockedFile> lock = lock(test);
     assertThat(lock).hasSizeGreaterThanOrEqualTo(2);
     assertThat(lock).allSatisfy(file -> assertThat(file.sha256()).matches("[0-9a-f]{64}"));
-    assertThat(loader().find(test).lock()).isEqualTo(lock);
+    assertThat(lock(test)).isEqualTo(lock);
   }
 
   @Test
   void lockChangesWithTestContent() throws Exception {
-    List<LockedFile> before = loader().find(test).lock();
+    List<LockedFile> before = lock(test);
     String changed = offer(SampleTestFiles.compile(offers.resolve("two"), "second"));
-    assertThat(loader().find(changed).lock()).isNotEqualTo(before);
+    assertThat(lock(changed)).isNotEqualTo(before);
     try (LoadedBundle loaded = loader().load(changed)) {
       assertThat(loaded.test().toString()).isEqualTo("second with library of second");
     }
@@ -129,8 +136,8 @@ public abstract class TestLoaderContract extends BasicLoaderContract {
 
   @Test
   void isolatesClassesOnEachOpen() throws Exception {
-    TestBundle found = loader().find(test);
-    try (LoadedBundle one = found.open();
+    try (TestBundle found = loader().find(test);
+        LoadedBundle one = found.open();
         LoadedBundle other = found.open()) {
       for (String name : List.of(SampleTestFiles.CLASS, SampleTestFiles.LIBRARY_CLASS)) {
         assertThat(one.classLoader().loadClass(name))
@@ -190,8 +197,8 @@ public abstract class TestLoaderContract extends BasicLoaderContract {
 
   @Test
   void closingOneLeavesOthersOpen() throws Exception {
-    TestBundle found = loader().find(test);
-    try (LoadedBundle open = found.open()) {
+    try (TestBundle found = loader().find(test);
+        LoadedBundle open = found.open()) {
       found.open().close();
       assertThat(text(open, SampleTestFiles.LIBRARY_RESOURCE)).isEqualTo("first");
       assertThat(open.classLoader().loadClass(SampleTestFiles.LIBRARY_UNUSED)).isNotNull();
