@@ -1,6 +1,7 @@
 package io.orcastrike.cli.command;
 
 import io.orcastrike.cli.process.ShellQuoting;
+import io.orcastrike.report.internal.format.Commands;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.RunReport;
@@ -34,9 +35,8 @@ final class RepeatHint {
 
   private static String section(String title, String testArguments, Path folder, String id) {
     String command =
-        "orca check %s --from %s --iteration %s"
-            .formatted(
-                testArguments, ShellQuoting.quote(folder.toString()), ShellQuoting.quote(id));
+        Commands.repeat(
+            testArguments, ShellQuoting.quote(folder.toString()), ShellQuoting.quote(id));
     return title + "\n  " + TerminalText.harmless(command);
   }
 }

@@ -1,6 +1,7 @@
 package io.orcastrike.cli.process;
 
 import io.orcastrike.core.internal.bundle.Platform;
+import io.orcastrike.report.internal.format.Commands;
 
 /** Quotes shell arguments. */
 public final class ShellQuoting {
@@ -18,6 +19,6 @@ public final class ShellQuoting {
           ? text
           : '"' + text.replaceAll("(\\\\+)(?=\"|$)", "$1$1").replace("\"", "\"\"") + '"';
     }
-    return text.matches("(?!#)[\\w@%+=:,./#-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    return Commands.quote(text);
   }
 }

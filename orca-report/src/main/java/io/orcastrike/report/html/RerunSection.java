@@ -1,5 +1,8 @@
 package io.orcastrike.report.html;
 
+import static io.orcastrike.report.internal.format.Commands.quote;
+
+import io.orcastrike.report.internal.format.Commands;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.RunInfo;
 import java.util.ArrayList;
@@ -48,15 +51,9 @@ final class RerunSection {
   static String command(RunInfo info, String iteration) {
     // Neither a test on the class path nor one that the leader sent has an address to type.
     boolean hasAddress = !info.lock().isEmpty() && !info.test().startsWith("inline:");
-    return "orca check %s --from %s --iteration %s"
-        .formatted(
-            hasAddress ? quote(info.test()) : "TEST",
-            quote("orca-out/" + info.runId()),
-            quote(iteration));
-  }
-
-  /** Quotes text as a single shell word. */
-  private static String quote(String text) {
-    return text.matches("(?!#)[\\w@%+=:,./#-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    return Commands.repeat(
+        hasAddress ? quote(info.test()) : "TEST",
+        quote("orca-out/" + info.runId()),
+        quote(iteration));
   }
 }

@@ -92,7 +92,6 @@ class Page {
   }
 }
 
-/** Starts the page with what stands in it. */
 /** Points the commands that repeat an iteration to the folder that this file is in. */
 function useOwnFolder() {
   if (location.protocol !== 'file:') return;
@@ -104,6 +103,7 @@ function useOwnFolder() {
   });
 }
 
+/** Starts the page with the data that it contains. */
 function start() {
   useOwnFolder();
   startWith(JSON.parse(document.getElementById('orca-data').textContent));
