@@ -85,9 +85,14 @@ public final class RunEvaluator {
           case Metric.Slowdown slowdown -> SlowdownReader.of(slowdowns, slowdown.of());
           case Metric.Throughput throughput -> new TotalReader(threshold, slowdowns);
           case Metric.Counter counter -> new TotalReader(threshold, slowdowns);
-          default -> throw new IllegalArgumentException("not tracked: " + threshold);
+          case Metric.OfTarget target -> throw notTracked(threshold);
+          case Metric.OfLedger ledger -> throw notTracked(threshold);
         };
     return new ThresholdTracker(threshold, reader);
+  }
+
+  private static IllegalArgumentException notTracked(Threshold threshold) {
+    return new IllegalArgumentException("not evaluated second by second: " + threshold);
   }
 
   /** Returns how many of the iterations that were cut off in a second failed. */
