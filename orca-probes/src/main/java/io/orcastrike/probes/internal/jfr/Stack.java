@@ -1,8 +1,11 @@
 package io.orcastrike.probes.internal.jfr;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import jdk.jfr.consumer.RecordedFrame;
 import jdk.jfr.consumer.RecordedStackTrace;
 
@@ -56,10 +59,18 @@ record Stack(List<Frame> frames, boolean truncated) {
       return type.substring(0, second > 0 ? second : type.indexOf('.') + 1);
     }
 
-    /** Returns the method in whose source the code is, also for a lambda. */
+    /**
+     * Returns the method in whose source the code is, also for a lambda, with its nested classes.
+     */
     String sourceMethod() {
       String[] parts = method.split("\\$", -1);
-      return parts.length > 2 && parts[0].equals("lambda") ? parts[1] : method;
+      String nested =
+          Stream.of(type.split("\\$"))
+              .skip(1)
+              .filter(name -> !name.isEmpty() && Character.isUpperCase(name.charAt(0)))
+              .map(name -> name + ".")
+              .collect(joining());
+      return nested + (parts.length > 2 && parts[0].equals("lambda") ? parts[1] : method);
     }
 
     /** Returns {@code Cart.add}. */

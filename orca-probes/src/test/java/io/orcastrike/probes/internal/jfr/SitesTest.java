@@ -44,6 +44,13 @@ class SitesTest {
   }
 
   @Test
+  void namesNestedClassesButNotAnonymousOnes() {
+    assertThat(new Stack.Frame("com.shop.Orders$Pricing", "lambda$total$0").label())
+        .isEqualTo("Orders.Pricing.total");
+    assertThat(new Stack.Frame("com.shop.Orders$1", "run").label()).isEqualTo("Orders.run");
+  }
+
+  @Test
   void countsWaitForQueueOnlyInRequest() {
     String take = "java.util.concurrent.ArrayBlockingQueue.take com.shop.Slots.next";
     assertThat(parked(take + REQUEST)).isPresent();
