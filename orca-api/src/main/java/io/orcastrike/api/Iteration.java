@@ -200,14 +200,16 @@ public interface Iteration {
 
   /**
    * Reports a request of a client that can resend requests by itself. A {@linkplain #write write}
-   * that is in progress when a request is resent may be found twice without counting as duplicated.
-   * A resent safe request has that effect only if the write makes no other kind of request.
+   * in progress may be found twice without counting as duplicated if a request with its id is
+   * resent. A resent safe request has that effect only if the write makes no other kind of request.
    *
    * @param isSafe whether the request is meant to change nothing, as a GET in HTTP
    * @param times how often it was sent, from 1, without attempts that the server is known not to
    *     have processed
+   * @param mayContain tells whether the request may contain an id; called only if it was resent,
+   *     before this method returns
    */
-  default void sent(boolean isSafe, int times) {}
+  default void sent(boolean isSafe, int times, Predicate<String> mayContain) {}
 
   /**
    * Counts an assertion, which does not fail the iteration.

@@ -19,6 +19,11 @@ sealed interface CallBody extends RequestBody {
     return true;
   }
 
+  /** Tells whether it contains an ASCII text, or cannot be searched for it. */
+  default boolean mayContain(String text) {
+    return true;
+  }
+
   /** Bytes in memory. */
   @SuppressWarnings("ArrayRecordComponent") // never compared; a copy costs time
   record Bytes(byte[] content) implements CallBody {
@@ -30,6 +35,11 @@ sealed interface CallBody extends RequestBody {
     @Override
     public void writeTo(OutputStream out) throws IOException {
       out.write(content);
+    }
+
+    @Override
+    public boolean mayContain(String text) {
+      return new String(content, US_ASCII).contains(text);
     }
   }
 
@@ -114,6 +124,15 @@ sealed interface CallBody extends RequestBody {
         out.write(LINE_END);
       }
       out.write(end());
+    }
+
+    @Override
+    public boolean mayContain(String text) {
+      return parts.stream()
+          .anyMatch(
+              part ->
+                  new Bytes(part.head(boundary)).mayContain(text)
+                      || part.content().mayContain(text));
     }
 
     private byte[] end() {

@@ -83,7 +83,7 @@ final class HttpStep {
     }
     call.replaceToken();
     iteration.count("http retries after 401", 1);
-    iteration.sent(route.hop(target, call.body() != null).isSafe(), 2);
+
     Response second = exchange.run();
     if (isUnauthorized(second)) {
       call.keepToken();

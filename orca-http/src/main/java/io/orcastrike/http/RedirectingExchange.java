@@ -1,5 +1,7 @@
 package io.orcastrike.http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.orcastrike.http.HttpSettings.Tracing;
 import io.orcastrike.http.internal.cookie.CookieJar;
 import io.orcastrike.http.internal.encoding.ContentDecoder;
@@ -17,6 +19,7 @@ import io.orcastrike.http.internal.wire.WireResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +41,8 @@ final class RedirectingExchange {
   /** The trace header to add; null if tracing is off or the test sets its own. */
   private @Nullable Traceparent trace;
 
+  private int runs;
+
   RedirectingExchange(HttpCall call, Route route, String target) {
     this.call = call;
     this.route = route;
@@ -53,6 +58,7 @@ final class RedirectingExchange {
 
   Response run() throws IOException, InterruptedException {
     beginTrace();
+    int earlierRuns = runs++;
     RedirectStep hop = route.hop(target, call.body() != null);
     for (int followed = 0; ; followed++) {
       requireAllowed(hop);
@@ -89,9 +95,17 @@ final class RedirectingExchange {
         throw user.http().streams().explained(e);
       } finally {
         parts.add(timings);
-        user.iteration().sent(isSafe, timings.deliveries());
+        int times = timings.deliveries() + (followed == 0 ? earlierRuns : 0);
+        user.iteration().sent(isSafe, times, id -> mayContain(request, id));
       }
     }
+  }
+
+  private boolean mayContain(WireRequest request, String id) {
+    String head = new String(request.head(), ISO_8859_1);
+    boolean isEncoded = head.toLowerCase(Locale.ROOT).contains("\ncontent-encoding:");
+    return head.contains(id)
+        || (request.body() instanceof CallBody body && (isEncoded || body.mayContain(id)));
   }
 
   private void requireAllowed(RedirectStep hop) throws IOException {

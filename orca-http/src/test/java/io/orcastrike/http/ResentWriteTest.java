@@ -2,6 +2,7 @@ package io.orcastrike.http;
 
 import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.testkit.OrcaAssertions.assertThat;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -14,14 +15,23 @@ import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.ledger.LedgerResult;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A ledger does not blame the server for a duplicate that the client caused. */
 @Timeout(30)
@@ -146,6 +156,84 @@ class ResentWriteTest {
 
     assertThat(report).counter("http retries").isEqualTo(2);
     assertThat(report).hasVerdict(Verdict.FAILED).hasReason("duplicated(orders) was 2");
+  }
+
+  @Test
+  void failsForDuplicateOfPostBesideResentPutWithoutTheId() throws Exception {
+    AtomicInteger puts = new AtomicInteger();
+    target.on(
+        "/orders",
+        exchange -> {
+          store(exchange);
+          store(exchange);
+          Target.answer(exchange, 200, "stored");
+        });
+    target.on(
+        "/cart",
+        exchange -> {
+          if (puts.incrementAndGet() % 2 == 0) {
+            Target.answer(exchange, 200, "emptied");
+          }
+        });
+    RunReport report =
+        run(
+            it ->
+                it.write(
+                    ORDERS,
+                    id -> {
+                      http.user(it).step("order").rawQuery(id).post("/orders");
+                      http.user(it).step("cart").json("[]").put("/cart");
+                    }));
+
+    assertThat(report).counter("http retries").isEqualTo(2);
+    assertThat(report).hasVerdict(Verdict.FAILED).hasReason("duplicated(orders) was 2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"header", "body", "gzip", "file"})
+  void allowsDuplicateWhereverTheResentRequestHasTheId(String place, @TempDir Path folder)
+      throws Exception {
+    AtomicReference<String> current = new AtomicReference<>();
+    target.on(
+        "/orders",
+        exchange -> {
+          stored.add(current.get());
+          if (stored.size() != 2) {
+            Target.answer(exchange, 200, "stored");
+          }
+        });
+    RunReport report =
+        run(
+            it ->
+                it.write(
+                    ORDERS,
+                    id -> {
+                      current.set(id);
+                      HttpCall call = http.user(it).step("order");
+                      HttpCall withId =
+                          switch (place) {
+                            case "header" -> call.header("Idempotency-Key", id);
+                            case "body" -> call.json(Map.of("ref", id));
+                            case "gzip" ->
+                                call.header("Content-Encoding", "gzip")
+                                    .body(gzip(id), "text/plain");
+                            default ->
+                                call.body(
+                                    Files.writeString(folder.resolve("order"), id), "text/plain");
+                          };
+                      withId.put("/orders");
+                    }));
+
+    assertThat(report).passed();
+    assertThat(report.ledgers().getFirst().resent()).isEqualTo(1);
+  }
+
+  private static byte[] gzip(String text) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {
+      out.write(text.getBytes(UTF_8));
+    }
+    return bytes.toByteArray();
   }
 
   @Test

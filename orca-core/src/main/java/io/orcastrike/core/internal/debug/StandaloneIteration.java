@@ -248,8 +248,8 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
   }
 
   @Override
-  public void sent(boolean isSafe, int times) {
-    real.sent(isSafe, times);
+  public void sent(boolean isSafe, int times, Predicate<String> mayContain) {
+    real.sent(isSafe, times, mayContain);
   }
 
   @Override

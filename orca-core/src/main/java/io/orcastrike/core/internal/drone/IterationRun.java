@@ -372,23 +372,24 @@ public final class IterationRun implements Iteration {
           "cannot write to ledger \"%s\": the iteration has ended".formatted(ledger.name()));
     }
     Resends requests = resends();
-    long begin = workload.clock().nanos();
-    long counter = log.attempt(workload.second(begin));
+    long counter = log.attempt(workload.second(workload.clock().nanos()));
+    String id = log.id(counter);
+    requests.begin(id);
     boolean isAcknowledged = false;
     try {
-      T result = action.write(log.id(counter));
+      T result = action.write(id);
       isAcknowledged = !ended.get(); // an action that was cut off may have swallowed the interrupt
       return result;
     } finally {
-      log.end(counter, isAcknowledged, requests.since(begin));
+      log.end(counter, isAcknowledged, requests.end(id));
     }
   }
 
   @Override
-  public void sent(boolean isSafe, int times) {
+  public void sent(boolean isSafe, int times, Predicate<String> mayContain) {
     Resends requests = resends;
     if (requests != null) {
-      requests.sent(workload.clock().nanos(), isSafe, times);
+      requests.sent(isSafe, times, mayContain);
     }
   }
 

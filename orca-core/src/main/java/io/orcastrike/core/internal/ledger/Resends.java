@@ -1,31 +1,50 @@
 package io.orcastrike.core.internal.ledger;
 
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+
 /**
- * Tells from an iteration's requests whether a client may have sent a write twice. Times are
- * nanoseconds of one clock.
+ * Tells from an iteration's requests whether a client may have sent a write twice.
  *
  * <p>Safe for use by many threads.
  */
 public final class Resends {
-  private volatile long unsafeAt = Long.MIN_VALUE;
-  private volatile long unsafeResentAt = Long.MIN_VALUE;
-  private volatile long safeResentAt = Long.MIN_VALUE;
+  private final Map<String, Write> inProgress = new HashMap<>();
+  private long unsafeRequests;
+
+  private static final class Write {
+    long unsafeRequestsBefore;
+    boolean safeResent;
+    boolean unsafeResent;
+  }
+
+  /** Notes that the write with this id begins. */
+  public synchronized void begin(String id) {
+    Write write = new Write();
+    write.unsafeRequestsBefore = unsafeRequests;
+    inProgress.put(id, write);
+  }
 
   /** Notes a request; see {@link io.orcastrike.api.Iteration#sent}. */
-  public void sent(long now, boolean isSafe, int times) {
-    if (!isSafe) {
-      unsafeAt = now;
-    }
-    if (times > 1 && isSafe) {
-      safeResentAt = now;
-    } else if (times > 1) {
-      unsafeResentAt = now;
+  public synchronized void sent(boolean isSafe, int times, Predicate<String> mayContain) {
+    unsafeRequests += isSafe ? 0 : 1;
+    if (times > 1) {
+      inProgress.forEach(
+          (id, write) -> {
+            if (mayContain.test(id)) {
+              write.safeResent |= isSafe;
+              write.unsafeResent |= !isSafe;
+            }
+          });
     }
   }
 
-  /** Tells whether a write that began at a time, and ends now, was resent. */
-  public boolean since(long begin) {
+  /** Notes that a write ends, and tells whether it was resent. */
+  public synchronized boolean end(String id) {
+    Write write = Objects.requireNonNull(inProgress.remove(id));
     // Without another request, a safe one is the write, as with a tracking pixel.
-    return unsafeResentAt >= begin || (safeResentAt >= begin && unsafeAt < begin);
+    return write.unsafeResent || (write.safeResent && unsafeRequests == write.unsafeRequestsBefore);
   }
 }
