@@ -83,7 +83,6 @@ final class HttpStep {
     }
     call.replaceToken();
     iteration.count("http retries after 401", 1);
-
     Response second = exchange.run();
     if (isUnauthorized(second)) {
       call.keepToken();
