@@ -1028,8 +1028,6 @@
                   <include>io.orcastrike.report.file</include>
                   <include>io.orcastrike.report.html</include>
                   <include>io.orcastrike.result</include>
-                  <include>io.orcastrike.result.ledger</include>
-                  <include>io.orcastrike.result.probe</include>
                   <include>io.orcastrike.spi</include>
                   <include>io.orcastrike.testkit</include>
                 </includes>

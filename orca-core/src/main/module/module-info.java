@@ -17,8 +17,6 @@ module io.orcastrike.core {
   exports io.orcastrike.core.loader;
   exports io.orcastrike.core.transport;
   exports io.orcastrike.result;
-  exports io.orcastrike.result.ledger;
-  exports io.orcastrike.result.probe;
   exports io.orcastrike.spi;
   exports io.orcastrike.core.internal.bundle to
       io.orcastrike.report;
@@ -41,9 +39,5 @@ module io.orcastrike.core {
   opens io.orcastrike.core.internal.protocol to
       com.fasterxml.jackson.databind;
   opens io.orcastrike.result to
-      com.fasterxml.jackson.databind;
-  opens io.orcastrike.result.ledger to
-      com.fasterxml.jackson.databind;
-  opens io.orcastrike.result.probe to
       com.fasterxml.jackson.databind;
 }

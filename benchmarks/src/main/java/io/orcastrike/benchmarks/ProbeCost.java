@@ -12,7 +12,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.orcastrike.probes.JvmProbe;
 import io.orcastrike.probes.PrometheusProbe;
-import io.orcastrike.result.probe.TargetMetric;
+import io.orcastrike.result.TargetMetric;
 import io.orcastrike.spi.Probe;
 import java.io.IOException;
 import java.net.HttpURLConnection;

@@ -154,10 +154,8 @@ class ArchitectureTest {
 
   @Test
   void resultAndSpiDoNotDependOnCore() {
-    assertThat(graph.reachableFrom(ORCA + "result"))
-        .containsOnly(ORCA + "api", ORCA + "result.ledger", ORCA + "result.probe");
-    assertThat(graph.reachableFrom(ORCA + "spi"))
-        .containsOnly(ORCA + "api", ORCA + "result", ORCA + "result.ledger", ORCA + "result.probe");
+    assertThat(graph.reachableFrom(ORCA + "result")).containsOnly(ORCA + "api");
+    assertThat(graph.reachableFrom(ORCA + "spi")).containsOnly(ORCA + "api", ORCA + "result");
   }
 
   @Test

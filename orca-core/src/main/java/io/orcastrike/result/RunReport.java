@@ -1,8 +1,5 @@
 package io.orcastrike.result;
 
-import io.orcastrike.result.ledger.LedgerResult;
-import io.orcastrike.result.probe.Finding;
-import io.orcastrike.result.probe.TargetSeries;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Collections;

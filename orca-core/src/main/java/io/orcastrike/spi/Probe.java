@@ -1,6 +1,6 @@
 package io.orcastrike.spi;
 
-import io.orcastrike.result.probe.TargetMetric;
+import io.orcastrike.result.TargetMetric;
 import java.time.Instant;
 import java.util.Set;
 

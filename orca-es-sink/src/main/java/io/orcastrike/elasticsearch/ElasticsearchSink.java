@@ -6,7 +6,7 @@ import io.orcastrike.result.Progress;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.probe.TargetSeries;
+import io.orcastrike.result.TargetSeries;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.IntervalSink;
 import java.io.IOException;

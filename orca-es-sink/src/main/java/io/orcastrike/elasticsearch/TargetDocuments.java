@@ -2,8 +2,8 @@ package io.orcastrike.elasticsearch;
 
 import io.orcastrike.elasticsearch.DataStreams.Dataset;
 import io.orcastrike.elasticsearch.internal.Fields;
-import io.orcastrike.result.probe.TargetMetric;
-import io.orcastrike.result.probe.TargetSeries;
+import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.TargetSeries;
 import java.util.List;
 import java.util.Locale;
 

@@ -10,7 +10,7 @@ import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.http.FrameServer.Peer;
 import io.orcastrike.http.FrameServer.Request;
 import io.orcastrike.http.FrameServer.Script;
-import io.orcastrike.result.ledger.LedgerResult;
+import io.orcastrike.result.LedgerResult;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -3,12 +3,12 @@ package io.orcastrike.cli.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.TextSummary;
+import io.orcastrike.result.AffectedWrites;
+import io.orcastrike.result.LedgerResultBuilder;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.ledger.AffectedWrites;
-import io.orcastrike.result.ledger.LedgerResultBuilder;
 import io.orcastrike.testkit.SampleReports;
 import java.util.List;
 import java.util.OptionalDouble;

@@ -15,12 +15,12 @@ import io.orcastrike.report.internal.format.ThresholdList;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Totals;
-import io.orcastrike.result.ledger.LedgerResult;
 import java.util.List;
 import java.util.Locale;
 

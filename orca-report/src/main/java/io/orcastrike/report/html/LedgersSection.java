@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.NumberFormatter;
-import io.orcastrike.result.ledger.AffectedWrites;
-import io.orcastrike.result.ledger.LedgerResult;
+import io.orcastrike.result.AffectedWrites;
+import io.orcastrike.result.LedgerResult;
 import java.util.List;
 
 /** A table for each ledger: what was written, and what was found of it. */

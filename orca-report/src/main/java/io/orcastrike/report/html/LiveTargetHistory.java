@@ -1,8 +1,8 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.result.probe.TargetMetric;
-import io.orcastrike.result.probe.TargetSeries;
-import io.orcastrike.result.probe.TargetSeries.Point;
+import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.TargetSeries;
+import io.orcastrike.result.TargetSeries.Point;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.orcastrike.report.file;
 
+import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Distribution;
@@ -13,6 +14,8 @@ import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IntervalBuilder;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.LedgerResult;
+import io.orcastrike.result.LedgerResultBuilder;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunInfo;
@@ -27,9 +30,6 @@ import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.TotalsBuilder;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.ledger.AffectedWrites;
-import io.orcastrike.result.ledger.LedgerResult;
-import io.orcastrike.result.ledger.LedgerResultBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.result.Finding;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
-import io.orcastrike.result.probe.Finding;
-import io.orcastrike.result.probe.TargetMetric;
-import io.orcastrike.result.probe.TargetMetric.Kind;
-import io.orcastrike.result.probe.TargetSeries;
+import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.TargetMetric.Kind;
+import io.orcastrike.result.TargetSeries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;

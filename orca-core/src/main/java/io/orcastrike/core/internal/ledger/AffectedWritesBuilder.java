@@ -1,8 +1,8 @@
 package io.orcastrike.core.internal.ledger;
 
-import io.orcastrike.result.ledger.AffectedWrites;
-import io.orcastrike.result.ledger.AffectedWrites.ExampleWrite;
-import io.orcastrike.result.ledger.AffectedWrites.Period;
+import io.orcastrike.result.AffectedWrites;
+import io.orcastrike.result.AffectedWrites.ExampleWrite;
+import io.orcastrike.result.AffectedWrites.Period;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.orcastrike.core.internal.ledger;
 
-import io.orcastrike.result.ledger.AffectedWrites;
-import io.orcastrike.result.ledger.LedgerResult;
-import io.orcastrike.result.ledger.LedgerResultBuilder;
+import io.orcastrike.result.AffectedWrites;
+import io.orcastrike.result.LedgerResult;
+import io.orcastrike.result.LedgerResultBuilder;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -3,11 +3,11 @@ package io.orcastrike.core.internal.probe;
 import static java.util.stream.Collectors.toMap;
 
 import io.orcastrike.core.internal.probe.SlowSeconds.Second;
-import io.orcastrike.result.probe.Finding;
-import io.orcastrike.result.probe.TargetMetric;
-import io.orcastrike.result.probe.TargetMetric.Kind;
-import io.orcastrike.result.probe.TargetSeries;
-import io.orcastrike.result.probe.TargetSeries.Point;
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.TargetMetric.Kind;
+import io.orcastrike.result.TargetSeries;
+import io.orcastrike.result.TargetSeries.Point;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;

@@ -3,10 +3,10 @@ package io.orcastrike.core.internal.probe;
 import static java.util.Comparator.comparingDouble;
 
 import io.orcastrike.core.internal.probe.SlowSeconds.Second;
+import io.orcastrike.result.Finding;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.probe.Finding;
-import io.orcastrike.result.probe.TargetMetric.Kind;
-import io.orcastrike.result.probe.TargetSeries;
+import io.orcastrike.result.TargetMetric.Kind;
+import io.orcastrike.result.TargetSeries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.DoubleStream;

@@ -1,6 +1,6 @@
 package io.orcastrike.core.internal.probe;
 
-import io.orcastrike.result.probe.TargetMetric;
+import io.orcastrike.result.TargetMetric;
 import java.util.List;
 
 /**

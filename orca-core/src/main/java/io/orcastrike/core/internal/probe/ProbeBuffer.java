@@ -3,7 +3,7 @@ package io.orcastrike.core.internal.probe;
 import io.orcastrike.core.internal.metrics.TextClipper;
 import io.orcastrike.core.internal.probe.ProbeBatch.Definition;
 import io.orcastrike.core.internal.probe.ProbeBatch.Sample;
-import io.orcastrike.result.probe.TargetMetric;
+import io.orcastrike.result.TargetMetric;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.Probe;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.result.TargetSeries;
+import io.orcastrike.result.TargetSeries.Point;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.probe.TargetSeries;
-import io.orcastrike.result.probe.TargetSeries.Point;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

@@ -1,12 +1,12 @@
 package io.orcastrike.core.internal.probe;
 
-import static io.orcastrike.result.probe.TargetMetric.Kind.PAUSED;
-import static io.orcastrike.result.probe.TargetMetric.Kind.RUNNING;
-import static io.orcastrike.result.probe.TargetMetric.Kind.SHARE;
-import static io.orcastrike.result.probe.TargetMetric.Kind.WAITING;
+import static io.orcastrike.result.TargetMetric.Kind.PAUSED;
+import static io.orcastrike.result.TargetMetric.Kind.RUNNING;
+import static io.orcastrike.result.TargetMetric.Kind.SHARE;
+import static io.orcastrike.result.TargetMetric.Kind.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.result.probe.Finding;
+import io.orcastrike.result.Finding;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

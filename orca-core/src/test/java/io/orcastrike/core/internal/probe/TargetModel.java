@@ -2,13 +2,13 @@ package io.orcastrike.core.internal.probe;
 
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.Finding;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IntervalBuilder;
-import io.orcastrike.result.probe.Finding;
-import io.orcastrike.result.probe.TargetMetric;
-import io.orcastrike.result.probe.TargetMetric.Kind;
-import io.orcastrike.result.probe.TargetSeries;
-import io.orcastrike.result.probe.TargetSeries.Point;
+import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.TargetMetric.Kind;
+import io.orcastrike.result.TargetSeries;
+import io.orcastrike.result.TargetSeries.Point;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleUnaryOperator;

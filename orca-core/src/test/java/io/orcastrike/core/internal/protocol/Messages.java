@@ -10,7 +10,7 @@ import io.orcastrike.core.internal.protocol.Message.Order;
 import io.orcastrike.core.internal.protocol.Message.Phase;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.SteeringEvent;
-import io.orcastrike.result.probe.TargetMetric;
+import io.orcastrike.result.TargetMetric;
 import java.util.List;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package io.orcastrike.probes.internal.jfr;
 
 import io.orcastrike.probes.internal.jfr.Stack.Frame;
-import io.orcastrike.result.probe.TargetMetric.Kind;
+import io.orcastrike.result.TargetMetric.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

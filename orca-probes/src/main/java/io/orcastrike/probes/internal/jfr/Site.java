@@ -1,6 +1,6 @@
 package io.orcastrike.probes.internal.jfr;
 
-import io.orcastrike.result.probe.TargetMetric.Kind;
+import io.orcastrike.result.TargetMetric.Kind;
 import java.util.List;
 
 /**

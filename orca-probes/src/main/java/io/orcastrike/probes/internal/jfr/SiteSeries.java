@@ -1,6 +1,6 @@
 package io.orcastrike.probes.internal.jfr;
 
-import io.orcastrike.result.probe.TargetMetric;
+import io.orcastrike.result.TargetMetric;
 import io.orcastrike.spi.Probe.Recorder;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.orcastrike.probes.internal.prometheus;
 
-import io.orcastrike.result.probe.TargetMetric;
-import io.orcastrike.result.probe.TargetMetric.Kind;
+import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.TargetMetric.Kind;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -15,7 +15,7 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.orcastrike.probes.internal.prometheus.Readings.Reading;
-import io.orcastrike.result.probe.TargetMetric.Kind;
+import io.orcastrike.result.TargetMetric.Kind;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;

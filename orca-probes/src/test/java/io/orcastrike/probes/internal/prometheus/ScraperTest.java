@@ -9,7 +9,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.orcastrike.probes.PrometheusProbe;
-import io.orcastrike.result.probe.TargetMetric;
+import io.orcastrike.result.TargetMetric;
 import io.orcastrike.spi.Probe;
 import java.io.IOException;
 import java.io.OutputStream;

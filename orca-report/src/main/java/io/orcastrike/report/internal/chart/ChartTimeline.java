@@ -2,14 +2,14 @@ package io.orcastrike.report.internal.chart;
 
 import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.report.internal.format.ThresholdFormatter;
+import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.Interval;
+import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.ledger.AffectedWrites;
-import io.orcastrike.result.ledger.LedgerResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -1,12 +1,12 @@
 package io.orcastrike.report.internal.chart;
 
 import io.orcastrike.report.internal.format.NumberFormatter;
+import io.orcastrike.result.Finding;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.TargetMetric.Kind;
+import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.probe.Finding;
-import io.orcastrike.result.probe.TargetMetric;
-import io.orcastrike.result.probe.TargetMetric.Kind;
-import io.orcastrike.result.probe.TargetSeries;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.orcastrike.report.internal.format;
 
-import io.orcastrike.result.ledger.AffectedWrites;
-import io.orcastrike.result.ledger.LedgerResult;
+import io.orcastrike.result.AffectedWrites;
+import io.orcastrike.result.LedgerResult;
 import java.util.ArrayList;
 import java.util.List;
 

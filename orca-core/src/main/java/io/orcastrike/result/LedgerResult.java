@@ -1,4 +1,4 @@
-package io.orcastrike.result.ledger;
+package io.orcastrike.result;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 

@@ -1,4 +1,4 @@
-package io.orcastrike.result.probe;
+package io.orcastrike.result;
 
 /**
  * Something that a probe measures of the system under test. Source and name identify it.

@@ -1,4 +1,4 @@
-package io.orcastrike.result.probe;
+package io.orcastrike.result;
 
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package io.orcastrike.result.probe;
+package io.orcastrike.result;
 
 /**
  * Something in the system under test that coincided with slow responses. It need not be the cause.

@@ -1,4 +1,4 @@
-package io.orcastrike.result.ledger;
+package io.orcastrike.result;
 
 import java.util.List;
 import java.util.OptionalLong;
