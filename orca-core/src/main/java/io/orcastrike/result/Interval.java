@@ -48,6 +48,14 @@ public record Interval(
         .build();
   }
 
+  /** Returns an equal interval whose distributions are {@linkplain Distribution#packed packed}. */
+  public Interval packed() {
+    return IntervalBuilder.builder(this)
+        .response(response.packed())
+        .service(service.packed())
+        .build();
+  }
+
   /** Returns how many seconds it spans. */
   public int seconds() {
     return toSecond - fromSecond;

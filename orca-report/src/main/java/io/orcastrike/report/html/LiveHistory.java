@@ -2,7 +2,6 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.report.internal.chart.ChartPoint;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.IntervalBuilder;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -51,11 +50,6 @@ final class LiveHistory {
   /** Returns a point with packed distributions, which are needed again only for merging. */
   private static ChartPoint moment(Interval whole) {
     ChartPoint moment = ChartPoint.of(whole);
-    Interval packed =
-        IntervalBuilder.builder(whole)
-            .response(whole.response().packed())
-            .service(whole.service().packed())
-            .build();
-    return new ChartPoint(packed, moment.percentiles(), moment.service99(), moment.heat());
+    return new ChartPoint(whole.packed(), moment.percentiles(), moment.service99(), moment.heat());
   }
 }

@@ -4,7 +4,6 @@ import io.orcastrike.core.internal.metrics.Timeline;
 import io.orcastrike.core.internal.probe.ProbeBatch.Definition;
 import io.orcastrike.core.internal.probe.ProbeBatch.Sample;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.IntervalBuilder;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.TargetSeries.Point;
@@ -41,11 +40,7 @@ public final class TargetHistory {
   public void add(Interval second) {
     int grain = load.grain();
     end = second.toSecond();
-    load.add(
-        IntervalBuilder.builder(second)
-            .response(second.response().packed())
-            .service(second.service().packed())
-            .build());
+    load.add(second);
     if (load.grain() != grain) {
       series.values().forEach(Slots::halve);
     }

@@ -3,9 +3,11 @@ package io.orcastrike.core.internal.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IntervalBuilder;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class TimelineTest {
@@ -56,7 +58,28 @@ class TimelineTest {
     assertThat(timeline(0).last(60)).isEmpty();
   }
 
+  @Test
+  void keepsMergedDistributionsPacked() {
+    DistributionBuilder times = new DistributionBuilder();
+    LongStream.rangeClosed(20, 300).forEach(millis -> times.record(millis * 1_000));
+
+    List<Interval> intervals = timeline(603, times.build()).intervals();
+
+    assertThat(intervals)
+        .allSatisfy(
+            each -> {
+              assertThat(each.response().packed()).isSameAs(each.response());
+              assertThat(each.service().packed()).isSameAs(each.service());
+            });
+    assertThat(intervals.stream().mapToLong(each -> each.response().count()).sum())
+        .isEqualTo(603 * 281);
+  }
+
   private static Timeline timeline(int seconds) {
+    return timeline(seconds, Distribution.EMPTY);
+  }
+
+  private static Timeline timeline(int seconds, Distribution times) {
     Timeline timeline = new Timeline();
     for (int second = 0; second < seconds; second++) {
       timeline.add(
@@ -67,8 +90,8 @@ class TimelineTest {
               .started(1)
               .succeeded(1)
               .inFlight(second)
-              .response(Distribution.EMPTY)
-              .service(Distribution.EMPTY)
+              .response(times)
+              .service(times)
               .build());
     }
     return timeline;
