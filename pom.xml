@@ -77,6 +77,8 @@
     -->
     <last.release>0.0.0</last.release>
     <japicmp.skip>true</japicmp.skip>
+    <!-- Whether shading removes what it has copied from the POM, set by -Dpublish. -->
+    <reduce.pom>false</reduce.pom>
     <!-- Excluded tags. -Pmachine adds slow tests and those needing programs; -Plong runs all. -->
     <tests.left.out>machine | long</tests.left.out>
     <!-- Multiplier for the number of random cases: see RandomCases. -->
@@ -532,7 +534,7 @@
                 <goal>shade</goal>
               </goals>
               <configuration>
-                <createDependencyReducedPom>false</createDependencyReducedPom>
+                <createDependencyReducedPom>${reduce.pom}</createDependencyReducedPom>
                 <minimizeJar>true</minimizeJar>
                 <artifactSet>
                   <includes>io.netty:*</includes>
@@ -863,6 +865,7 @@
       </modules>
       <properties>
         <maven.install.skip>true</maven.install.skip>
+        <reduce.pom>true</reduce.pom>
       </properties>
       <build>
         <directory>${project.basedir}/target/publish</directory>

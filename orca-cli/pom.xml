@@ -242,11 +242,11 @@
             <id>list-lib</id>
             <phase>prepare-package</phase>
             <goals>
-              <goal>list</goal>
+              <goal>tree</goal>
             </goals>
             <configuration>
-              <includeScope>runtime</includeScope>
-              <outputFile>${project.build.directory}/libraries.txt</outputFile>
+              <outputType>graphml</outputType>
+              <outputFile>${project.build.directory}/libraries.graphml</outputFile>
             </configuration>
           </execution>
           <execution>
@@ -307,10 +307,7 @@
               </target>
             </configuration>
           </execution>
-          <!--
-            Lists exactly the jars of target/lib in the POM, so that Maven and Gradle resolve the versions that were
-            tested. The flatten plugin's own mode for this brings back libraries that other modules exclude.
-          -->
+          <!-- Lists exactly the jars of target/lib in the POM. -->
           <execution>
             <id>pin-libraries</id>
             <phase>package</phase>
@@ -319,17 +316,9 @@
             </goals>
             <configuration>
               <target>
-                <loadfile property="libraries" srcFile="${project.build.directory}/libraries.txt">
-                  <filterchain>
-                    <linecontains>
-                      <contains value=":jar:"/>
-                    </linecontains>
-                    <replaceregex pattern="^ *(.+?):(.+?):jar:(.+?):(compile|runtime).*"
-                                  replace="    &lt;dependency>&lt;groupId>\1&lt;/groupId>&lt;artifactId>\2&lt;/artifactId>&lt;version>\3&lt;/version>&lt;scope>\4&lt;/scope>&lt;exclusions>&lt;exclusion>&lt;groupId>*&lt;/groupId>&lt;artifactId>*&lt;/artifactId>&lt;/exclusion>&lt;/exclusions>&lt;/dependency>"/>
-                  </filterchain>
-                </loadfile>
-                <replaceregexp file="${project.build.directory}/pom.xml" encoding="UTF-8" flags="s"
-                               match="(&lt;dependencies>\R).*?( *&lt;/dependencies>)" replace="\1${libraries}\2"/>
+                <move file="${project.build.directory}/pom.xml" tofile="${project.build.directory}/unpinned.xml"/>
+                <xslt in="${project.build.directory}/unpinned.xml" out="${project.build.directory}/pom.xml"
+                      style="${project.basedir}/src/build/pin-libraries.xsl"/>
                 <property name="own"
                           value="${project.build.directory}/lib/repository/io/orcastrike/orca-cli/${project.version}/${project.build.finalName}"/>
                 <copy file="${project.build.directory}/lib/${project.build.finalName}.jar" tofile="${own}.jar"/>

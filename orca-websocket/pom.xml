@@ -87,21 +87,14 @@
               <legacyMode>true</legacyMode>
             </configuration>
           </plugin>
+          <!-- Shading removes Netty from the POM, which is flattened afterwards. -->
           <plugin>
-            <artifactId>maven-antrun-plugin</artifactId>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>remove-netty-from-pom</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <replaceregexp file="${project.build.directory}/pom.xml" encoding="UTF-8" flags="s" replace=""
-                                   match=" *&lt;dependency>\s*&lt;groupId>io\.netty&lt;.*?&lt;/dependency>\R"/>
-                  </target>
-                </configuration>
+                <id>flatten</id>
+                <phase>pre-integration-test</phase>
               </execution>
             </executions>
           </plugin>
