@@ -209,6 +209,40 @@ public sealed interface Metric {
     return new OfLedger(OfLedger.Anomaly.UNEXPECTED, ledger.name());
   }
 
+  /** Returns the kind of this metric's thresholds, which has its unit. */
+  default Threshold.Kind kind() {
+    return switch (this) {
+      case Latency latency -> Threshold.Kind.LATENCY;
+      case Throughput throughput -> Threshold.Kind.THROUGHPUT;
+      case Slowdown slowdown -> Threshold.Kind.SLOWDOWN;
+      case Dropped dropped -> Threshold.Kind.DROPPED;
+      case FailedTime failedTime -> Threshold.Kind.FAILED_TIME;
+      case ErrorRate errorRate -> Threshold.Kind.ERROR_RATE;
+      case CheckRate checkRate -> Threshold.Kind.CHECK_RATE;
+      case Counter counter -> Threshold.Kind.COUNTER;
+      case Distribution distribution -> Threshold.Kind.DISTRIBUTION;
+      case OfTarget target -> Threshold.Kind.TARGET;
+      case OfLedger ledger -> Threshold.Kind.LEDGER;
+    };
+  }
+
+  /** Returns the name of the step, check, custom metric, target's metric or ledger, if any. */
+  default Optional<String> subject() {
+    return switch (this) {
+      case Latency latency -> latency.of().step();
+      case Throughput throughput -> throughput.of().step();
+      case Slowdown slowdown -> slowdown.of().step();
+      case Dropped dropped -> Optional.empty();
+      case FailedTime failedTime -> Optional.empty();
+      case ErrorRate errorRate -> errorRate.of().step();
+      case CheckRate checkRate -> Optional.of(checkRate.check());
+      case Counter counter -> Optional.of(counter.name());
+      case Distribution distribution -> Optional.of(distribution.name());
+      case OfTarget target -> Optional.of(target.name());
+      case OfLedger ledger -> Optional.of(ledger.ledger());
+    };
+  }
+
   /**
    * Response time of iterations, or service time of a step.
    *

@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param metric the metric to check
  * @param comparison on which side of the bound it passes
- * @param bound milliseconds for latencies, per second for throughput, 0 to 1 for shares
+ * @param bound in the {@linkplain Kind#unit unit} of the metric
  * @param over the length of the sliding window; empty: the whole run
  * @param holdingFor how many seconds of breaches are tolerated
  * @param aborts whether the run ends as soon as it is breached
@@ -24,6 +24,84 @@ public record Threshold(
     Optional<Duration> over,
     Duration holdingFor,
     boolean aborts) {
+
+  /** What a threshold checks. Later versions may add kinds. */
+  public enum Kind {
+    /** A response time or a service time. */
+    LATENCY(Unit.MILLISECONDS),
+    /** The iterations or steps per second that did not fail. */
+    THROUGHPUT(Unit.PER_SECOND),
+    /** The factor by which a step slowed down. */
+    SLOWDOWN(Unit.NONE),
+    /** The share of iterations that were dropped. */
+    DROPPED(Unit.SHARE),
+    /** The share of the users' time that was spent in failed iterations or stalls. */
+    FAILED_TIME(Unit.SHARE),
+    /** The share of iterations or steps that failed. */
+    ERROR_RATE(Unit.SHARE),
+    /** The share of checks that passed. */
+    CHECK_RATE(Unit.SHARE),
+    /** A custom counter. */
+    COUNTER(Unit.NONE),
+    /** A custom distribution, whose unit Orca does not know. */
+    DISTRIBUTION(Unit.NONE),
+    /** A metric that a probe reads from the system under test. */
+    TARGET(Unit.NONE),
+    /** The lost, duplicated or unexpected writes of a ledger. */
+    LEDGER(Unit.NONE),
+    /** The violations of a final check, 0 or 1. It occurs only in results. */
+    FINAL_CHECK(Unit.NONE);
+
+    private final Unit unit;
+
+    Kind(Unit unit) {
+      this.unit = unit;
+    }
+
+    /** Returns the unit of the bound and of the observed value. */
+    public Unit unit() {
+      return unit;
+    }
+
+    /** Tells whether {@code over}, {@code holdingFor} and {@code abort} are available. */
+    public boolean hasWindows() {
+      return switch (this) {
+        case LATENCY, THROUGHPUT, DROPPED, ERROR_RATE, CHECK_RATE, COUNTER, DISTRIBUTION -> true;
+        case SLOWDOWN, FAILED_TIME, TARGET, LEDGER, FINAL_CHECK -> false;
+      };
+    }
+
+    /** Tells whether a failure suggests that the target was too slow. */
+    public boolean measuresSpeed() {
+      return switch (this) {
+        case LATENCY, THROUGHPUT, SLOWDOWN, DROPPED, FAILED_TIME -> true;
+        case ERROR_RATE, CHECK_RATE, COUNTER, DISTRIBUTION, TARGET, LEDGER, FINAL_CHECK -> false;
+      };
+    }
+  }
+
+  /** The unit of a bound. */
+  public enum Unit {
+    /** Milliseconds. */
+    MILLISECONDS("ms"),
+    /** Events per second. */
+    PER_SECOND("/s"),
+    /** A share, 0 to 1, which is printed as a percentage. */
+    SHARE("%"),
+    /** A plain number. */
+    NONE("");
+
+    private final String symbol;
+
+    Unit(String symbol) {
+      this.symbol = symbol;
+    }
+
+    /** Returns what is printed after a number: {@code ms}, {@code /s}, {@code %} or nothing. */
+    public String symbol() {
+      return symbol;
+    }
+  }
 
   /** On which side of the bound a metric passes. */
   public enum Comparison {
@@ -115,33 +193,23 @@ public record Threshold(
   /** Returns the rule as people read it, such as {@code p95(checkout) < 800 ms over 30 s}. */
   @Override
   public String toString() {
-    return metric
-        + " "
-        + comparison.symbol()
-        + " "
-        + boundText()
+    return metric + " " + comparison.symbol() + " " + limitText();
+  }
+
+  /** Returns the part of the rule after the operator, such as {@code 800 ms over 30 s}. */
+  public String limitText() {
+    return boundText()
         + over.map(window -> " over " + ValueFormat.text(window)).orElse("")
         + (holdingFor.isZero() ? "" : " holding for " + ValueFormat.text(holdingFor))
         + (aborts ? " or abort" : "");
   }
 
   private String boundText() {
-    return switch (metric) {
-      case Metric.Latency latency -> ValueFormat.text(bound) + " ms";
-      case Metric.Throughput throughput -> ValueFormat.text(bound) + "/s";
-      case Metric.ErrorRate errorRate -> percent();
-      case Metric.CheckRate checkRate -> percent();
-      case Metric.Dropped dropped -> percent();
-      case Metric.FailedTime failedTime -> percent();
-      case Metric.Slowdown slowdown -> ValueFormat.text(bound);
-      case Metric.Counter counter -> ValueFormat.text(bound);
-      case Metric.OfTarget target -> ValueFormat.text(bound);
-      case Metric.OfLedger ledger -> ValueFormat.text(bound);
-      case Metric.Distribution distribution -> ValueFormat.text(bound);
+    Unit unit = metric.kind().unit();
+    return switch (unit) {
+      case MILLISECONDS -> ValueFormat.text(bound) + " " + unit.symbol();
+      case SHARE -> ValueFormat.text(bound * 100) + unit.symbol();
+      case PER_SECOND, NONE -> ValueFormat.text(bound) + unit.symbol();
     };
-  }
-
-  private String percent() {
-    return ValueFormat.text(bound * 100) + "%";
   }
 }

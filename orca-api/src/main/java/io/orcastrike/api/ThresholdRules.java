@@ -47,16 +47,12 @@ final class ThresholdRules {
         mistakes.checkName("distribution", distribution.name());
       }
       case Metric.Counter counter -> mistakes.checkName("counter", counter.name());
-      case Metric.OfTarget target -> {
-        mistakes.checkName("metric", target.name());
-        checkWholeRun();
-      }
+      case Metric.OfTarget target -> mistakes.checkName("metric", target.name());
       case Metric.OfLedger of -> {
         mistakes.rule(
             plan.ledgers().contains(of.ledger()),
             "unknown ledger \"%s\"; the plan verifies %s".formatted(of.ledger(), plan.ledgers()));
         checkNotNegative("a count");
-        checkWholeRun();
       }
       case Metric.Dropped dropped -> {
         dropped.workload().ifPresent(this::checkWorkload);
@@ -68,7 +64,6 @@ final class ThresholdRules {
             !hasArrivals(workload -> workload.name().equals(failedTime.workload())),
             "failedTime needs a workload with users; use errorRate for an arrival rate");
         checkShare();
-        checkWholeRun();
       }
       case Metric.Slowdown slowdown -> {
         checkSelector(slowdown.of());
@@ -77,8 +72,10 @@ final class ThresholdRules {
                 || plan.workloads().stream().noneMatch(slowdown.of()::covers),
             "slowdown needs a scenario with an arrival rate; use a percentile for users");
         checkBound(threshold.bound() > 1, "slowdown limit must be > 1");
-        checkWholeRun();
       }
+    }
+    if (!threshold.metric().kind().hasWindows()) {
+      checkWholeRun();
     }
     double bound = threshold.bound();
     mistakes.rule(Double.isFinite(bound), "limit must be finite, was " + bound);

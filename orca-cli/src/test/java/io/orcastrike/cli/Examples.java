@@ -1,5 +1,6 @@
 package io.orcastrike.cli;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
@@ -22,6 +23,7 @@ import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.SlowIterationBuilder;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.TotalsBuilder;
@@ -52,13 +54,16 @@ public final class Examples {
 
   static final List<ThresholdResult> THRESHOLDS =
       List.of(
-          new ThresholdResult(
-              "p99 < 250 ms", State.PASSED, OptionalDouble.of(96), 250, OptionalLong.empty(), ""),
-          new ThresholdResult(
-              "p99.9 < 200 ms", State.FAILED, OptionalDouble.of(212), 200, OptionalLong.of(41), ""),
-          new ThresholdResult(
-              "errorRate < 1% over 30 s or abort",
-              State.NO_DATA, OptionalDouble.empty(), 0.01, OptionalLong.empty(), ""));
+          ThresholdResult.builder(Threshold.parse("p99 < 250 ms"), Origin.PLAN, State.PASSED)
+              .observed(OptionalDouble.of(96))
+              .build(),
+          ThresholdResult.builder(Threshold.parse("p99.9 < 200 ms"), Origin.PLAN, State.FAILED)
+              .observed(OptionalDouble.of(212))
+              .firstBreach(OptionalLong.of(41))
+              .build(),
+          ThresholdResult.builder(
+                  Threshold.parse("errorRate < 1% over 30 s or abort"), Origin.PLAN, State.NO_DATA)
+              .build());
 
   private static final List<ErrorGroup> ERRORS =
       List.of(

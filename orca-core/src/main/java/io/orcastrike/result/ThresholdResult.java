@@ -1,23 +1,32 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Threshold;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The result of evaluating a threshold.
  *
  * <p>Immutable.
  *
- * @param expression the rule, such as {@code p95(checkout) < 800 ms}
+ * @param expression the rule as people read it, such as {@code p95(checkout) < 800 ms}
+ * @param metric the part of the rule before the operator, such as {@code p95(checkout)}
+ * @param limit the part of the rule after the operator, such as {@code 800 ms over 30 s}
+ * @param kind what is checked
+ * @param subject the name of the step, check, custom metric, target's metric, ledger or final
+ *     check; may be empty
+ * @param origin where the rule comes from
+ * @param comparison on which side of the bound it passes
+ * @param bound the bound
+ * @param unit of the bound and the observed value; a share is 0 to 1
  * @param state the outcome
  * @param observed the evaluated value, in the bound's unit; with windows, the worst one
- * @param bound the bound
  * @param firstBreach the second of the run at which it first failed: the end of the first failing
  *     window or, without windows, of the second from which its own values failed, disregarding
  *     brief spikes
@@ -25,22 +34,32 @@ import java.util.regex.Pattern;
  *     {@code 40 users}; may be empty
  * @param explanation the reason for the state, if the numbers do not show it; may be empty
  */
+@RecordBuilder
 public record ThresholdResult(
     String expression,
+    String metric,
+    String limit,
+    Threshold.Kind kind,
+    String subject,
+    Origin origin,
+    Threshold.Comparison comparison,
+    double bound,
+    Threshold.Unit unit,
     State state,
     OptionalDouble observed,
-    double bound,
     OptionalLong firstBreach,
     String loadAtBreach,
     String explanation) {
 
   private static final int MAX_DIGITS = 9;
 
-  /** Matches the last operator, since the name of a final check may look like a threshold. */
-  private static final Pattern UNIT = Pattern.compile("[<>]=? \\S+? ?(ms|%|/s)(?: [^<>]*)?$");
-
-  /** Matches the last operator, since the name of a sub-step contains one too. */
-  private static final Pattern MINIMUM = Pattern.compile(" >=? [^<>]*$");
+  /** Where a threshold comes from. */
+  public enum Origin {
+    /** The test's author stated it, in the plan or for this run. */
+    PLAN,
+    /** Orca applies it unless the plan replaces it. Its expression ends with "by default". */
+    DEFAULT
+  }
 
   /** The outcome of a threshold. */
   public enum State {
@@ -56,29 +75,27 @@ public record ThresholdResult(
     INCONCLUSIVE
   }
 
-  /** Creates a result without the load at its first breach. */
-  public ThresholdResult(
-      String expression,
-      State state,
-      OptionalDouble observed,
-      double bound,
-      OptionalLong firstBreach,
-      String explanation) {
-    this(expression, state, observed, bound, firstBreach, "", explanation);
+  /** Returns a builder with the rule and the state set. The rest is empty. */
+  public static ThresholdResultBuilder builder(Threshold threshold, Origin origin, State state) {
+    Metric metric = threshold.metric();
+    return ThresholdResultBuilder.builder()
+        .expression(threshold + (origin == Origin.DEFAULT ? " by default" : ""))
+        .metric(metric.toString())
+        .limit(threshold.limitText())
+        .kind(metric.kind())
+        .subject(metric.subject().orElse(""))
+        .origin(origin)
+        .comparison(threshold.comparison())
+        .bound(threshold.bound())
+        .unit(metric.kind().unit())
+        .state(state)
+        .loadAtBreach("")
+        .explanation("");
   }
 
   /** Returns the same result with this load at its first breach. */
   public ThresholdResult withLoadAtBreach(String load) {
-    return new ThresholdResult(expression, state, observed, bound, firstBreach, load, explanation);
-  }
-
-  /**
-   * Returns the bound's unit in the expression: {@code ms}, {@code %}, {@code /s} or none. For
-   * {@code %}, the bound and the observed value are fractions, 0 to 1.
-   */
-  public String unit() {
-    Matcher matcher = UNIT.matcher(expression);
-    return matcher.find() ? matcher.group(1) : "";
+    return ThresholdResultBuilder.builder(this).loadAtBreach(load).build();
   }
 
   /**
@@ -86,8 +103,7 @@ public record ThresholdResult(
    * many as it takes to tell it from the bound.
    */
   public String text(double value) {
-    String unit = unit();
-    double scale = unit.equals("%") ? 100 : 1;
+    double scale = unit == Threshold.Unit.SHARE ? 100 : 1;
     int digits = 3;
     while (digits < MAX_DIGITS
         && value != bound
@@ -95,7 +111,7 @@ public record ThresholdResult(
       digits++;
     }
     String number = round(value * scale, digits);
-    return unit.equals("ms") ? number + " " + unit : number + unit;
+    return number + (unit == Threshold.Unit.MILLISECONDS ? " " : "") + unit.symbol();
   }
 
   /** Returns the observed value as text. An infinite value is shown as over the bound. */
@@ -120,11 +136,6 @@ public record ThresholdResult(
         .toPlainString();
   }
 
-  /** Tells whether the bound is one that the value must stay above. */
-  public boolean isMinimum() {
-    return MINIMUM.matcher(expression).find();
-  }
-
   /**
    * Returns the distance between the observed value and the bound, as a fraction of the bound. It
    * is negative for a breach, and empty if nothing was observed or the bound is 0.
@@ -134,7 +145,7 @@ public record ThresholdResult(
       return OptionalDouble.empty();
     }
     double distance = (bound - observed.getAsDouble()) / Math.abs(bound);
-    return OptionalDouble.of(isMinimum() ? -distance : distance);
+    return OptionalDouble.of(comparison.isMinimum() ? -distance : distance);
   }
 
   /** Returns the margin in words, such as {@code margin 94%}; empty where there is none. */
@@ -146,7 +157,7 @@ public record ThresholdResult(
       return "equal to the limit";
     }
     double margin = margin().getAsDouble();
-    if (margin < -1 && !isMinimum()) {
+    if (margin < -1 && !comparison.isMinimum()) {
       return round(1 - margin, 3) + " times the limit";
     }
     double percent = Math.abs(margin) * 100;
@@ -154,6 +165,6 @@ public record ThresholdResult(
     if (margin >= 0) {
       return "margin " + amount;
     }
-    return amount + (isMinimum() ? " below the limit" : " over the limit");
+    return amount + (comparison.isMinimum() ? " below the limit" : " over the limit");
   }
 }

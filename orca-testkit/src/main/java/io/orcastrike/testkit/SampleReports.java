@@ -1,5 +1,6 @@
 package io.orcastrike.testkit;
 
+import io.orcastrike.api.Metric;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
@@ -24,6 +25,7 @@ import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.SlowIterationBuilder;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
@@ -227,10 +229,15 @@ public final class SampleReports {
       State state = verdict == Verdict.FAILED ? State.FAILED : State.PASSED;
       OptionalLong breach = state == State.FAILED ? OptionalLong.of(3) : OptionalLong.empty();
       return List.of(
-          new ThresholdResult(
-              "p95(%s) < 5 ms".formatted(name), state, OptionalDouble.of(9.5), 5, breach, ""),
-          new ThresholdResult(
-              name, State.PASSED, OptionalDouble.of(0), 0.01, OptionalLong.empty(), name));
+          ThresholdResult.builder(Metric.p95(name).below(Duration.ofMillis(5)), Origin.PLAN, state)
+              .observed(OptionalDouble.of(9.5))
+              .firstBreach(breach)
+              .build(),
+          ThresholdResult.builder(Metric.counter(name).below(0.01), Origin.PLAN, State.PASSED)
+              .expression(name)
+              .observed(OptionalDouble.of(0))
+              .explanation(name)
+              .build());
     }
 
     private ErrorGroup error(int kind) {

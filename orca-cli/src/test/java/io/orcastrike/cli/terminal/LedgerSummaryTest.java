@@ -2,17 +2,18 @@ package io.orcastrike.cli.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.LedgerResultBuilder;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.testkit.SampleReports;
 import java.util.List;
 import java.util.OptionalDouble;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class LedgerSummaryTest {
@@ -36,13 +37,10 @@ class LedgerSummaryTest {
 
   private static RunReport report(int limit, State state, String... reasons) {
     ThresholdResult lost =
-        new ThresholdResult(
-            "lost(orders) <= " + limit,
-            state,
-            OptionalDouble.of(2),
-            limit,
-            OptionalLong.empty(),
-            MISSING);
+        ThresholdResult.builder(Threshold.parse("lost(orders) <= " + limit), Origin.PLAN, state)
+            .observed(OptionalDouble.of(2))
+            .explanation(MISSING)
+            .build();
     return RunReportBuilder.builder(SampleReports.passed())
         .reasons(List.of(reasons))
         .thresholds(List.of(lost))

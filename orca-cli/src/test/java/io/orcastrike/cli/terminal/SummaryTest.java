@@ -2,6 +2,7 @@ package io.orcastrike.cli.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.cli.Examples;
 import io.orcastrike.report.internal.text.Summary;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
@@ -9,13 +10,13 @@ import io.orcastrike.result.Delivery;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.SampleReports;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalDouble;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class SummaryTest {
@@ -77,10 +78,10 @@ class SummaryTest {
         RunReportBuilder.builder(Examples.report())
             .thresholds(
                 List.of(
-                    threshold("p99 < 250 ms", State.PASSED),
-                    threshold("errorRate(pay) < 5% by default", State.PASSED),
-                    threshold("errorRate(browse) < 5% by default", State.FAILED),
-                    threshold("slowdown < 2 by default", State.PASSED)))
+                    threshold("p99 < 250 ms", Origin.PLAN, State.PASSED),
+                    threshold("errorRate(pay) < 5%", Origin.DEFAULT, State.PASSED),
+                    threshold("errorRate(browse) < 5%", Origin.DEFAULT, State.FAILED),
+                    threshold("slowdown < 2", Origin.DEFAULT, State.PASSED)))
             .build();
     assertThat(text(report, UNICODE))
         .containsSubsequence(
@@ -127,9 +128,10 @@ class SummaryTest {
     assertThat(text(SampleReports.big(), UNICODE).lines()).hasSizeLessThan(130);
   }
 
-  private static ThresholdResult threshold(String expression, State state) {
-    return new ThresholdResult(
-        expression, state, OptionalDouble.of(0.01), 0.05, OptionalLong.empty(), "");
+  private static ThresholdResult threshold(String rule, Origin origin, State state) {
+    return ThresholdResult.builder(Threshold.parse(rule), origin, state)
+        .observed(OptionalDouble.of(0.01))
+        .build();
   }
 
   private static String text(TerminalCapabilities capabilities) {

@@ -50,7 +50,7 @@ record MarkdownTables(RunReport report) {
               mark,
               plain(threshold.expression()),
               threshold.observed().isPresent()
-                  ? figure(threshold.observed().getAsDouble(), threshold.unit())
+                  ? figure(threshold.observed().getAsDouble(), threshold.unit().symbol())
                   : "",
               plain(new ThresholdFormatter(threshold).breach())));
     }

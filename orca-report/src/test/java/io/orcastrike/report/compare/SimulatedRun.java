@@ -1,5 +1,6 @@
 package io.orcastrike.report.compare;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
@@ -15,6 +16,7 @@ import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
@@ -26,7 +28,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
-import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
@@ -314,13 +315,12 @@ public final class SimulatedRun {
   }
 
   private ThresholdResult threshold() {
-    return new ThresholdResult(
-        "p95(browse) < 80 ms",
-        breaksThreshold ? ThresholdResult.State.FAILED : ThresholdResult.State.PASSED,
-        OptionalDouble.of(breaksThreshold ? 81 : 45),
-        80,
-        OptionalLong.empty(),
-        "");
+    return ThresholdResult.builder(
+            Threshold.parse("p95(browse) < 80 ms"),
+            Origin.PLAN,
+            breaksThreshold ? ThresholdResult.State.FAILED : ThresholdResult.State.PASSED)
+        .observed(OptionalDouble.of(breaksThreshold ? 81 : 45))
+        .build();
   }
 
   private CheckResult check() {

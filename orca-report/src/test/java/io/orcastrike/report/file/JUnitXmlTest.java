@@ -40,7 +40,7 @@ class JUnitXmlTest {
   void escapesInvalidXmlCharacters() throws Exception {
     Element hostile = (Element) document().getElementsByTagName("testcase").item(2);
     assertThat(hostile.getAttribute("name"))
-        .isEqualTo("<script>&\"|`\\u001b[31m\\u0000\\ud800 \u20ac");
+        .isEqualTo("counter(<script>&\"|`\\u001b[31m\\u0000\\ud800 \u20ac) < 5");
   }
 
   /** What those of Surefire and of Jenkins have in common. */

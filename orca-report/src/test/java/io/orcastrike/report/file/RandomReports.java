@@ -1,5 +1,6 @@
 package io.orcastrike.report.file;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Delivery;
@@ -26,6 +27,7 @@ import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.SlowIterationBuilder;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResultBuilder;
 import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.TotalsBuilder;
@@ -199,13 +201,27 @@ final class RandomReports {
   }
 
   private ThresholdResult threshold() {
-    return new ThresholdResult(
-        text(),
-        ThresholdResult.State.values()[random.nextInt(4)],
-        random.nextBoolean() ? OptionalDouble.of(random.nextDouble()) : OptionalDouble.empty(),
-        random.nextInt(8) == 0 ? Double.NaN : random.nextDouble() * 1e9,
-        random.nextBoolean() ? OptionalLong.of(whole()) : OptionalLong.empty(),
-        text());
+    return ThresholdResultBuilder.builder()
+        .expression(text())
+        .metric(text())
+        .limit(text())
+        .kind(any(Threshold.Kind.values()))
+        .subject(text())
+        .origin(any(ThresholdResult.Origin.values()))
+        .comparison(any(Threshold.Comparison.values()))
+        .bound(random.nextInt(8) == 0 ? Double.NaN : random.nextDouble() * 1e9)
+        .unit(any(Threshold.Unit.values()))
+        .state(any(ThresholdResult.State.values()))
+        .observed(
+            random.nextBoolean() ? OptionalDouble.of(random.nextDouble()) : OptionalDouble.empty())
+        .firstBreach(random.nextBoolean() ? OptionalLong.of(whole()) : OptionalLong.empty())
+        .loadAtBreach(text())
+        .explanation(text())
+        .build();
+  }
+
+  private <T> T any(T[] values) {
+    return values[random.nextInt(values.length)];
   }
 
   private ErrorGroup error() {

@@ -1,5 +1,7 @@
 package io.orcastrike.report.file;
 
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Threshold;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
@@ -11,6 +13,7 @@ import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.TotalsBuilder;
@@ -57,12 +60,22 @@ final class Reports {
         .thresholds(
             List.of(
                 threshold(
-                    "p95(pay) < 5 ms", State.FAILED, OptionalDouble.of(9), OptionalLong.of(3)),
+                    Threshold.parse("p95(pay) < 5 ms"),
+                    State.FAILED,
+                    OptionalDouble.of(9),
+                    OptionalLong.of(3)),
                 threshold(
-                    "errorRate < 1%", State.PASSED, OptionalDouble.of(0), OptionalLong.empty()),
-                threshold(HOSTILE, State.NO_DATA, OptionalDouble.empty(), OptionalLong.empty()),
+                    Threshold.parse("errorRate < 1%"),
+                    State.PASSED,
+                    OptionalDouble.of(0),
+                    OptionalLong.empty()),
                 threshold(
-                    "mean < 9 ms",
+                    Metric.counter(HOSTILE).below(5),
+                    State.NO_DATA,
+                    OptionalDouble.empty(),
+                    OptionalLong.empty()),
+                threshold(
+                    Threshold.parse("mean < 9 ms"),
                     State.INCONCLUSIVE,
                     OptionalDouble.of(Double.NaN),
                     OptionalLong.empty())))
@@ -85,7 +98,10 @@ final class Reports {
   }
 
   private static ThresholdResult threshold(
-      String expression, State state, OptionalDouble observed, OptionalLong breach) {
-    return new ThresholdResult(expression, state, observed, 5, breach, "");
+      Threshold rule, State state, OptionalDouble observed, OptionalLong breach) {
+    return ThresholdResult.builder(rule, Origin.PLAN, state)
+        .observed(observed)
+        .firstBreach(breach)
+        .build();
   }
 }

@@ -2,15 +2,16 @@ package io.orcastrike.report.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.OptionalDouble;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,9 +44,12 @@ class SummaryMarkdownTest {
   @Test
   void foldsPassedDefaultsIntoOneRow() {
     ThresholdResult passed =
-        new ThresholdResult(
-            "errorRate(pay) < 5% by default",
-            ThresholdResult.State.PASSED, OptionalDouble.of(0), 0.05, OptionalLong.empty(), "");
+        ThresholdResult.builder(
+                Threshold.parse("errorRate(pay) < 5%"),
+                Origin.DEFAULT,
+                ThresholdResult.State.PASSED)
+            .observed(OptionalDouble.of(0))
+            .build();
     RunReport report =
         RunReportBuilder.builder(Reports.full())
             .thresholds(Collections.nCopies(300, passed))

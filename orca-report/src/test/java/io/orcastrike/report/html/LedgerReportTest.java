@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.orcastrike.api.Threshold;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.AffectedWrites;
@@ -14,6 +15,7 @@ import io.orcastrike.result.LedgerResultBuilder;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.testkit.SampleReports;
 import java.util.Collections;
 import java.util.List;
@@ -49,13 +51,11 @@ class LedgerReportTest {
 
   private static RunReport report(List<LedgerResult> ledgers) {
     ThresholdResult lost =
-        new ThresholdResult(
-            "lost(orders) <= 0",
-            ThresholdResult.State.FAILED,
-            OptionalDouble.of(4),
-            0,
-            OptionalLong.of(3),
-            "");
+        ThresholdResult.builder(
+                Threshold.parse("lost(orders) <= 0"), Origin.PLAN, ThresholdResult.State.FAILED)
+            .observed(OptionalDouble.of(4))
+            .firstBreach(OptionalLong.of(3))
+            .build();
     return RunReportBuilder.builder(SampleReports.passed())
         .thresholds(List.of(lost))
         .steering(List.of())

@@ -1,5 +1,7 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Threshold;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.DroneResultBuilder;
@@ -16,6 +18,7 @@ import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.SlowIterationBuilder;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
@@ -203,23 +206,18 @@ public final class MadeUpRun {
 
   private static List<ThresholdResult> thresholds(String any) {
     return List.of(
-        new ThresholdResult(
-            "p99(" + any + ") < 100 ms",
-            State.FAILED,
-            OptionalDouble.of(1_870),
-            100,
-            OptionalLong.of(30),
-            any),
-        new ThresholdResult(
-            "errorRate < 5%",
-            State.PASSED, OptionalDouble.of(0.011), 0.05, OptionalLong.empty(), ""),
-        new ThresholdResult(
-            "p95(export) < 1 000 ms",
-            State.NO_DATA,
-            OptionalDouble.empty(),
-            1_000,
-            OptionalLong.empty(),
-            "no measurements for this threshold's metric"));
+        ThresholdResult.builder(
+                Metric.p99(any).below(Duration.ofMillis(100)), Origin.PLAN, State.FAILED)
+            .observed(OptionalDouble.of(1_870))
+            .firstBreach(OptionalLong.of(30))
+            .explanation(any)
+            .build(),
+        ThresholdResult.builder(Threshold.parse("errorRate < 5%"), Origin.PLAN, State.PASSED)
+            .observed(OptionalDouble.of(0.011))
+            .build(),
+        ThresholdResult.builder(Threshold.parse("p95(export) < 1 s"), Origin.PLAN, State.NO_DATA)
+            .explanation("no measurements for this threshold's metric")
+            .build());
   }
 
   private ErrorGroup error(String name) {

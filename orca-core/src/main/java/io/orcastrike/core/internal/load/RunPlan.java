@@ -2,7 +2,6 @@ package io.orcastrike.core.internal.load;
 
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Feeder;
-import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Threshold;
@@ -10,11 +9,12 @@ import io.orcastrike.api.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,34 +78,20 @@ public final class RunPlan {
 
   /** Returns the names of the steps, checks and custom metrics that thresholds refer to. */
   public Set<String> thresholdNames() {
-    Set<String> names = new HashSet<>();
-    for (Threshold threshold : plan.thresholds()) {
-      switch (threshold.metric()) {
-        case Metric.Latency latency -> latency.of().step().ifPresent(names::add);
-        case Metric.ErrorRate errorRate -> errorRate.of().step().ifPresent(names::add);
-        case Metric.Throughput throughput -> throughput.of().step().ifPresent(names::add);
-        case Metric.Slowdown slowdown -> slowdown.of().step().ifPresent(names::add);
-        case Metric.CheckRate checkRate -> names.add(checkRate.check());
-        case Metric.Counter counter -> names.add(counter.name());
-        case Metric.Distribution distribution -> names.add(distribution.name());
-        case Metric.OfTarget target -> {}
-        case Metric.OfLedger ledger -> {}
-        case Metric.Dropped dropped -> {}
-        case Metric.FailedTime failedTime -> {}
-      }
-    }
-    return names;
+    return subjects(kind -> kind != Threshold.Kind.TARGET && kind != Threshold.Kind.LEDGER);
   }
 
   /** Returns the names of the target's metrics that thresholds check. */
   public Set<String> targetMetrics() {
-    Set<String> names = new HashSet<>();
-    for (Threshold threshold : plan.thresholds()) {
-      if (threshold.metric() instanceof Metric.OfTarget target) {
-        names.add(target.name());
-      }
-    }
-    return Set.copyOf(names);
+    return subjects(kind -> kind == Threshold.Kind.TARGET);
+  }
+
+  private Set<String> subjects(Predicate<Threshold.Kind> selected) {
+    return plan.thresholds().stream()
+        .map(Threshold::metric)
+        .filter(metric -> selected.test(metric.kind()))
+        .flatMap(metric -> metric.subject().stream())
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /** Returns the first whole second in which no workload warms up. */

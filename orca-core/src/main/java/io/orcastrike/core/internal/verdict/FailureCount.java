@@ -8,6 +8,7 @@ import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -73,13 +74,11 @@ record FailureCount(String name, Optional<Threshold> byDefault, long failed, lon
           return threshold.comparison().passes(share, threshold.bound())
               ? Optional.empty()
               : Optional.of(
-                  new ThresholdResult(
-                      threshold.toString(),
-                      ThresholdResult.State.FAILED,
-                      OptionalDouble.of(share),
-                      threshold.bound(),
-                      firstBreach,
-                      text()));
+                  ThresholdResult.builder(threshold, Origin.DEFAULT, ThresholdResult.State.FAILED)
+                      .observed(OptionalDouble.of(share))
+                      .firstBreach(firstBreach)
+                      .explanation(text())
+                      .build());
         });
   }
 

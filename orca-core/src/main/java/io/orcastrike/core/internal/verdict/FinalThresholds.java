@@ -10,7 +10,9 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.ThresholdResultBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -30,11 +32,11 @@ public final class FinalThresholds {
       Metric.OfLedger metric = new Metric.OfLedger(anomaly, ledger.name());
       List<Threshold> planned =
           plan.thresholds().stream().filter(each -> each.metric().equals(metric)).toList();
-      planned.forEach(threshold -> results.add(result(threshold, anomaly, found)));
+      planned.forEach(threshold -> results.add(result(threshold, Origin.PLAN, anomaly, found)));
       boolean isAllowed = anomaly == Anomaly.DUPLICATED && ledger.allowsDuplicates();
       boolean repeatsFailure = anomaly != Anomaly.LOST && !found.failure().isEmpty();
       if (planned.isEmpty() && !isAllowed && !repeatsFailure) {
-        results.add(RunEvaluator.markAsDefault(result(metric.atMost(0), anomaly, found)));
+        results.add(result(metric.atMost(0), Origin.DEFAULT, anomaly, found));
       }
     }
     return results;
@@ -50,21 +52,37 @@ public final class FinalThresholds {
         state == State.INCONCLUSIVE
             ? OptionalDouble.empty()
             : OptionalDouble.of(state == State.FAILED ? 1 : 0);
-    String expression = "violations(%s) <= 0".formatted(check.name());
-    return new ThresholdResult(expression, state, violations, 0, OptionalLong.empty(), explanation);
+    String metric = "violations(" + check.name() + ")";
+    return ThresholdResultBuilder.builder()
+        .expression(metric + " <= 0")
+        .metric(metric)
+        .limit("0")
+        .kind(Threshold.Kind.FINAL_CHECK)
+        .subject(check.name())
+        .origin(Origin.PLAN)
+        .comparison(Threshold.Comparison.AT_MOST)
+        .unit(Threshold.Unit.NONE)
+        .state(state)
+        .observed(violations)
+        .loadAtBreach("")
+        .explanation(explanation)
+        .build();
   }
 
-  private static ThresholdResult result(Threshold threshold, Anomaly anomaly, LedgerResult found) {
+  private static ThresholdResult result(
+      Threshold threshold, Origin origin, Anomaly anomaly, LedgerResult found) {
     if (anomaly == Anomaly.LOST && found.acknowledged() == 0 && found.gap().isEmpty()) {
-      return unknown(
-          threshold,
-          State.NO_DATA,
-          found.attempted() == 0
-              ? "nothing was written; call write(...) in a scenario"
-              : "no write was acknowledged");
+      return ThresholdResult.builder(threshold, origin, State.NO_DATA)
+          .explanation(
+              found.attempted() == 0
+                  ? "nothing was written; call write(...) in a scenario"
+                  : "no write was acknowledged")
+          .build();
     }
     if (!found.failure().isEmpty()) {
-      return unknown(threshold, State.INCONCLUSIVE, found.failure());
+      return ThresholdResult.builder(threshold, origin, State.INCONCLUSIVE)
+          .explanation(found.failure())
+          .build();
     }
     AffectedWrites writes =
         switch (anomaly) {
@@ -83,23 +101,11 @@ public final class FinalThresholds {
       state = State.INCONCLUSIVE;
       explanation = found.gap();
     }
-    return new ThresholdResult(
-        threshold.toString(),
-        state,
-        OptionalDouble.of(count),
-        threshold.bound(),
-        firstBreach,
-        explanation);
-  }
-
-  private static ThresholdResult unknown(Threshold threshold, State state, String reason) {
-    return new ThresholdResult(
-        threshold.toString(),
-        state,
-        OptionalDouble.empty(),
-        threshold.bound(),
-        OptionalLong.empty(),
-        reason);
+    return ThresholdResult.builder(threshold, origin, state)
+        .observed(OptionalDouble.of(count))
+        .firstBreach(firstBreach)
+        .explanation(explanation)
+        .build();
   }
 
   /** Returns the end of the first second of the period in which the count passed the bound. */

@@ -11,6 +11,7 @@ import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.Totals;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +30,6 @@ import java.util.stream.Stream;
  * <p>Used by one thread at a time.
  */
 public final class RunEvaluator {
-  private static final String BY_DEFAULT = " by default";
 
   private final Duration maxLag;
   private final Slowdowns slowdowns = new Slowdowns();
@@ -43,7 +43,8 @@ public final class RunEvaluator {
   private final Map<String, OptionalLong> firstFailures = new HashMap<>();
 
   /** Tells whether most iterations failed. That fails even a run whose load was not as planned. */
-  private final ThresholdTracker mostSucceed = tracker(Metric.errorRate().atMost(0.5));
+  private final ThresholdTracker mostSucceed =
+      tracker(Metric.errorRate().atMost(0.5), Origin.DEFAULT);
 
   /**
    * Creates the evaluator for a plan.
@@ -60,7 +61,7 @@ public final class RunEvaluator {
     this.thresholds =
         planned.stream()
             .filter(each -> !(each.metric() instanceof Metric.OfTarget))
-            .map(this::tracker)
+            .map(each -> tracker(each, Origin.PLAN))
             .toList();
     this.defaults =
         rules.all().stream()
@@ -68,12 +69,14 @@ public final class RunEvaluator {
                 threshold ->
                     threshold.metric() instanceof Metric.Slowdown
                         ? new ThresholdTracker(
-                            threshold, new SlowdownReader(slowdowns, rules::slowdownFloorMicros))
-                        : tracker(threshold))
+                            threshold,
+                            Origin.DEFAULT,
+                            new SlowdownReader(slowdowns, rules::slowdownFloorMicros))
+                        : tracker(threshold, Origin.DEFAULT))
             .toList();
   }
 
-  private ThresholdTracker tracker(Threshold threshold) {
+  private ThresholdTracker tracker(Threshold threshold, Origin origin) {
     MetricReader reader =
         switch (threshold.metric()) {
           case Metric.Latency latency -> new StatisticReader(threshold, latency.statistic());
@@ -88,7 +91,7 @@ public final class RunEvaluator {
           case Metric.OfTarget target -> throw notTracked(threshold);
           case Metric.OfLedger ledger -> throw notTracked(threshold);
         };
-    return new ThresholdTracker(threshold, reader);
+    return new ThresholdTracker(threshold, origin, reader);
   }
 
   private static IllegalArgumentException notTracked(Threshold threshold) {
@@ -143,7 +146,7 @@ public final class RunEvaluator {
     Stream.concat(
             defaults.stream().flatMap(tracker -> defaultResult(tracker, run, missing).stream()),
             FailureCount.of(run).stream().flatMap(count -> failure(count).stream()))
-        .forEach(result -> results.add(markAsDefault(result)));
+        .forEach(results::add);
     results.replaceAll(result -> withLoad(result, run));
     return results;
   }
@@ -175,16 +178,6 @@ public final class RunEvaluator {
                   .isPresent();
         };
     return isLeftOut ? Optional.empty() : Optional.of(result);
-  }
-
-  static ThresholdResult markAsDefault(ThresholdResult result) {
-    return new ThresholdResult(
-        result.expression() + BY_DEFAULT,
-        result.state(),
-        result.observed(),
-        result.bound(),
-        result.firstBreach(),
-        result.explanation());
   }
 
   /** Returns why the load was not generated as planned; empty if it was. */

@@ -5,6 +5,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.TargetSeries.Point;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import java.util.Comparator;
 import java.util.List;
@@ -72,8 +73,11 @@ record TargetThreshold(Threshold threshold, Metric.OfTarget metric) {
 
   private ThresholdResult result(
       State state, OptionalDouble observed, OptionalLong firstBreach, String explanation) {
-    return new ThresholdResult(
-        threshold.toString(), state, observed, threshold.bound(), firstBreach, explanation);
+    return ThresholdResult.builder(threshold, Origin.PLAN, state)
+        .observed(observed)
+        .firstBreach(firstBreach)
+        .explanation(explanation)
+        .build();
   }
 
   private static int seconds(TargetSeries series) {

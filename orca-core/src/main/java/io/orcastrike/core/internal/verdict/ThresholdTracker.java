@@ -6,6 +6,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -26,6 +27,7 @@ final class ThresholdTracker {
   static final long MIN_BEYOND = 3;
 
   private final Threshold threshold;
+  private final Origin origin;
   private final MetricReader reader;
 
   /** The length of the window in seconds; 0 for the run so far. */
@@ -50,8 +52,9 @@ final class ThresholdTracker {
   /** A second of the window, and the part of it that counts against the threshold. */
   private record Recent(int end, Sample sample, Sample breaches, boolean startsExactly) {}
 
-  ThresholdTracker(Threshold threshold, MetricReader reader) {
+  ThresholdTracker(Threshold threshold, Origin origin, MetricReader reader) {
     this.threshold = threshold;
+    this.origin = origin;
     this.reader = reader;
     this.window = threshold.over().map(over -> (int) over.toSeconds()).orElse(0);
     this.worstSeconds = new WorstSeconds(threshold);
@@ -267,13 +270,11 @@ final class ThresholdTracker {
 
   private ThresholdResult result(
       State state, OptionalDouble observed, Measurements run, String explanation) {
-    return new ThresholdResult(
-        threshold.toString(),
-        state,
-        observed.stream().filter(Double::isFinite).findAny(),
-        threshold.bound(),
-        state == State.PASSED ? OptionalLong.empty() : firstBreach(state, run),
-        explanation);
+    return ThresholdResult.builder(threshold, origin, state)
+        .observed(observed.stream().filter(Double::isFinite).findAny())
+        .firstBreach(state == State.PASSED ? OptionalLong.empty() : firstBreach(state, run))
+        .explanation(explanation)
+        .build();
   }
 
   /** Returns the end of the first window that failed or, without one, the onset. */

@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.verdict;
 import io.orcastrike.api.Iterations;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
@@ -10,8 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Determines the verdict of a run that generated load. The first matching rule wins.
@@ -28,10 +27,6 @@ record VerdictRules(
     boolean mostFailed,
     List<String> invalid,
     List<ThresholdResult> thresholds) {
-
-  /** Splits at the last operator, since a step name may contain one. The limit keeps its window. */
-  private static final Pattern EXPRESSION =
-      Pattern.compile("(?<metric>.*) [<>]=? (?<limit>.*?)(?<default> by default)?", Pattern.DOTALL);
 
   /** Says so if a workload's fixed iterations did not all start within its maximum duration. */
   static Optional<String> outOfTime(Schedule workload, RunEnd end) {
@@ -119,12 +114,7 @@ record VerdictRules(
 
   /** Returns a reason such as {@code threshold failed: errorRate was 66% (default limit 5%)}. */
   private static String explain(ThresholdResult threshold, String outcome) {
-    StringBuilder text = new StringBuilder("threshold " + outcome + ": ");
-    Matcher parts = EXPRESSION.matcher(threshold.expression());
-    if (!parts.matches()) {
-      return text + threshold.expression();
-    }
-    text.append(parts.group("metric"));
+    StringBuilder text = new StringBuilder("threshold " + outcome + ": " + threshold.metric());
     if (threshold.observed().isPresent()) {
       double observed = threshold.observed().getAsDouble();
       text.append(" was ").append(threshold.text(observed));
@@ -132,9 +122,9 @@ record VerdictRules(
         text.append(", equal to the limit");
       }
     }
-    text.append(parts.group("default") == null ? " (" : " (default ")
-        .append(threshold.isMinimum() ? "minimum " : "limit ")
-        .append(parts.group("limit"))
+    text.append(threshold.origin() == Origin.DEFAULT ? " (default " : " (")
+        .append(threshold.comparison().isMinimum() ? "minimum " : "limit ")
+        .append(threshold.limit())
         .append(')');
     if (!threshold.explanation().isEmpty()) {
       text.append("; ").append(threshold.explanation());

@@ -2,7 +2,9 @@ package io.orcastrike.core.internal.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.TotalsBuilder;
@@ -11,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -51,8 +52,9 @@ class VerdictRulesTest {
   }
 
   private static ThresholdResult threshold(State state) {
-    return new ThresholdResult(
-        "p95 < 5 ms", state, OptionalDouble.empty(), 5, OptionalLong.empty(), "because");
+    return ThresholdResult.builder(Threshold.parse("p95 < 5 ms"), Origin.PLAN, state)
+        .explanation("because")
+        .build();
   }
 
   private void thresholds(State... states) {
@@ -85,13 +87,9 @@ class VerdictRulesTest {
 
     finalThresholds =
         List.of(
-            new ThresholdResult(
-                "lost(orders) <= 0",
-                State.FAILED,
-                OptionalDouble.of(2),
-                0,
-                OptionalLong.empty(),
-                ""));
+            ThresholdResult.builder(Threshold.parse("lost(orders) <= 0"), Origin.PLAN, State.FAILED)
+                .observed(OptionalDouble.of(2))
+                .build());
     thresholds = finalThresholds;
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
     assertThat(judgement().reasons())

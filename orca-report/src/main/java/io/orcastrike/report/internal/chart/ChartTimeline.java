@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.chart;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.report.internal.format.ThresholdFormatter;
 import io.orcastrike.result.AffectedWrites;
@@ -14,16 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** How a run went over time, as charts show it. */
 public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
   /** Limits the size of the page, where each chart repeats the marks. */
   private static final int MAX_PERIODS = 100;
-
-  /** Matches the thresholds that are marked by the periods of their writes instead. */
-  private static final Pattern ON_WRITES = Pattern.compile("(lost|duplicated)\\(");
 
   /**
    * An event or a period that is marked in the charts.
@@ -88,8 +85,8 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
       marks.add(new Mark(loss.second(), ChartColor.RED, text, ""));
     }
     for (ThresholdResult threshold : thresholds) {
-      if (ON_WRITES.matcher(threshold.expression()).lookingAt()) {
-        continue;
+      if (threshold.kind() == Threshold.Kind.LEDGER) {
+        continue; // marked by the periods of its writes instead
       }
       String load = threshold.loadAtBreach().isEmpty() ? "" : " at " + threshold.loadAtBreach();
       String text = "first failed%s: %s".formatted(load, threshold.expression());

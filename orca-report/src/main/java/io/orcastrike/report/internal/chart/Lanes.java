@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.chart;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.RunReport;
@@ -14,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The target's series as lanes, the most telling first, on one grid that starts at second 0. Series
@@ -111,9 +111,7 @@ public record Lanes(int step, int cells, List<Lane> all, int open, int omitted) 
     }
 
     private boolean isIn(ThresholdResult threshold) {
-      String name = metric().name();
-      return Stream.of(name, name.replaceFirst("(?s)\\{.*", ""))
-          .anyMatch(each -> threshold.expression().contains("(" + each + ")"));
+      return threshold.kind() == Threshold.Kind.TARGET && metric().isNamed(threshold.subject());
     }
   }
 

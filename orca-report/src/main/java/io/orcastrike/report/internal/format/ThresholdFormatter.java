@@ -2,7 +2,7 @@ package io.orcastrike.report.internal.format;
 
 import io.orcastrike.result.ThresholdResult;
 
-/** Formats a threshold's values in the unit of its expression. */
+/** Formats a threshold's values in the unit of its bound. */
 public record ThresholdFormatter(ThresholdResult result) {
   public String observed() {
     return result.observedText();

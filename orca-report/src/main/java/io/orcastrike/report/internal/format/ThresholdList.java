@@ -22,6 +22,6 @@ public record ThresholdList(List<ThresholdResult> all) {
 
   private static boolean isPassedDefault(ThresholdResult threshold) {
     return threshold.state() == ThresholdResult.State.PASSED
-        && threshold.expression().endsWith(" by default");
+        && threshold.origin() == ThresholdResult.Origin.DEFAULT;
   }
 }

@@ -183,7 +183,8 @@ public final class Judge {
         .filter(each -> each.state() == ThresholdResult.State.FAILED)
         .anyMatch(
             each ->
-                each.expression().startsWith(replaced) && each.expression().endsWith("by default"));
+                each.expression().startsWith(replaced)
+                    && each.origin() == ThresholdResult.Origin.DEFAULT);
   }
 
   private static Optional<String> problemIf(boolean isWrong, String problem) {
