@@ -32,6 +32,17 @@
       <groupId>org.jsoup</groupId>
       <artifactId>jsoup</artifactId>
     </dependency>
+    <!-- To compile and run the generated tests. -->
+    <dependency>
+      <groupId>io.orcastrike</groupId>
+      <artifactId>orca-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.orcastrike</groupId>
+      <artifactId>orca-http</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>

@@ -66,7 +66,7 @@ final class JavaText {
       return quoted(text);
     }
     String content = escaped(text).replace("\\\"", "\"").replace("\"\"\"", "\"\"\\\"");
-    return "\"\"\"\n" + content.replaceAll("\\G.{70,}?,(?=[!-~])", "$0\\\\\n") + "\"\"\"";
+    return "\"\"\"\n" + content.replaceAll("\\G.{70,}?,(?=[!-~])(?!//)", "$0\\\\\n") + "\"\"\"";
   }
 
   /** Returns a text as line comments, broken after commas. */

@@ -79,11 +79,14 @@ sealed interface RequestBody {
       return pieces[pieces.length - 1].startsWith("--") ? parts : List.of();
     }
 
-    /** Returns a part; browsers record the name of an uploaded file, but not its content. */
+    /**
+     * Returns a part. Browsers record the name of an uploaded file, but not its content. The name's
+     * directory is ignored, or a recording could make the test upload any file of the machine.
+     */
     static Part recorded(String name, @Nullable String fileName, String type, Text content) {
       return fileName == null || fileName.isEmpty() || !content.text().isEmpty()
           ? new Part(name, fileName, type, content)
-          : new Part(name, fileName, type, new File(fileName));
+          : new Part(name, fileName, type, new File(fileName.replaceFirst("(?s).*[/\\\\:]", "")));
     }
   }
 }

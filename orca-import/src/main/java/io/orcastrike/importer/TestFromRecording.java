@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import javax.lang.model.SourceVersion;
 
 /**
  * A load test generated from a recording.
@@ -76,6 +77,9 @@ public record TestFromRecording(
   }
 
   private static TestFromRecording of(Visit visit, String type, boolean withResources) {
+    if (!SourceVersion.isIdentifier(type) || SourceVersion.isKeyword(type)) {
+      throw new IllegalArgumentException("type must be a class name, was " + type);
+    }
     TestWriter writer = new TestWriter(visit, type, withResources);
     return new TestFromRecording(
         writer.source(),

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -70,19 +71,19 @@ final class TestWriter {
     String methods = methods(body);
     String code = fields(body) + body + methods;
     boolean isAlone = variables.hasGuesses();
-    return TEMPLATE
-        .replace("$PROFILE", isAlone ? ONE_USER_IMPORT : ARRIVALS_IMPORTS)
-        .replace("$RATE", isAlone ? ONE_USER : "double rate = parameters.number(\"rate\", 1);")
-        .replace("$LOAD", isAlone ? "users(1)" : "arrivalRate(perSecond(rate))")
-        .replace("$CHECKS", checkImports(code))
-        .replace(
+    return new Template()
+        .with("$PROFILE", isAlone ? ONE_USER_IMPORT : ARRIVALS_IMPORTS)
+        .with("$RATE", isAlone ? ONE_USER : "double rate = parameters.number(\"rate\", 1);")
+        .with("$LOAD", isAlone ? "users(1)" : "arrivalRate(perSecond(rate))")
+        .with("$CHECKS", checkImports(code))
+        .with(
             "$STATIC",
             imports(
                 body,
                 "static java.nio.charset.StandardCharsets.ISO_8859_1",
                 "static java.nio.charset.StandardCharsets.UTF_8",
                 "static java.time.Duration.ofMillis"))
-        .replace(
+        .with(
             "$IMPORTS",
             imports(
                 code,
@@ -95,21 +96,37 @@ final class TestWriter {
                 "java.util.NoSuchElementException",
                 "java.util.function.UnaryOperator",
                 "java.util.regex.Pattern"))
-        .replace("$SECONDS", String.valueOf(Math.max(MIN_SECONDS, twoVisits())))
-        .replace("$GRACE", grace())
-        .replace("$HOSTS", forHosts("\n    %1$s = drone.parameters().text(\"%1$s\", %2$s);"))
-        .replace("$ALLOWED", forHosts(", %s"))
-        .replace("$METHODS", methods)
-        .replace("$TYPE", type)
-        .replace("$PLAN", JavaText.quoted(type.replaceFirst("(?<=.)Test$", "")))
-        .replace("$TARGET", visit.target())
-        .replace("$ORIGIN", visit.sendsOrigin() ? ".header(\"Origin\", target)" : "")
-        .replace(
-            "$FIELDS", (accept.isEmpty() ? "" : ACCEPT.replace("$VALUE", accept)) + fields(body))
-        .replace("$FEED", users().isEmpty() ? "" : "\n        .feed(users)")
-        .replace("$SECRETS", forSecrets("\n    %1$s = drone.parameters().secret(\"%1$s\");"))
-        .replace("$CLIENT", RequestWriter.clientSettings(visit))
-        .replace("$BODY", body.indent(4));
+        .with("$SECONDS", String.valueOf(Math.max(MIN_SECONDS, twoVisits())))
+        .with("$GRACE", grace())
+        .with("$HOSTS", forHosts("\n    %1$s = drone.parameters().text(\"%1$s\", %2$s);"))
+        .with("$ALLOWED", forHosts(", %s"))
+        .with("$METHODS", methods)
+        .with("$TYPE", type)
+        .with("$PLAN", JavaText.quoted(type.replaceFirst("(?<=.)Test$", "")))
+        .with("$TARGET", JavaText.escaped(visit.target()))
+        .with("$ORIGIN", visit.sendsOrigin() ? ".header(\"Origin\", target)" : "")
+        .with("$FIELDS", (accept.isEmpty() ? "" : ACCEPT.replace("$VALUE", accept)) + fields(body))
+        .with("$FEED", users().isEmpty() ? "" : "\n        .feed(users)")
+        .with("$SECRETS", forSecrets("\n    %1$s = drone.parameters().secret(\"%1$s\");"))
+        .with("$CLIENT", RequestWriter.clientSettings(visit))
+        .with("$BODY", body.indent(4))
+        .fill(TEMPLATE);
+  }
+
+  /** Fills all placeholders in one pass, so that none is looked for in recorded text. */
+  private static final class Template {
+    private final Map<String, String> values = new LinkedHashMap<>();
+
+    Template with(String placeholder, String value) {
+      values.put(placeholder, value);
+      return this;
+    }
+
+    String fill(String template) {
+      return Pattern.compile("\\$[A-Z]+")
+          .matcher(template)
+          .replaceAll(found -> Matcher.quoteReplacement(values.get(found.group())));
+    }
   }
 
   /** Returns the literal of a long Accept header that several calls set; empty if there is none. */

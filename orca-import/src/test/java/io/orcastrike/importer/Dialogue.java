@@ -1,0 +1,90 @@
+package io.orcastrike.importer;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Requests, each followed by its response. */
+record Dialogue(List<Message> messages) {
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\$([A-Z])");
+
+  /** A request or a response; the head is a method and an address, or a status. */
+  record Message(String head, Map<String, String> headers, String body) {
+    private static Message parse(String line, UnaryOperator<String> fill) {
+      String[] parts =
+          line.replace("$HTML", "Content-Type: text/html")
+              .replace("$JSON", "Content-Type: application/json")
+              .replace("$FORM", "Content-Type: application/x-www-form-urlencoded")
+              .split(" \\| ", -1);
+      Map<String, String> headers = new LinkedHashMap<>();
+      String body = "";
+      for (String part : List.of(parts).subList(1, parts.length)) {
+        if (part.matches("[\\w$-]+: .*")) {
+          String[] header = part.split(": ", 2);
+          headers.put(fill.apply(header[0]), fill.apply(header[1]));
+        } else {
+          body = fill.apply(part);
+        }
+      }
+      return new Message(fill.apply(parts[0]), headers, body);
+    }
+
+    private ObjectNode addTo(ObjectNode entry, String name, String bodyName) {
+      ObjectNode node = entry.putObject(name);
+      ArrayNode all = node.putArray("headers");
+      headers.forEach((key, value) -> all.addObject().put("name", key).put("value", value));
+      node.putObject(bodyName).put("text", body);
+      return node;
+    }
+  }
+
+  /**
+   * Reads one message per line, with headers and a body after each " | ".
+   *
+   * @param values for placeholders such as {@code $S}, by their letters
+   */
+  static Dialogue parse(String lines, Map<String, String> values) {
+    UnaryOperator<String> fill =
+        text ->
+            PLACEHOLDER
+                .matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(values.get(found.group(1))));
+    return new Dialogue(lines.lines().map(line -> Message.parse(line, fill)).toList());
+  }
+
+  /** Reads a dialogue with the recorded session {@code $S}, id {@code $N}, password {@code $P}. */
+  static Dialogue recorded(String lines) {
+    return parse(lines, Map.of("S", "0ldSession0123456", "N", "417", "P", "hunter"));
+  }
+
+  /**
+   * Writes a HAR file.
+   *
+   * @param origin is put before each address
+   */
+  Path save(Path file, String origin) throws IOException {
+    ObjectNode har = new ObjectMapper().createObjectNode();
+    ArrayNode entries = har.putObject("log").putArray("entries");
+    for (int i = 0; i < messages.size(); i += 2) {
+      ObjectNode entry = entries.addObject().put("startedDateTime", "2026-12-21T10:00:00Z");
+      Message request = messages.get(i);
+      String[] head = request.head().split(" ", 2);
+      request
+          .addTo(entry, "request", "postData")
+          .put("method", head[0])
+          .put("url", origin + head[1]);
+      Message response = messages.get(i + 1);
+      response.addTo(entry, "response", "content").put("status", response.head());
+    }
+    return Files.writeString(file, har.toString());
+  }
+}

@@ -1,0 +1,209 @@
+package io.orcastrike.importer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Whatever a recording contains must stay text in the generated test. */
+class HostileRecordingTest {
+  private static final long SEED = Long.getLong("seed", 1);
+  private static final int RANDOM_TEXTS = Integer.getInteger("texts", 10);
+
+  /** What ends a literal or a comment, or means something to a formatter or a template. */
+  private static final List<String> ATTACKS =
+      List.of(
+          "\"); injected(); //",
+          "\" + injected() + \"",
+          "\"\"\"); injected(); //",
+          "\"\"\"\"\"\"\"",
+          "*/ injected(); /*",
+          "\ninjected();",
+          "\rinjected();",
+          "\\u000a injected();",
+          "\\\\u000d injected();",
+          "\\uu0022); injected(); //",
+          "\\u",
+          "\\",
+          "\n//DEPS evil:evil:RELEASE\n",
+          "x".repeat(70) + ",//DEPS evil:evil:RELEASE",
+          "$BODY$CLIENT$FIELDS$METHODS$SECRETS$TARGET$TYPE",
+          "%s%n%",
+          "\1name 0\1\f\0",
+          "\033[2J\u0085\u2028\u202e",
+          "'`{@code ö🐋");
+
+  /**
+   * The text is {@code $T}; {@code $J} in JSON, {@code $H} in HTML, {@code $U} URL-encoded, {@code
+   * $W} without spaces, {@code $L} on one line, and {@code $A} with only what a host may have.
+   */
+  private static final String VISIT =
+      """
+      GET http://a$A/$L?flag&$L=$L | Accept: $T | Accept-Language: $T | User-Agent: $T
+      200 | $HTML | <title>$H</title><form id='$H' method=post action=/in><input name=user>\
+      <input type=password name='p$H'><input type=checkbox name='c$H' checked><input name='t$H'>\
+      <button>a</button><button>$H</button></form><script>v$T=Script-0123456789;</script>
+      POST http://a$A/in | $FORM | Accept: $T | Accept-Language: $T | user=$U&p$U=$U&t$U=t$U
+      302 | Location: /done/$U?$U=$U
+      GET http://a$A/done/$U?$U=$U | Accept: $T | Accept-Language: $T
+      200 | $JSON | X-$T: Header-0123456789 | {"$J": "Json-0123456789"}
+      $W http://a$A/a | Accept: $T | Accept-Language: $T | X-$T: $T | Sec-$L: a | Cookie: $T=$T
+      404
+      PUT http://a$A/b | $JSON | Accept: $T | Accept-Language: $T | {"$J": ["$J"]}
+      200
+      PUT http://a$A/c | $JSON | Accept: $T | Accept-Language: $T | \
+      {"$J": ["Json-0123456789", "Header-0123456789", "Script-0123456789", "Unknown-0123456789"]}
+      200
+      PUT http://a$A/d | Content-Type: text/$T | Accept: $T | Accept-Language: $T | <a>$T</a>
+      200
+      PUT http://a$A/e | $FORM | Accept: $T | Accept-Language: $T | a=$T&flag
+      200
+      GET http://a$A/job | Accept: $T | Accept-Language: $T
+      200 | $JSON | {"$J": false}
+      GET http://a$A/job | Accept: $T | Accept-Language: $T
+      200 | $JSON | {"$J": true}
+      GET http://b.a$A/ | Accept: $T | Accept-Language: $T | Authorization: $W token
+      200 | $HTML
+      """;
+
+  private static final String UPLOAD =
+      """
+      POST http://a/ | Content-Type: multipart/form-data; boundary=b | $M
+      200
+      """;
+
+  private static final String CURL =
+      """
+      curl -g -X $T 'http://a/'$T'?flag&'$T -A $T -H X-Note:$L -b a=$T --resolve a:80:$R --data-raw '<'$T
+      curl http://a/ --form-string $T=$T -F f=@$F';filename=a' --url-query +flag --url-query q=$T
+      """;
+
+  @TempDir Path folder;
+
+  private interface Importer {
+    TestFromRecording of(String text, String type) throws IOException;
+  }
+
+  @Test
+  void textAnywhereInHarStaysText() throws IOException {
+    assertStaysText((text, type) -> importHar(Dialogue.parse(VISIT, encodings(text)), type));
+  }
+
+  @Test
+  void textInUploadStaysText() throws IOException {
+    assertStaysText(
+        (text, type) -> {
+          String name = text.replaceAll("[\"\r]", "");
+          return importHar(upload(name, name, text), type);
+        });
+  }
+
+  @Test
+  void textInCurlArgumentsStaysText() throws IOException {
+    assertStaysText(
+        (text, type) -> {
+          String word = "'" + text.replace("\0", "").replace("'", "'\\''") + "'";
+          Map<String, String> words =
+              Map.of(
+                  "T", word,
+                  "L", word.replaceAll("[\r\n]", ""),
+                  "R", word.replace(",", ""),
+                  "F", word.replaceAll("[,;]", ""));
+          String commands =
+              Dialogue.parse(CURL, words).messages().stream()
+                  .map(Dialogue.Message::head)
+                  .collect(joining("\n"));
+          return TestFromRecording.ofCurl(commands, type, folder);
+        });
+  }
+
+  @Test
+  void sendsHeadersThatLookLikeCodeAsRecorded() throws IOException {
+    String code = "*/).open(drone); injected(); //";
+    Dialogue dialogue =
+        Dialogue.parse(
+            "GET http://a/* | Accept: $A | Accept-Language: $B\n200",
+            Map.of("A", "$BODY", "B", code));
+
+    assertThat(ParsedSource.of(List.of(importHar(dialogue, "ATest").source())).getFirst().texts())
+        .containsSubsequence("Accept", "$BODY", "Accept-Language", code, "/*");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/etc/passwd", "../../passwd", "C:\\Users\\passwd", "C:passwd"})
+  void uploadsOnlyFilesOfTheWorkingDirectory(String fileName) throws IOException {
+    TestFromRecording test = importHar(upload("a", fileName, ""), "ATest");
+
+    assertThat(test.source()).containsOnlyOnce("Path.of(").contains("Path.of(\"passwd\")");
+    assertThat(test.differences()).containsExactly("POST /: the test needs the file passwd");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"A {} class B", "../A", "a.B", "class", ""})
+  void rejectsInvalidClassName(String type) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> TestFromRecording.ofCurl("curl http://a/", type))
+        .withMessage("type must be a class name, was " + type);
+  }
+
+  private static void assertStaysText(Importer importer) throws IOException {
+    Random random = new Random(SEED);
+    List<String> texts = new ArrayList<>(List.of("harmless"));
+    texts.addAll(ATTACKS);
+    for (int i = 0; i < RANDOM_TEXTS; i++) {
+      texts.add(random.ints(3, 0, ATTACKS.size()).mapToObj(ATTACKS::get).collect(joining()));
+    }
+    List<String> sources = new ArrayList<>();
+    for (String text : texts) {
+      // The long prefix makes the writer treat all texts alike, whatever their length.
+      sources.add(importer.of("(a) ".repeat(15) + text + "!", "Test" + sources.size()).source());
+    }
+
+    List<ParsedSource> parsed = ParsedSource.of(sources);
+    for (int i = 0; i < sources.size(); i++) {
+      assertThat(parsed.get(i).structure())
+          .as("seed %s:%n%s", SEED, sources.get(i))
+          .isEqualTo(parsed.getFirst().structure());
+      assertThat(sources.get(i))
+          .doesNotContainPattern("[\\p{Cc}\\p{Cf}\\p{Zl}&&[^\n]]")
+          .doesNotContainPattern("(?m)^\\s*//[A-Z]");
+    }
+  }
+
+  private static Map<String, String> encodings(String text) {
+    return Map.of(
+        "T", text,
+        "J", new String(JsonStringEncoder.getInstance().quoteAsString(text)),
+        "H", text.replace("'", "&#39;").replace("\r", "&#13;"),
+        "U", URLEncoder.encode(text.replace("\0", "\uFFFD"), UTF_8),
+        "W", text.replace(" ", ""),
+        "L", text.replaceAll("\\R", ""),
+        "A", text.replaceAll("[^\\w$*!'(),;+\u202eö]", ""));
+  }
+
+  private static Dialogue upload(String name, String fileName, String content) {
+    String part = "--b\r\nContent-Disposition: form-data; name=\"%s\"%s\r\n\r\n%s\r\n";
+    String file = "; filename=\"%s\"\r\nContent-Type: %s".formatted(fileName, name);
+    String body =
+        part.formatted(name, "", content) + part.formatted(name, file, content) + "--b--\r\n";
+    return Dialogue.parse(UPLOAD, Map.of("M", body));
+  }
+
+  private TestFromRecording importHar(Dialogue dialogue, String type) throws IOException {
+    return TestFromRecording.ofHar(
+        dialogue.save(folder.resolve("visit.har"), ""), type, List.of(), false);
+  }
+}
