@@ -7,6 +7,7 @@ import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.source.ProjectTemplate;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.importer.TestFromRecording;
+import io.orcastrike.report.internal.text.TerminalText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,8 +109,8 @@ public final class ImportCommand implements Callable<Integer> {
           : TestFromRecording.ofHar(file, type, hosts, resources);
     } catch (IOException | IllegalArgumentException e) {
       throw CliException.of(
-          "cannot read the recording: " + e.getMessage(),
-          har == null ? "--curl" : har,
+          TerminalText.harmless("cannot read the recording: " + e.getMessage()),
+          har == null ? "--curl" : TerminalText.harmless(har.toString()),
           isCurl
               ? "the command uses something that a test cannot reproduce"
               : "wrong format, or truncated",
@@ -155,15 +156,15 @@ public final class ImportCommand implements Callable<Integer> {
     }
     if (!test.hosts().isEmpty()) {
       text.append("\nother hosts that get load\n");
-      test.hosts().forEach((name, url) -> text.append("  --param %s=%s\n".formatted(name, url)));
+      test.hosts().forEach((name, url) -> text.append(item("--param " + name + "=" + url)));
     }
     if (!test.leftOut().isEmpty()) {
       text.append("\nskipped\n");
-      test.leftOut().forEach((what, count) -> text.append("  %s: %s\n".formatted(what, count)));
+      test.leftOut().forEach((what, count) -> text.append(item(what + ": " + count)));
     }
     if (!test.differences().isEmpty()) {
       text.append("\ndifferences from the recording\n");
-      test.differences().forEach(each -> text.append("  ").append(each).append('\n'));
+      test.differences().forEach(each -> text.append(item(each)));
     }
     List<String> constants =
         TestFromRecording.describeRecordedValues(type + ".java", test.source());
@@ -184,5 +185,10 @@ public final class ImportCommand implements Callable<Integer> {
             .collect(Collectors.joining());
     return text.append("\nnext\n  %sorca check --once %s.java\n".formatted(secrets, type))
         .toString();
+  }
+
+  /** Returns a line of a list, whose text may come from the recording. */
+  private static String item(String text) {
+    return "  " + TerminalText.harmless(text) + "\n";
   }
 }

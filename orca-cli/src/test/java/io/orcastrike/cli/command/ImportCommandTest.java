@@ -226,6 +226,28 @@ class ImportCommandTest {
   }
 
   @Test
+  void printsNoControlCharactersOfRecording() throws Exception {
+    saw("GET", url + "/home", "", Map.of("Sec-\033]0;title\007\n", "1"), 200, "text/html", "");
+    save();
+    TestConsole console = new TestConsole().in(folder);
+
+    assertThat(console.run("import", "my-visit.har")).as(console.err()).isZero();
+    assertThat(console.out()).contains("  headers left out: sec-?]0;title? \n");
+    assertThat(console.run("import", "--curl", "\033c")).isEqualTo(2);
+    assertThat(console.err()).contains("not a curl command: ?c");
+  }
+
+  @Test
+  void derivesOnlyLettersAndDigitsFromFileName() throws Exception {
+    recordVisit();
+    Files.move(folder.resolve("my-visit.har"), folder.resolve("..a {} $BODY;.har"));
+    TestConsole console = new TestConsole().in(folder);
+
+    assertThat(console.run("import", "..a {} $BODY;.har")).as(console.err()).isZero();
+    assertThat(folder.resolve("ABODYTest.java")).content().contains("class ABODYTest implements");
+  }
+
+  @Test
   void rejectsInvalidRecording() throws Exception {
     Files.writeString(folder.resolve("x.har"), "{\"log\": 1}");
     for (String[] wrong :
