@@ -1009,6 +1009,7 @@
                 <includeExclusively>true</includeExclusively>
                 <includes>
                   <include>io.orcastrike.api</include>
+                  <include>io.orcastrike.api.client</include>
                   <include>io.orcastrike.core</include>
                   <include>io.orcastrike.core.config</include>
                   <include>io.orcastrike.core.loader</include>

@@ -3,4 +3,5 @@ module io.orcastrike.api {
   requires static org.jspecify;
 
   exports io.orcastrike.api;
+  exports io.orcastrike.api.client;
 }

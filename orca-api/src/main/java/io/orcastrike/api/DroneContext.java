@@ -1,13 +1,13 @@
 package io.orcastrike.api;
 
-import java.time.Duration;
+import io.orcastrike.api.client.ClientContext;
 import java.util.Map;
-import java.util.concurrent.Executor;
 
 /**
  * The drone that a test is being prepared on.
  *
- * <p>Safe for use by many threads.
+ * <p>Safe for use by many threads. Only Orca implements this interface, and methods may be added to
+ * it.
  */
 public interface DroneContext {
 
@@ -30,33 +30,13 @@ public interface DroneContext {
   Map<String, String> values();
 
   /**
-   * Returns how long a client may warm up before the load begins, without touching the target. It
-   * is at most 6 s, and zero if the plan starts with only a few iterations per second.
-   */
-  Duration warmUp();
-
-  /**
-   * Runs a client's warm-up iterations against a stand-in for the target. The drone runs them like
-   * real iterations, a few at a time, back to back, for the given time. They are not recorded.
-   *
-   * @param length no longer than {@link #warmUp()}, so that the drone joins in time
-   */
-  void warmUp(Scenario.Body body, Duration length) throws InterruptedException;
-
-  /**
-   * Throws unless this drone may send load to a target. A client calls it before it looks a name up
-   * or connects; Orca's own do. A drone that was started without {@code --target} permits all.
+   * Throws unless this drone may send load to a target. Call it before you connect with a
+   * third-party client; Orca's own clients call it themselves. A drone that was started without
+   * {@code --target} permits all.
    *
    * @throws NotPermittedException naming the target and what is permitted
    */
   void requirePermitted(Target target);
-
-  /**
-   * Makes the delay of a client's event loop count as generator lag. During the load, the drone
-   * gives the loop an empty task every 10 ms, and measures how late it runs. A loop that rejects a
-   * task is no longer watched.
-   */
-  default void watchEventLoop(Executor loop) {}
 
   /**
    * Adds to a custom counter from outside an iteration, such as from a listener's thread. Calls
@@ -85,14 +65,6 @@ public interface DroneContext {
    */
   void result(String name, String value);
 
-  /**
-   * Reports something about a client that affects the figures, such as its TLS provider. The
-   * summary shows it, and a comparison lists it if it differs between runs. It is kept as the
-   * {@link #result} {@code setup.<name>}, in which a drone lists all distinct values.
-   *
-   * @throws IllegalArgumentException if this drone's results would exceed 32 KB
-   */
-  default void reportSetup(String name, String value) {
-    result("setup." + name, value);
-  }
+  /** Returns the operations that only the author of a protocol client needs. */
+  ClientContext forClient();
 }

@@ -220,9 +220,10 @@ public final class Replies<K, V> implements AutoCloseable {
       }
     }
     Arrival<V> arrival = waiter.outcome();
-    it.stepEnded(Duration.ofNanos(System.nanoTime() - arrival.nanos()));
-    it.note(() -> "reply with key " + waiter.key);
-    it.exchange(() -> "> request with key %s\n< %s".formatted(waiter.key, arrival.reply()));
+    it.forClient().stepEnded(Duration.ofNanos(System.nanoTime() - arrival.nanos()));
+    it.forClient().note(() -> "reply with key " + waiter.key);
+    it.forClient()
+        .exchange(() -> "> request with key %s\n< %s".formatted(waiter.key, arrival.reply()));
     return arrival.reply();
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.api.client.ClientIteration;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class IterationTest {
@@ -138,13 +138,8 @@ class IterationTest {
     }
 
     @Override
-    public void timed(String name, long beginNanos, long endNanos, @Nullable Throwable failure) {
-      events.add(name + (failure == null ? " ok" : " failed"));
-    }
-
-    @Override
-    public void trace(String id) {
-      events.add("trace " + id);
+    public ClientIteration forClient() {
+      throw new UnsupportedOperationException();
     }
 
     @Override

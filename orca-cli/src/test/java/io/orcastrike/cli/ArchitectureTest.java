@@ -344,7 +344,7 @@ class ArchitectureTest {
   @EnumSource(names = {"API", "CORE"})
   void accessesTimeOnlyThroughClock(Module module) {
     noClasses()
-        .that(named("SystemClock|DebugRun|StandaloneIteration|WindowsTimer|Replies").negate())
+        .that(named("SystemClock|DebugRun|WindowsTimer|Replies").negate())
         .should()
         .callMethodWhere(call("java\\.lang\\.System", "nanoTime|currentTimeMillis"))
         .orShould()

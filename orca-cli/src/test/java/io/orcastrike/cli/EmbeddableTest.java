@@ -64,8 +64,7 @@ class EmbeddableTest {
    */
   private static final List<String> KNOWN =
       List.of(
-          "io.orcastrike.http.HttpWarmUp.WARMED",
-          "io.orcastrike.http.HttpWarmUp.WARMING",
+          "io.orcastrike.http.internal.warmup.HttpWarmUp.PROCESS",
           "io.orcastrike.http.internal.socket.TlsSessions.KEYS",
           "io.orcastrike.core.internal.load.FeederFiles.READ",
           "io.orcastrike.http.internal.socket.Expirable.DUE",

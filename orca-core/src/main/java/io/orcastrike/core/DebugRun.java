@@ -7,7 +7,6 @@ import io.orcastrike.core.internal.debug.StandaloneIteration;
 import io.orcastrike.core.internal.drone.DroneSettings;
 import io.orcastrike.core.internal.drone.DroneTestContext;
 import io.orcastrike.core.internal.drone.DroneWarmUp;
-import io.orcastrike.core.internal.drone.LoneIteration;
 import io.orcastrike.core.internal.drone.Preparation;
 import io.orcastrike.core.internal.leader.RunSettings;
 import io.orcastrike.core.internal.leader.TestLifecycle;
@@ -217,7 +216,7 @@ public record DebugRun(
     List<ScenarioResult> results = new ArrayList<>();
     for (Schedule schedule : test.plan().schedules()) {
       for (int place = 0; place < schedule.workload().scenarios().size(); place++) {
-        results.add(runOnce(test, schedule, LoneIteration.first(schedule, place, writes)));
+        results.add(runOnce(test, schedule, StandaloneIteration.first(schedule, place, writes)));
       }
     }
     return results;
@@ -230,19 +229,19 @@ public record DebugRun(
     return runOnce(
         test,
         schedule,
-        LoneIteration.of(schedule, earlier.number(), earlier.user(schedule), writes));
+        new StandaloneIteration(schedule, earlier.number(), earlier.user(schedule), writes));
   }
 
   private static ScenarioResult runOnce(
-      DroneTestContext test, Schedule schedule, LoneIteration lone) throws InterruptedException {
+      DroneTestContext test, Schedule schedule, StandaloneIteration iteration)
+      throws InterruptedException {
     ClassLoader tests = test.loaded().classLoader();
     ErrorReader reader = test.errors();
-    Scenario scenario = schedule.scenario(schedule.scenarioOf(lone.iteration().number()));
-    try (StandaloneIteration iteration = new StandaloneIteration(lone)) {
+    Scenario scenario = iteration.scenario();
+    try (iteration) {
       long begin = System.nanoTime();
       Optional<Throwable> failure =
-          TestCodeRunner.call(
-              "orca-iteration", tests, MAX_TIME, () -> false, () -> iteration.run(scenario.body()));
+          TestCodeRunner.call("orca-iteration", tests, MAX_TIME, () -> false, iteration::run);
       Duration duration = Duration.ofNanos(System.nanoTime() - begin);
       return new ScenarioResult(
           schedule.workload().name(),

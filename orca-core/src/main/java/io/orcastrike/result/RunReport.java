@@ -105,8 +105,9 @@ public record RunReport(
   }
 
   /**
-   * Returns what the clients reported by {@link io.orcastrike.api.DroneContext#reportSetup}, sorted
-   * by name. Where drones differ, their values are separated by semicolons.
+   * Returns what the clients reported by {@link
+   * io.orcastrike.api.client.ClientContext#reportSetup}, sorted by name. Where drones differ, their
+   * values are separated by semicolons.
    */
   public Map<String, String> setup() {
     String prefix = "setup.";

@@ -112,7 +112,7 @@ class LedgerRunTest {
                     case 3 -> throw new IOException("refused");
                     case 4 -> {
                       stored.addAll(List.of(id, id));
-                      it.sent(false, 2, id::equals);
+                      it.forClient().sent(false, 2, id::equals);
                     }
                     default -> stored.add(id);
                   }

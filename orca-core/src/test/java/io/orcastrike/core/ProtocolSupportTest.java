@@ -84,8 +84,8 @@ class ProtocolSupportTest {
         iterations(1),
         it -> {
           long begin = System.nanoTime() - 900 * MILLI;
-          it.timed("reply", begin, begin + 40 * MILLI, null);
-          it.timed("reply", begin, begin + 70 * MILLI, new IOException("wrong answer"));
+          it.forClient().timed("reply", begin, begin + 40 * MILLI, null);
+          it.forClient().timed("reply", begin, begin + 70 * MILLI, new IOException("wrong answer"));
         });
 
     RunReport report = script.run().start().await();
@@ -104,8 +104,8 @@ class ProtocolSupportTest {
     script.load(
         iterations(1),
         it -> {
-          it.onEnd(() -> calls.add("older"));
-          it.onEnd(() -> it.require("stream was read", !calls.add("newer")));
+          it.forClient().onEnd(() -> calls.add("older"));
+          it.forClient().onEnd(() -> it.require("stream was read", !calls.add("newer")));
         });
 
     RunReport report = script.run().start().await();
@@ -121,7 +121,7 @@ class ProtocolSupportTest {
         it -> {
           IOException failure = new IOException("wrong answer");
           long now = System.nanoTime();
-          it.timed("reply", now - MILLI, now, failure);
+          it.forClient().timed("reply", now - MILLI, now, failure);
           throw failure;
         });
 

@@ -1,8 +1,8 @@
 package io.orcastrike.grpc;
 
 import io.grpc.Status;
-import io.orcastrike.api.ResponseDetails;
 import io.orcastrike.api.Target;
+import io.orcastrike.api.client.ResponseDetails;
 import java.net.ConnectException;
 import java.util.Arrays;
 import java.util.Objects;

@@ -57,9 +57,9 @@ final class CallRecorder {
     long now = System.nanoTime();
     if (received == 1) {
       firstArrival = now;
-      iteration.timed(name + Iteration.PART + "first message", begin, now, null);
+      iteration.forClient().timed(name + Iteration.PART + "first message", begin, now, null);
     } else {
-      iteration.timed(name + Iteration.PART + "message gap", lastArrival, now, null);
+      iteration.forClient().timed(name + Iteration.PART + "message gap", lastArrival, now, null);
     }
     lastArrival = now;
     iteration.count(name + " messages received", 1);
@@ -87,15 +87,15 @@ final class CallRecorder {
 
   /** Describes the outcome from within {@link #step}. */
   void stepEnded(Status status, long end) {
-    iteration.stepEnded(Duration.ofNanos(System.nanoTime() - end));
-    iteration.note(() -> status.getCode().name());
+    iteration.forClient().stepEnded(Duration.ofNanos(System.nanoTime() - end));
+    iteration.forClient().note(() -> status.getCode().name());
     describe(status);
   }
 
   /** Records a call that did not run in {@link #step}. */
   void ended(Status status, long end, @Nullable CallFailure failure) {
     describe(status);
-    iteration.timed(name, begin, end, failure);
+    iteration.forClient().timed(name, begin, end, failure);
     if (lastArrival - firstArrival > 0) {
       long rate = Math.round((received - 1) * 1e9 / (lastArrival - firstArrival));
       iteration.record(name + " messages per second", rate);
@@ -104,18 +104,21 @@ final class CallRecorder {
 
   private void describe(Status status) {
     if (trace != null) {
-      iteration.trace(trace);
+      iteration.forClient().trace(trace);
     }
-    iteration.exchange(
-        () ->
-            "> %s at %s\n%s< %s\n%s"
-                .formatted(
-                    method.getFullMethodName(),
-                    settings.target(),
-                    lines("> ", request),
-                    CallFailure.text(status) + (received > 1 ? ", last of " + received + ":" : ""),
-                    lines("< ", response))
-                .stripTrailing());
+    iteration
+        .forClient()
+        .exchange(
+            () ->
+                "> %s at %s\n%s< %s\n%s"
+                    .formatted(
+                        method.getFullMethodName(),
+                        settings.target(),
+                        lines("> ", request),
+                        CallFailure.text(status)
+                            + (received > 1 ? ", last of " + received + ":" : ""),
+                        lines("< ", response))
+                    .stripTrailing());
   }
 
   private static String lines(String prefix, @Nullable Object message) {

@@ -118,7 +118,9 @@ public final class GrpcBuilder {
    */
   public GrpcClient open(DroneContext drone) {
     drone.requirePermitted(target);
-    drone.reportSetup("gRPC channels", channels == 0 ? "one per user" : Integer.toString(channels));
+    drone
+        .forClient()
+        .reportSetup("gRPC channels", channels == 0 ? "one per user" : Integer.toString(channels));
     CallSettings settings = new CallSettings(target, deadline, traced, headers, null, Set.of());
     GrpcClient client =
         new GrpcClient(factory(target, credentials, customizer), channels, settings);

@@ -77,7 +77,7 @@ public final class GrpcClient implements AutoCloseable {
       connections = () -> own;
     }
     OpenCalls calls = new OpenCalls();
-    iteration.onEnd(calls::end);
+    iteration.forClient().onEnd(calls::end);
     return new GrpcChannel(iteration, connections, calls, settings);
   }
 

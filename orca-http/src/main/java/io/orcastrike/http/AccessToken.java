@@ -65,7 +65,7 @@ public final class AccessToken {
       request = pendingRequest;
     }
     try {
-      return iteration.pauseUntil(request);
+      return iteration.forClient().pauseUntil(request);
     } catch (ExecutionException e) {
       throw failed(Objects.requireNonNullElse(e.getCause(), e));
     }

@@ -7,7 +7,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.orcastrike.api.Iteration;
-import io.orcastrike.api.ResponseDetails;
+import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.http.internal.encoding.KeptBody;
 import io.orcastrike.http.internal.json.Json;
 import io.orcastrike.http.internal.json.JsonException;
@@ -199,7 +199,9 @@ public final class EventStream implements AutoCloseable {
           while (fetch(until)) {
             Event event = take();
             if (match.test(event)) {
-              iteration.stepEnded(Duration.ofNanos(System.nanoTime() - event.arrivalNanos()));
+              iteration
+                  .forClient()
+                  .stepEnded(Duration.ofNanos(System.nanoTime() - event.arrivalNanos()));
               return event;
             }
           }
@@ -315,13 +317,15 @@ public final class EventStream implements AutoCloseable {
   private Event record(Message message) {
     long now = message.nanos();
     if (events++ == 0) {
-      iteration.timed(name + PART + "first event", begin, now, null);
+      iteration.forClient().timed(name + PART + "first event", begin, now, null);
     } else {
-      iteration.timed(gapName, lastNanos, now, null);
+      iteration.forClient().timed(gapName, lastNanos, now, null);
     }
     lastNanos = now;
     iteration.count("sse events", 1);
-    iteration.exchange(() -> "event: %s\n%s\n".formatted(message.type(), message.data()));
+    iteration
+        .forClient()
+        .exchange(() -> "event: %s\n%s\n".formatted(message.type(), message.data()));
     return new Event(
         message.type(), message.data(), message.id(), Duration.ofNanos(now - begin), now);
   }
@@ -340,7 +344,7 @@ public final class EventStream implements AutoCloseable {
       return;
     }
     if (broken != null) {
-      iteration.timed(name + PART + "stream", begin, end.nanos(), broken);
+      iteration.forClient().timed(name + PART + "stream", begin, end.nanos(), broken);
     }
     NANOSECONDS.sleep(end.nanos() + delay - System.nanoTime());
     if (tooLate) {
@@ -381,7 +385,7 @@ public final class EventStream implements AutoCloseable {
                 "event stream of %s had no event; call allowEmpty() if that is expected"
                     .formatted(route.call()))
             : cause;
-    iteration.timed(name + PART + "stream", begin, endNanos, failure);
+    iteration.forClient().timed(name + PART + "stream", begin, endNanos, failure);
     if (failure != null) {
       throw failure;
     }

@@ -2,6 +2,7 @@ package io.orcastrike.http;
 
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Target;
+import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.http.HttpSettings.Owner;
 import io.orcastrike.http.HttpSettings.Tracing;
 import io.orcastrike.http.internal.encoding.HeaderField;
@@ -355,7 +356,8 @@ public final class HttpBuilder {
    *     steps that lead elsewhere, by an absolute URL or a redirect, throw it likewise
    */
   public Http open(DroneContext drone) {
-    HttpSettings settings = settings(provider -> drone.reportSetup("TLS", provider));
+    ClientContext context = drone.forClient();
+    HttpSettings settings = settings(provider -> context.reportSetup("TLS", provider));
     Consumer<Origin> permission =
         origin -> {
           drone.requirePermitted(new Target(origin.host(), origin.port()));
@@ -364,10 +366,10 @@ public final class HttpBuilder {
           }
         };
     permission.accept(settings.origin());
-    HttpWarmUp.once(settings, drone);
-    drone.reportSetup("protocol", http2 ? "HTTP/2" : "HTTP/1.1");
-    Http http = new Http(settings, permission, () -> drone.reportSetup("protocol", "HTTP/1.1"));
-    http.eventLoops().forEach(drone::watchEventLoop);
+    WarmUpClient.warmUp(settings, context);
+    context.reportSetup("protocol", http2 ? "HTTP/2" : "HTTP/1.1");
+    Http http = new Http(settings, permission, () -> context.reportSetup("protocol", "HTTP/1.1"));
+    http.eventLoops().forEach(context::watchEventLoop);
     return http;
   }
 

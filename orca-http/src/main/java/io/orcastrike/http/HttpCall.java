@@ -330,7 +330,7 @@ public final class HttpCall {
     Route route = user.http().route(method, path);
     eventStream = new EventStream(this, route, withQuery(route.target(values)));
     eventStream.connect();
-    user.iteration().onEnd(eventStream::close);
+    user.iteration().forClient().onEnd(eventStream::close);
     return eventStream;
   }
 

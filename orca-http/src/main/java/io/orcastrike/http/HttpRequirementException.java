@@ -1,7 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.RequirementException;
-import io.orcastrike.api.ResponseDetails;
+import io.orcastrike.api.client.ResponseDetails;
 
 /** Thrown when a response fails one of the call's requirements. */
 final class HttpRequirementException extends RequirementException implements ResponseDetails {

@@ -1,6 +1,5 @@
 package io.orcastrike.http;
 
-import io.orcastrike.http.internal.socket.TlsSettings;
 import io.orcastrike.http.internal.wire.Origin;
 import io.orcastrike.http.internal.wire.WireSettings;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -38,7 +37,6 @@ record HttpSettings(
     Tracing tracing) {
 
   private static final int MAX_REDIRECTS = 100;
-  private static final int MAX_TO_ECHO = 8;
 
   /** Who owns connections. */
   enum Owner {
@@ -59,24 +57,6 @@ record HttpSettings(
     return allowed.isEmpty()
         || other.equals(origin)
         || allowed.stream().anyMatch(each -> other.equals(each) || other.isUpgradeOf(each));
-  }
-
-  /** Returns these settings adapted to the warm-up server. */
-  HttpSettings forWarmUp(Origin echo) {
-    WireSettings standard = WireSettings.standard();
-    return HttpSettingsBuilder.builder(this)
-        .origin(echo)
-        .limit(Math.min(limit, MAX_TO_ECHO))
-        .wire(
-            new WireSettings(
-                standard.timeouts(),
-                TlsSettings.of(wire.tls().engines().options().forWarmUp()),
-                standard.addresses(),
-                true,
-                null,
-                standard.maxHeadBytes()))
-        .maxBody(EchoServer.LENGTH)
-        .build();
   }
 
   /** Whether calls send a trace header, and whether the trace is sampled. */

@@ -1,6 +1,6 @@
 package io.orcastrike.http;
 
-import io.orcastrike.api.ResponseDetails;
+import io.orcastrike.api.client.ResponseDetails;
 import java.io.IOException;
 
 /**

@@ -44,7 +44,7 @@ final class HttpStep {
   private Response exchange() throws IOException, InterruptedException {
     Response received = send();
     response = received;
-    iteration.note(received::summary);
+    iteration.forClient().note(received::summary);
     if (!call.accepts(received.status())) {
       throw new HttpStatusException(received);
     }
@@ -83,7 +83,7 @@ final class HttpStep {
     }
     call.replaceToken();
     iteration.count("http retries after 401", 1);
-    Response second = exchange.run();
+    Response second = exchange.runAgain();
     if (isUnauthorized(second)) {
       call.keepToken();
     }

@@ -1,6 +1,6 @@
 package io.orcastrike.http;
 
-import io.orcastrike.api.ResponseDetails;
+import io.orcastrike.api.client.ResponseDetails;
 
 /**
  * Thrown when a body is read as JSON but is not valid JSON, or lacks the value or the shape that

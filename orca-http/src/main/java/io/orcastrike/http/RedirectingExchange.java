@@ -2,6 +2,7 @@ package io.orcastrike.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.http.HttpSettings.Tracing;
 import io.orcastrike.http.internal.cookie.CookieJar;
 import io.orcastrike.http.internal.encoding.ContentDecoder;
@@ -34,6 +35,7 @@ final class RedirectingExchange {
   private final Route route;
   private final String target;
   private final HttpUser user;
+  private final ClientIteration iteration;
   private final HttpSettings settings;
   private final StepTimings parts = new StepTimings();
   private final long begin = System.nanoTime();
@@ -41,13 +43,12 @@ final class RedirectingExchange {
   /** The trace header to add; null if tracing is off or the test sets its own. */
   private @Nullable Traceparent trace;
 
-  private int runs;
-
   RedirectingExchange(HttpCall call, Route route, String target) {
     this.call = call;
     this.route = route;
     this.target = target;
     this.user = call.user();
+    this.iteration = user.iteration().forClient();
     this.settings = user.http().settings();
   }
 
@@ -57,8 +58,16 @@ final class RedirectingExchange {
   }
 
   Response run() throws IOException, InterruptedException {
+    return run(0);
+  }
+
+  /** Sends the call a second time, which counts as a resend. */
+  Response runAgain() throws IOException, InterruptedException {
+    return run(1);
+  }
+
+  private Response run(int earlierRuns) throws IOException, InterruptedException {
     beginTrace();
-    int earlierRuns = runs++;
     RedirectStep hop = route.hop(target, call.body() != null);
     for (int followed = 0; ; followed++) {
       requireAllowed(hop);
@@ -82,8 +91,7 @@ final class RedirectingExchange {
                 reply.head(),
                 next == null ? body(reply) : null,
                 settings.json());
-        user.iteration()
-            .exchange(() -> Transcript.of(request, origin, timings) + response.transcript());
+        iteration.exchange(() -> Transcript.of(request, origin, timings) + response.transcript());
         if (next == null) {
           return response;
         }
@@ -91,12 +99,12 @@ final class RedirectingExchange {
         ContentDecoder.skip(reply.body());
         hop = next;
       } catch (IOException e) {
-        user.iteration().exchange(() -> Transcript.of(request, origin, timings) + e);
+        iteration.exchange(() -> Transcript.of(request, origin, timings) + e);
         throw user.http().streams().explained(e);
       } finally {
         parts.add(timings);
         int times = timings.deliveries() + (followed == 0 ? earlierRuns : 0);
-        user.iteration().sent(isSafe, times, id -> mayContain(request, id));
+        iteration.sent(isSafe, times, id -> mayContain(request, id));
       }
     }
   }
@@ -130,9 +138,9 @@ final class RedirectingExchange {
     }
     if (written == null) {
       trace = Traceparent.fresh(settings.tracing() == Tracing.SAMPLED);
-      user.iteration().trace(trace.id());
+      iteration.trace(trace.id());
     } else {
-      user.iteration().trace(Traceparent.of(written).id());
+      iteration.trace(Traceparent.of(written).id());
     }
   }
 

@@ -3,6 +3,7 @@ package io.orcastrike.http;
 import static io.orcastrike.api.Iteration.PART;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.http.internal.wire.PhaseTimings;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,7 @@ final class StepTimings {
   void endStep(Iteration it) {
     long ago = last == null || resources >= 0 ? NONE : last.sinceArrival();
     if (ago >= 0) {
-      it.stepEnded(Duration.ofNanos(ago));
+      it.forClient().stepEnded(Duration.ofNanos(ago));
     }
   }
 
@@ -106,7 +107,7 @@ final class StepTimings {
 
     static PartNames of(String step) {
       return new PartNames(
-          step + PART + Iteration.POOL_WAIT,
+          step + PART + ClientIteration.POOL_WAIT,
           step + PART + "connect",
           step + PART + "TLS",
           step + PART + "send",

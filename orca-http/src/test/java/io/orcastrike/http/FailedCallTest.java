@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.orcastrike.api.RequirementException;
-import io.orcastrike.api.ResponseDetails;
-import io.orcastrike.core.internal.debug.StandaloneIteration;
+import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.result.IterationEvent;
+import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +25,7 @@ class FailedCallTest {
 
   private final Target target;
   private final Http http;
-  private final StandaloneIteration it = new StandaloneIteration(0, getClass().getClassLoader());
+  private final FakeIteration it = new FakeIteration();
   private final HttpUser user;
 
   FailedCallTest() throws IOException {

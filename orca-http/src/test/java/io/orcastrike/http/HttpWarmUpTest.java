@@ -1,16 +1,20 @@
 package io.orcastrike.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.orcastrike.api.DroneContext;
-import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Scenario;
+import io.orcastrike.api.client.ClientContext;
+import io.orcastrike.api.client.WarmUp;
+import io.orcastrike.http.internal.warmup.EchoServer;
+import io.orcastrike.testkit.FakeDrone;
 import io.orcastrike.testkit.FakeIteration;
+import java.lang.reflect.Proxy;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
@@ -19,6 +23,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(30)
 class HttpWarmUpTest {
   private static final AtomicInteger LENGTHS = new AtomicInteger();
+
+  private final AtomicInteger warmUps = new AtomicInteger();
 
   @Test
   void callsLocalEchoServerInsteadOfTarget() throws Exception {
@@ -77,9 +83,10 @@ class HttpWarmUpTest {
   void secureEchoServerSpeaksTlsWithWarmUpSettings() throws Exception {
     try (EchoServer echo = new EchoServer(true);
         Http real = Http.to("https://shop.test").sharedConnections(1).open();
-        Http http = new Http(real.settings().forWarmUp(echo.origin()));
+        WarmUpClient client = new WarmUpClient(real.settings(), echo.origin(), false);
         FakeIteration it = new FakeIteration()) {
-      assertThat(http.user(it).get("/").body()).hasSize(100);
+      client.run(it);
+      assertThat(it.failedChecks()).isEmpty();
       assertThat(it.steps()).contains("GET / > TLS");
     }
   }
@@ -87,29 +94,13 @@ class HttpWarmUpTest {
   @Test
   void runsOncePerProcess() {
     Duration length = longer();
-    try (Http http = Http.to("http://127.0.0.1:1").sharedConnections(4).open()) {
-      assertThat(HttpWarmUp.once(http.settings(), drone(length))).isTrue();
-      assertThat(HttpWarmUp.once(http.settings(), drone(length))).isFalse();
-      assertThat(HttpWarmUp.once(http.settings(), drone(Duration.ZERO))).isFalse();
-    }
-  }
+    HttpBuilder builder = Http.to("http://127.0.0.1:1").sharedConnections(4);
 
-  @Test
-  void abandonsWarmUpThatDoesNotEnd() {
-    Semaphore stuck = new Semaphore(0);
-    try {
-      HttpWarmUp.runWithin(Duration.ofMillis(10), stuck::acquireUninterruptibly);
-      assertThat(Thread.currentThread().isInterrupted()).isFalse();
-    } finally {
-      stuck.release();
-    }
-  }
-
-  @Test
-  void reportsWarmUpThatFails() {
-    Assertions.assertThatThrownBy(
-            () -> HttpWarmUp.runWithin(Duration.ofMinutes(1), () -> Integer.parseInt("x")))
-        .hasCauseInstanceOf(NumberFormatException.class);
+    builder.open(drone(length)).close();
+    assertThat(warmUps).hasValue(1);
+    builder.open(drone(length)).close();
+    builder.open(drone(Duration.ZERO)).close();
+    assertThat(warmUps).hasValue(1);
   }
 
   /** Returns more than this process was warmed up for. */
@@ -117,62 +108,43 @@ class HttpWarmUpTest {
     return Duration.ofMillis(20 * LENGTHS.incrementAndGet());
   }
 
-  private static DroneContext drone(Duration warmUp) {
-    return new DroneContext() {
-      @Override
-      public String drone() {
-        return "drone-1";
-      }
-
-      @Override
-      public String droneId() {
-        return "0123456789abcdef";
-      }
-
-      @Override
-      public String runId() {
-        return "run-1";
-      }
-
-      @Override
-      public void count(String counter, long amount) {}
-
-      @Override
-      public void record(String distribution, long value) {}
-
-      @Override
-      public Parameters parameters() {
-        return Parameters.of(Map.of());
-      }
-
-      @Override
-      public Map<String, String> values() {
-        return Map.of();
-      }
-
-      @Override
-      public Duration warmUp() {
-        return warmUp;
-      }
-
-      @Override
-      public void warmUp(Scenario.Body body, Duration length) {
-        for (int n = 0; n < 70; n++) { // more than a connection of the echo lasts
-          try (FakeIteration it = new FakeIteration(n)) {
-            body.run(it);
-            assertThat(it.failedSteps()).isEmpty();
-            assertThat(it.failedChecks()).isEmpty();
-          } catch (Exception e) {
-            throw new AssertionError("a warm-up must not fail", e);
+  /** Returns a fake drone that asks for a warm-up, and runs it. */
+  private DroneContext drone(Duration length) {
+    ClientContext context =
+        new ClientContext() {
+          @Override
+          public Duration warmUpLength() {
+            return length;
           }
-        }
+
+          @Override
+          public void warmUp(WarmUp warmUp) {
+            warmUps.incrementAndGet();
+            assertThatNoException().isThrownBy(() -> warmUp.run((body, time) -> iterate(body)));
+          }
+
+          @Override
+          public void watchEventLoop(Executor loop) {}
+
+          @Override
+          public void reportSetup(String name, String value) {}
+        };
+    FakeDrone fake = new FakeDrone();
+    return (DroneContext)
+        Proxy.newProxyInstance(
+            DroneContext.class.getClassLoader(),
+            new Class<?>[] {DroneContext.class},
+            (proxy, method, arguments) ->
+                method.getName().equals("forClient") ? context : method.invoke(fake, arguments));
+  }
+
+  private static void iterate(Scenario.Body body) {
+    for (int n = 0; n < 70; n++) { // more than a connection of the echo lasts
+      try (FakeIteration it = new FakeIteration(n)) {
+        assertThatNoException().isThrownBy(() -> body.run(it));
+        assertThat(it.failedSteps()).isEmpty();
+        assertThat(it.failedChecks()).isEmpty();
       }
-
-      @Override
-      public void requirePermitted(io.orcastrike.api.Target target) {}
-
-      @Override
-      public void result(String name, String value) {}
-    };
+    }
   }
 }

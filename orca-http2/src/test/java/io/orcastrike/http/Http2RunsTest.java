@@ -128,9 +128,9 @@ public class Http2RunsTest {
         .toList();
   }
 
-  /** Notes the argument of each call of a method. */
+  /** Notes the argument of each call of a method of what {@code forClient()} returns. */
   @SuppressWarnings("unchecked")
-  private static <T, A> T spy(Class<T> type, T real, String name, List<A> arguments) {
+  private static <T, A> T spy(Class<T> type, Object real, String name, List<A> arguments) {
     return type.cast(
         Proxy.newProxyInstance(
             type.getClassLoader(),
@@ -139,7 +139,10 @@ public class Http2RunsTest {
               if (method.getName().equals(name)) {
                 arguments.add((A) given[0]);
               }
-              return method.invoke(real, given);
+              Object result = method.invoke(real, given);
+              return method.getName().equals("forClient")
+                  ? spy(method.getReturnType(), result, name, arguments)
+                  : result;
             }));
   }
 }

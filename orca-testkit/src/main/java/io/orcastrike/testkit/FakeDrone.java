@@ -3,8 +3,9 @@ package io.orcastrike.testkit;
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.NotPermittedException;
 import io.orcastrike.api.Parameters;
-import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Target;
+import io.orcastrike.api.client.ClientContext;
+import io.orcastrike.api.client.WarmUp;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -71,16 +73,6 @@ public final class FakeDrone implements DroneContext {
     return values;
   }
 
-  /** Returns zero, since a fake drone needs no warm-up. */
-  @Override
-  public Duration warmUp() {
-    return Duration.ZERO;
-  }
-
-  /** Runs nothing. */
-  @Override
-  public void warmUp(Scenario.Body body, Duration length) {}
-
   /** Permits only these targets. By default, all are permitted. */
   public FakeDrone permitting(Target... targets) {
     permitted = Set.of(targets);
@@ -124,5 +116,39 @@ public final class FakeDrone implements DroneContext {
   /** Returns the results that the test reported, sorted by name. */
   public Map<String, String> results() {
     return new TreeMap<>(results);
+  }
+
+  /**
+   * Returns a context that asks for no warm-up iterations, runs none, and watches no event loops.
+   */
+  @Override
+  public ClientContext forClient() {
+    return new Client();
+  }
+
+  private final class Client implements ClientContext {
+    @Override
+    public Duration warmUpLength() {
+      return Duration.ZERO;
+    }
+
+    @Override
+    public void warmUp(WarmUp warmUp) throws InterruptedException {
+      try {
+        warmUp.run((body, length) -> {});
+      } catch (InterruptedException e) {
+        throw e;
+      } catch (Exception e) {
+        throw new IllegalStateException("warm-up failed: " + e, e);
+      }
+    }
+
+    @Override
+    public void watchEventLoop(Executor loop) {}
+
+    @Override
+    public void reportSetup(String name, String value) {
+      result("setup." + name, value);
+    }
   }
 }

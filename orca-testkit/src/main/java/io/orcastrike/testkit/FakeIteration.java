@@ -3,6 +3,7 @@ package io.orcastrike.testkit;
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Ledger;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.core.internal.debug.StandaloneIteration;
 import io.orcastrike.result.IterationEvent;
 import java.time.Duration;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +20,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * A fake iteration for calling a scenario's body outside a run. Steps run, pauses return at once,
  * polls really wait, and everything is recorded. Feeders return the row for the iteration number,
- * unless one is set here.
+ * unless one is set here. In all else, it passes each call to the iteration that a drone runs.
  *
  * <p>Follows the threading rules of {@link Iteration}.
  */
 public final class FakeIteration implements Iteration, AutoCloseable {
-  private final StandaloneIteration debugRun;
+  private final StandaloneIteration standalone;
+  private final Iteration real;
+  private final ClassLoader tests;
   private final IdentityHashMap<Feeder<?>, Object> rows = new IdentityHashMap<>();
 
   /** Creates the iteration with number 0. */
@@ -36,8 +38,9 @@ public final class FakeIteration implements Iteration, AutoCloseable {
   /** Creates an iteration whose feeders load files through the context class loader. */
   public FakeIteration(long number) {
     ClassLoader context = Thread.currentThread().getContextClassLoader();
-    ClassLoader tests = context == null ? FakeIteration.class.getClassLoader() : context;
-    this.debugRun = new StandaloneIteration(number, tests);
+    this.tests = context == null ? FakeIteration.class.getClassLoader() : context;
+    this.standalone = StandaloneIteration.withoutPlan(number);
+    this.real = standalone.iteration();
   }
 
   /** Sets the row that a feeder returns. */
@@ -48,7 +51,7 @@ public final class FakeIteration implements Iteration, AutoCloseable {
 
   /** Returns all that has happened up to now, in order. */
   public List<IterationEvent> events() {
-    return debugRun.events();
+    return standalone.events();
   }
 
   /** Returns the names of the steps that ended, failed ones too, in order. */
@@ -112,34 +115,34 @@ public final class FakeIteration implements Iteration, AutoCloseable {
   }
 
   private <E extends IterationEvent> Stream<E> all(Class<E> type) {
-    return debugRun.events().stream().filter(type::isInstance).map(type::cast);
+    return standalone.events().stream().filter(type::isInstance).map(type::cast);
   }
 
   @Override
   public long number() {
-    return debugRun.number();
+    return real.number();
   }
 
   @Override
   public long user() {
-    return debugRun.user();
+    return real.user();
   }
 
   @Override
   public RandomGenerator random() {
-    return debugRun.random();
+    return real.random();
   }
 
   @Override
   @SuppressWarnings("unchecked") // withRow takes rows of the feeder's type only
   public <T> T row(Feeder<T> feeder) {
     Object given = rows.get(feeder);
-    return given == null ? debugRun.row(feeder) : (T) given;
+    return given == null ? standalone.row(feeder, tests) : (T) given;
   }
 
   @Override
   public <T extends @Nullable Object> T step(String name, Callable<T> action) throws Exception {
-    return debugRun.step(name, action);
+    return real.step(name, action);
   }
 
   @Override
@@ -150,78 +153,59 @@ public final class FakeIteration implements Iteration, AutoCloseable {
       Callable<T> attempt,
       Predicate<? super T> until)
       throws Exception {
-    return debugRun.poll(name, interval, timeout, attempt, until);
-  }
-
-  @Override
-  public void stepEnded(Duration ago) {
-    debugRun.stepEnded(ago);
-  }
-
-  @Override
-  public void note(Supplier<String> text) {
-    debugRun.note(text);
+    return real.poll(name, interval, timeout, attempt, until);
   }
 
   @Override
   public void timed(String name, Duration took) {
-    debugRun.timed(name, took);
-  }
-
-  @Override
-  public void timed(String name, long beginNanos, long endNanos, @Nullable Throwable failure) {
-    debugRun.timed(name, beginNanos, endNanos, failure);
-  }
-
-  @Override
-  public void trace(String id) {
-    debugRun.trace(id);
+    real.timed(name, took);
   }
 
   @Override
   public <T extends @Nullable Object, E extends Exception> T userState(
       Object key, Factory<T, E> factory) throws E {
-    return debugRun.userState(key, factory);
-  }
-
-  /**
-   * Runs the actions of {@link #onEnd}, then closes what the user kept with {@link #userState}.
-   *
-   * @throws IllegalStateException if an action failed
-   */
-  @Override
-  public void close() {
-    debugRun.close();
-  }
-
-  @Override
-  public void onEnd(Action action) {
-    debugRun.onEnd(action);
+    return real.userState(key, factory);
   }
 
   @Override
   public <T extends @Nullable Object> T writeAndGet(Ledger ledger, WriteFunction<T> action)
       throws Exception {
-    return debugRun.writeAndGet(ledger, action);
+    return real.writeAndGet(ledger, action);
   }
 
   @Override
   public boolean check(String name, boolean passed) {
-    return debugRun.check(name, passed);
+    return real.check(name, passed);
   }
 
   @Override
   public void pause(Duration duration) {
-    debugRun.skip(duration);
+    standalone.skip(duration);
   }
 
   @Override
   public void count(String counter, long amount) {
-    debugRun.count(counter, amount);
+    real.count(counter, amount);
   }
 
   @Override
   public void record(String distribution, long value) {
-    debugRun.record(distribution, value);
+    real.record(distribution, value);
+  }
+
+  @Override
+  public ClientIteration forClient() {
+    return real.forClient();
+  }
+
+  /**
+   * Runs the actions of {@link ClientIteration#onEnd}, then closes what the user kept with {@link
+   * #userState}.
+   *
+   * @throws IllegalStateException if an action failed
+   */
+  @Override
+  public void close() {
+    standalone.close();
   }
 }

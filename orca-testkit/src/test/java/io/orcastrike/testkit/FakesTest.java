@@ -91,9 +91,25 @@ class FakesTest {
 
   @Test
   void endsStepWhenItsResponseArrived() throws Exception {
-    it.step("reply", () -> it.stepEnded(Duration.ofHours(1)));
+    it.step("reply", () -> it.forClient().stepEnded(Duration.ofHours(1)));
 
     assertThat(((IterationEvent.Step) it.events().getFirst()).duration()).isZero();
+  }
+
+  @Test
+  void listsExchangesAndNotesOfClients() throws Exception {
+    it.step(
+        "get",
+        () -> {
+          it.forClient().exchange(() -> "> GET /");
+          it.forClient().note(() -> "200");
+        });
+
+    assertThat(it.events())
+        .satisfiesExactly(
+            first ->
+                assertThat(((IterationEvent.Exchange) first).text().get()).isEqualTo("> GET /"),
+            second -> assertThat(((IterationEvent.Step) second).note()).isEqualTo("200"));
   }
 
   @Test

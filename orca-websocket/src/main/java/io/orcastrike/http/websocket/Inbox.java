@@ -1,6 +1,6 @@
 package io.orcastrike.http.websocket;
 
-import io.orcastrike.api.ResponseDetails;
+import io.orcastrike.api.client.ResponseDetails;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -35,7 +35,7 @@ public final class WebSocket implements AutoCloseable {
     this.iteration = iteration;
     this.owner = UserSockets.of(iteration);
     owner.open.add(this);
-    iteration.onEnd(this::closeUnlessKept);
+    iteration.forClient().onEnd(this::closeUnlessKept);
   }
 
   private void closeUnlessKept() throws IOException {
@@ -89,7 +89,7 @@ public final class WebSocket implements AutoCloseable {
     requireCurrent();
     connection.send(isText, bytes);
     if (!connection.isReader()) {
-      iteration.exchange(() -> "sent to " + connection.name + "\n" + Inbox.text(shown));
+      iteration.forClient().exchange(() -> "sent to " + connection.name + "\n" + Inbox.text(shown));
     }
   }
 
@@ -151,7 +151,7 @@ public final class WebSocket implements AutoCloseable {
   void continueIn(Iteration next) {
     kept = true;
     iteration = next;
-    next.onEnd(connection::reportFailure);
+    next.forClient().onEnd(connection::reportFailure);
   }
 
   void beforeClose(Closeable action) {
@@ -244,9 +244,13 @@ public final class WebSocket implements AutoCloseable {
             long begin = System.nanoTime();
             Inbox.Message match = take(begin, type, wanted);
             Object content = match.content();
-            current.exchange(() -> "received from " + connection.name + "\n" + Inbox.text(content));
+            current
+                .forClient()
+                .exchange(() -> "received from " + connection.name + "\n" + Inbox.text(content));
             long now = System.nanoTime();
-            current.stepEnded(Duration.ofNanos(Math.min(now - match.arrived(), now - begin)));
+            current
+                .forClient()
+                .stepEnded(Duration.ofNanos(Math.min(now - match.arrived(), now - begin)));
             return type.cast(content);
           });
     }

@@ -1,6 +1,6 @@
 package io.orcastrike.http.websocket;
 
-import io.orcastrike.api.ResponseDetails;
+import io.orcastrike.api.client.ResponseDetails;
 import java.io.IOException;
 
 /** Thrown when a socket has ended. Reports group these errors by close code. */

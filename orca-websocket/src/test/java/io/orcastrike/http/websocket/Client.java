@@ -3,19 +3,13 @@ package io.orcastrike.http.websocket;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.api.Iteration;
 import io.orcastrike.http.Http;
 import io.orcastrike.http.HttpUser;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.testkit.FakeDrone;
 import io.orcastrike.testkit.FakeIteration;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** One user with its clients. */
@@ -25,11 +19,10 @@ final class Client implements AutoCloseable {
   final Http http;
   final HttpUser user;
   final WebSockets sockets;
-  private final List<Supplier<?>> exchanges = new CopyOnWriteArrayList<>();
 
   Client(String url, WebSockets.Builder builder) {
     http = Http.to(url).connectionsPerUser(6).trustAll().withoutPhases().open(drone);
-    user = http.user(recording());
+    user = http.user(iteration);
     sockets = builder.open(drone);
   }
 
@@ -51,26 +44,13 @@ final class Client implements AutoCloseable {
   }
 
   List<String> transcript() {
+    List<String> exchanges =
+        iteration.events().stream()
+            .flatMap(each -> each instanceof IterationEvent.Exchange one ? Stream.of(one) : null)
+            .map(exchange -> exchange.text().get())
+            .toList();
     assertThat(exchanges).isNotEmpty();
-    return exchanges.stream().map(each -> (String) each.get()).toList();
-  }
-
-  /** Returns the iteration with a log of its exchanges, which the fake does not keep. */
-  private Iteration recording() {
-    InvocationHandler handler =
-        (proxy, method, arguments) -> {
-          if (method.getName().equals("exchange")) {
-            exchanges.add((Supplier<?>) arguments[0]);
-          }
-          try {
-            return method.invoke(iteration, arguments);
-          } catch (InvocationTargetException e) {
-            throw e.getCause();
-          }
-        };
-    return (Iteration)
-        Proxy.newProxyInstance(
-            Iteration.class.getClassLoader(), new Class<?>[] {Iteration.class}, handler);
+    return exchanges;
   }
 
   /** Waits until a socket has ended, without telling the test why. */

@@ -1,6 +1,6 @@
 package io.orcastrike.http.websocket;
 
-import io.orcastrike.http.internal.tls.SelfSigned;
+import io.orcastrike.http.internal.warmup.SelfSigned;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;

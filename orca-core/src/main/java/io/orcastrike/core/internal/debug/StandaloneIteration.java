@@ -2,213 +2,97 @@ package io.orcastrike.core.internal.debug;
 
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iteration;
-import io.orcastrike.api.Ledger;
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
-import io.orcastrike.core.internal.drone.EndActions;
-import io.orcastrike.core.internal.drone.LoneIteration;
-import io.orcastrike.core.internal.drone.Polling;
+import io.orcastrike.core.internal.drone.IterationRun;
+import io.orcastrike.core.internal.drone.Lease;
+import io.orcastrike.core.internal.drone.User;
+import io.orcastrike.core.internal.drone.WorkloadRun;
+import io.orcastrike.core.internal.ledger.WriteRecorder;
 import io.orcastrike.core.internal.load.FeederFiles;
+import io.orcastrike.core.internal.load.Partition;
+import io.orcastrike.core.internal.load.PlanOverrides;
+import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.core.internal.recorder.ErrorReader;
+import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
 /**
- * An iteration outside of any run. It skips think time and records its events. Otherwise it behaves
- * like a normal iteration.
+ * Owns an iteration and its user outside of any load. The iteration is the one that a drone runs,
+ * but it skips think time, its events are listed, and its metrics are discarded.
  *
- * <p>The usage rules of {@link Iteration} apply.
+ * <p>Used by one thread at a time; its iteration as {@link Iteration} says.
  */
-public final class StandaloneIteration implements Iteration, AutoCloseable {
-  /** After so many pauses the scenario is probably in a loop, which must not spin. */
-  private static final int MAX_INSTANT_PAUSES = 100;
+public final class StandaloneIteration implements AutoCloseable {
+  private static final Plan NO_PLAN =
+      Plan.named("none").load("none", LoadProfile.iterations(1)).scenario("none", it -> {}).build();
 
-  private static final Duration SHORT_PAUSE = Duration.ofMillis(10);
+  private final Clock clock = Clock.system();
+  private final EventLog log = new EventLog();
+  private final Scenario scenario;
+  private final User user;
+  private final IterationRun iteration;
 
-  private final LoneIteration lone;
-  private final Iteration real;
-  private final Optional<ClassLoader> tests;
-  private final List<IterationEvent> events = Collections.synchronizedList(new ArrayList<>());
-  private final EndActions endActions = new EndActions();
-  private final AtomicInteger skipped = new AtomicInteger();
-  private final AtomicInteger writes = new AtomicInteger();
-
-  /** The note of each thread's innermost open step. */
-  private final Map<Thread, String> notes = new ConcurrentHashMap<>();
-
-  /** When the response of each thread's innermost open step arrived, if that was reported. */
-  private final Map<Thread, Long> arrivals = new ConcurrentHashMap<>();
-
-  /**
-   * The checks, counts and values of each thread's open step, which are listed after it. Once a
-   * step within it has ended, they follow that one.
-   */
-  private final Map<Thread, List<IterationEvent>> held = new ConcurrentHashMap<>();
+  /** Creates the iteration of a workload that has this number, as the given user runs it. */
+  public StandaloneIteration(Schedule schedule, long number, long user, WriteRecorder writes) {
+    long now = clock.nanos();
+    MetricsRecorder recorder =
+        new MetricsRecorder(now, Set.of(), new ErrorReader("", text -> text), writes);
+    WorkloadRun workload =
+        new WorkloadRun(schedule, new Partition(0, 1), clock, Lease.endless(clock), now, recorder);
+    this.scenario = schedule.scenario(schedule.scenarioOf(number));
+    this.user = new User(user);
+    this.iteration = new IterationRun(workload, number, this.user, now, log);
+  }
 
   /**
-   * Creates an iteration without a plan. Its number selects the row of each feeder.
+   * Creates the first iteration that a workload would run for a scenario.
    *
-   * @param tests where feeders find their files
+   * @param scenario its index in the workload's mix
    */
-  public StandaloneIteration(long number, ClassLoader tests) {
-    this(LoneIteration.of(number), Optional.of(tests));
+  public static StandaloneIteration first(Schedule schedule, int scenario, WriteRecorder writes) {
+    long number = 0;
+    while (schedule.scenarioOf(number) != scenario) {
+      number++; // bounded by the sum of the weights
+    }
+    return new StandaloneIteration(schedule, number, number, writes);
   }
 
-  /** Creates an iteration that belongs to a plan. */
-  public StandaloneIteration(LoneIteration lone) {
-    this(lone, Optional.empty());
+  /** Creates an iteration whose scenario is empty, and which may write to any ledger. */
+  public static StandaloneIteration withoutPlan(long number) {
+    RunPlan plan =
+        RunPlan.of(
+            NO_PLAN,
+            new PlanOverrides(0, 1, Optional.empty()),
+            StandaloneIteration.class.getClassLoader());
+    WriteRecorder writes = WriteRecorder.forAnyLedger("write-" + number + "-");
+    return new StandaloneIteration(plan.schedules().getFirst(), number, number, writes);
   }
 
-  private StandaloneIteration(LoneIteration lone, Optional<ClassLoader> tests) {
-    this.lone = lone;
-    this.real = lone.iteration();
-    this.tests = tests;
+  public Iteration iteration() {
+    return iteration;
+  }
+
+  public Scenario scenario() {
+    return scenario;
   }
 
   /** Returns what has happened up to now, in order. A step comes before its checks and counts. */
   public List<IterationEvent> events() {
-    synchronized (events) {
-      return List.copyOf(events);
-    }
+    return log.events();
   }
 
-  @Override
-  public long number() {
-    return real.number();
-  }
-
-  @Override
-  public long user() {
-    return real.user();
-  }
-
-  @Override
-  public RandomGenerator random() {
-    return real.random();
-  }
-
-  @Override
-  @SuppressWarnings("unchecked") // a feeder's rows are of its type
-  public <T> T row(Feeder<T> feeder) {
-    if (tests.isEmpty()) {
-      return real.row(feeder);
-    }
-    List<?> rows = FeederFiles.rows(feeder, tests.get());
-    return (T) rows.get((int) (number() % rows.size()));
-  }
-
-  @Override
-  public <T extends @Nullable Object> T step(String name, Callable<T> action) throws Exception {
-    long begin = System.nanoTime();
-    Thread thread = Thread.currentThread();
-    String around = notes.put(thread, "");
-    List<IterationEvent> own = new ArrayList<>();
-    held.put(thread, own);
-    Long aroundArrived = arrivals.remove(thread);
-    Throwable thrown = null;
-    try {
-      return real.step(name, action);
-    } catch (Throwable e) {
-      thrown = e;
-      throw e;
-    } finally {
-      Long arrived =
-          aroundArrived == null ? arrivals.remove(thread) : arrivals.put(thread, aroundArrived);
-      long end = arrived == null || thrown != null ? System.nanoTime() : arrived;
-      Duration duration = Duration.ofNanos(Math.max(0, end - begin));
-      String note =
-          Objects.requireNonNull(around == null ? notes.remove(thread) : notes.put(thread, around));
-      held.remove(thread);
-      own.addFirst(
-          new IterationEvent.Step(name, duration, Optional.ofNullable(thrown), note, false));
-      events.addAll(own);
-    }
-  }
-
-  private void addAfterStep(IterationEvent event) {
-    held.getOrDefault(Thread.currentThread(), events).add(event);
-  }
-
-  @Override
-  public <T extends @Nullable Object> T poll(
-      String name,
-      Duration interval,
-      Duration timeout,
-      Callable<T> attempt,
-      Predicate<? super T> until)
-      throws Exception {
-    Polling poll = new Polling(Clock.system(), name, interval, timeout);
-    return step(name, () -> poll.run(attempt, until));
-  }
-
-  @Override
-  public void stepEnded(Duration ago) {
-    if (notes.containsKey(Thread.currentThread())) {
-      arrivals.put(Thread.currentThread(), System.nanoTime() - Math.max(0, ago.toNanos()));
-    }
-  }
-
-  @Override
-  public void note(Supplier<String> text) {
-    notes.replace(Thread.currentThread(), text.get());
-  }
-
-  @Override
-  public void timed(String name, Duration took) {
-    real.timed(name, took);
-    events.add(new IterationEvent.Step(name, took, Optional.empty(), "", name.contains(PART)));
-  }
-
-  @Override
-  public void timed(String name, long beginNanos, long endNanos, @Nullable Throwable failure) {
-    real.timed(name, beginNanos, endNanos, failure);
-    Duration took = Duration.ofNanos(endNanos - beginNanos);
-    events.add(new IterationEvent.Step(name, took, Optional.ofNullable(failure), "", false));
-  }
-
-  @Override
-  public void trace(String id) {
-    real.trace(id);
-    events.add(new IterationEvent.Trace(id));
-  }
-
-  @Override
-  public void exchange(Supplier<String> text) {
-    events.add(new IterationEvent.Exchange(text));
-  }
-
-  @Override
-  public <T extends @Nullable Object, E extends Exception> T userState(
-      Object key, Factory<T, E> factory) throws E {
-    return real.userState(key, factory);
-  }
-
-  @Override
-  public void onEnd(Action action) {
-    endActions.add(action);
-  }
-
-  /** Runs a scenario's body and the actions of {@link #onEnd}, and throws the first failure. */
-  public void run(Scenario.Body body) throws Exception {
-    try {
-      body.run(this);
-    } catch (Throwable e) {
-      endActions.run(e);
-      throw e;
-    }
-    Throwable failure = endActions.run(null);
+  /** Runs the scenario's body and its end actions, and throws the first failure. */
+  public void run() throws Exception {
+    long now = clock.nanos();
+    Throwable failure = iteration.run(now, now);
     if (failure instanceof Error error) {
       throw error;
     }
@@ -217,76 +101,29 @@ public final class StandaloneIteration implements Iteration, AutoCloseable {
     }
   }
 
-  /** Runs any remaining actions of {@link #onEnd}, ends the user and closes its resources. */
+  /**
+   * Returns the row with the iteration's number, of a feeder that no plan declares.
+   *
+   * @param tests where the feeder finds its file
+   */
+  @SuppressWarnings("unchecked") // a feeder's rows are of its type
+  public <T> T row(Feeder<T> feeder, ClassLoader tests) {
+    List<?> rows = FeederFiles.rows(feeder, tests);
+    return (T) rows.get((int) (iteration.number() % rows.size()));
+  }
+
+  /** Lists a pause without waiting, even within a step. */
+  public void skip(Duration pause) {
+    log.happened(new IterationEvent.Pause(pause, true));
+  }
+
+  /** Runs any remaining end actions, ends the user and closes its resources. */
   @Override
   public void close() {
-    Throwable failure = endActions.run(null);
-    lone.close();
+    Throwable failure = iteration.runEndActions();
+    user.end();
     if (failure != null) {
       throw new IllegalStateException("the iteration failed at its end", failure);
     }
-  }
-
-  @Override
-  public <T extends @Nullable Object> T writeAndGet(Ledger ledger, WriteFunction<T> action)
-      throws Exception {
-    WriteFunction<T> listed =
-        id -> {
-          boolean isAcknowledged = false;
-          try {
-            T result = action.write(id);
-            isAcknowledged = true;
-            return result;
-          } finally {
-            events.add(new IterationEvent.Write(ledger.name(), id, isAcknowledged));
-          }
-        };
-    // Without a plan, there are no ledgers to record the write in.
-    return tests.isEmpty()
-        ? real.writeAndGet(ledger, listed)
-        : listed.write("write-" + number() + "-" + writes.getAndIncrement());
-  }
-
-  @Override
-  public void sent(boolean isSafe, int times, Predicate<String> mayContain) {
-    real.sent(isSafe, times, mayContain);
-  }
-
-  @Override
-  public boolean check(String name, boolean passed) {
-    real.check(name, passed);
-    addAfterStep(new IterationEvent.Check(name, passed));
-    return passed;
-  }
-
-  /** Skips a pause between steps. One within a step is real: the step is waiting for something. */
-  @Override
-  public void pause(Duration duration) throws InterruptedException {
-    if (notes.containsKey(Thread.currentThread())) {
-      real.pause(duration);
-      events.add(new IterationEvent.Pause(duration, false));
-      return;
-    }
-    skip(duration);
-    if (skipped.incrementAndGet() > MAX_INSTANT_PAUSES) {
-      real.pause(duration.compareTo(SHORT_PAUSE) < 0 ? duration : SHORT_PAUSE);
-    }
-  }
-
-  /** Records a pause without waiting. */
-  public void skip(Duration pause) {
-    events.add(new IterationEvent.Pause(pause, true));
-  }
-
-  @Override
-  public void count(String counter, long amount) {
-    real.count(counter, amount);
-    addAfterStep(new IterationEvent.Count(counter, amount));
-  }
-
-  @Override
-  public void record(String distribution, long value) {
-    real.record(distribution, value);
-    addAfterStep(new IterationEvent.Value(distribution, value));
   }
 }

@@ -2,8 +2,9 @@ package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Parameters;
-import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Target;
+import io.orcastrike.api.client.ClientContext;
+import io.orcastrike.api.client.WarmUp;
 import io.orcastrike.core.config.DroneLimits;
 import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
@@ -32,7 +33,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *
  * <p>Safe for use by many threads.
  */
-public final class DroneTestContext implements DroneContext {
+public final class DroneTestContext implements DroneContext, ClientContext {
   private static final Duration MAX_CLEANUP = Duration.ofSeconds(10);
   private static final int MAX_RESULT_CHARACTERS = 32 * 1024;
 
@@ -153,13 +154,18 @@ public final class DroneTestContext implements DroneContext {
   }
 
   @Override
-  public Duration warmUp() {
+  public ClientContext forClient() {
+    return this;
+  }
+
+  @Override
+  public Duration warmUpLength() {
     return engine.clientLength(plan);
   }
 
   @Override
-  public void warmUp(Scenario.Body body, Duration length) throws InterruptedException {
-    engine.warm(body, length);
+  public void warmUp(WarmUp warmUp) throws InterruptedException {
+    engine.warm(warmUp);
   }
 
   @Override
@@ -204,6 +210,6 @@ public final class DroneTestContext implements DroneContext {
   public synchronized void reportSetup(String name, String value) {
     Set<String> all = setup.computeIfAbsent(name, first -> new TreeSet<>());
     all.add(value);
-    DroneContext.super.reportSetup(name, String.join(", ", all));
+    result("setup." + name, String.join(", ", all));
   }
 }

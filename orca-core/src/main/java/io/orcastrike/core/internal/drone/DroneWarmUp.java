@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.api.Scenario;
+import io.orcastrike.api.client.WarmUp;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
@@ -8,22 +9,40 @@ import io.orcastrike.core.internal.protocol.CodecWarmUp;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Warms up the engine once for all drones created for the same run in a process, unless a client's
- * warm-up already did.
+ * warm-up already did. Every warm-up, the engine's or a client's, runs under its time limit.
  *
  * <p>Safe for use by many threads.
  */
 public final class DroneWarmUp {
+  private static final Logger LOG = LoggerFactory.getLogger(DroneWarmUp.class);
+
+  /** Well above the longest warm-up, and below the minute that a leader waits for its drones. */
+  private static final Duration LIMIT = Duration.ofSeconds(20);
+
   /** Up to this heap usage, a collection takes only tens of milliseconds. */
   private static final long SMALL_HEAP = 256L << 20;
 
   private final Clock clock;
   private final JvmWarmUp mode;
+  private final Duration limit;
   private final ReentrantLock lock = new ReentrantLock();
-  private Duration warmed = Duration.ZERO;
+
+  /**
+   * For how long the engine has run. A warm-up counts from its start, so a stuck one is not
+   * repeated.
+   */
+  private final AtomicLong warmedNanos = new AtomicLong();
+
   private boolean collected;
 
   /** Creates the default warm-up, {@link JvmWarmUp#CODE}. */
@@ -32,6 +51,16 @@ public final class DroneWarmUp {
   }
 
   public DroneWarmUp(Clock clock, JvmWarmUp mode) {
+    this(clock, mode, LIMIT);
+  }
+
+  /**
+   * Creates a warm-up.
+   *
+   * @param limit the real time after which a warm-up is abandoned
+   */
+  public DroneWarmUp(Clock clock, JvmWarmUp mode, Duration limit) {
+    this.limit = limit;
     this.clock = clock;
     this.mode = mode;
   }
@@ -56,25 +85,57 @@ public final class DroneWarmUp {
   void warm(RunPlan plan) throws InterruptedException {
     lock.lockInterruptibly();
     try {
-      Duration left = length(plan).minus(warmed);
+      Duration left = length(plan).minus(Duration.ofNanos(warmedNanos.get()));
       if (left.isPositive()) {
-        EngineWarmUp.run(left, clock, DroneWarmUp::roundTrip);
-        warmed = warmed.plus(left);
+        warmedNanos.addAndGet(left.toNanos());
+        runWithinLimit(runner -> EngineWarmUp.run(left, clock, DroneWarmUp::roundTrip));
       }
     } finally {
       lock.unlock();
     }
   }
 
-  /** Warms up a client and the engine together. */
-  void warm(Scenario.Body body, Duration length) throws InterruptedException {
+  /** Runs a client's warm-up, whose iterations warm up the engine too. */
+  void warm(WarmUp client) throws InterruptedException {
     lock.lockInterruptibly();
     try {
-      EngineWarmUp.run(body, length, clock, DroneWarmUp::roundTrip);
-      warmed = warmed.plus(length);
+      runWithinLimit(client);
     } finally {
       lock.unlock();
     }
+  }
+
+  /**
+   * Runs a warm-up on its own thread, and abandons it if it does not end in time. The run can do
+   * without it, and some JDKs can lose a virtual thread (JDK-8373120, before 25.0.4). That thread
+   * holds no lock, so later warm-ups do not wait for it.
+   */
+  private void runWithinLimit(WarmUp warmUp) throws InterruptedException {
+    FutureTask<Boolean> task =
+        new FutureTask<>(
+            () -> {
+              warmUp.run(this::runIterations);
+              return true;
+            });
+    Thread thread = Thread.ofPlatform().daemon().name("orca-warm-up").start(task);
+    try {
+      if (thread.join(limit)) {
+        task.get();
+      } else {
+        LOG.warn(
+            "continuing without the rest of a warm-up, which is stuck at {}",
+            List.of(thread.getStackTrace()));
+      }
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("warm-up failed: " + e.getCause(), e.getCause());
+    } finally {
+      thread.interrupt();
+    }
+  }
+
+  private void runIterations(Scenario.Body body, Duration length) throws InterruptedException {
+    warmedNanos.addAndGet(length.toNanos());
+    EngineWarmUp.run(body, length, clock, DroneWarmUp::roundTrip);
   }
 
   /**

@@ -1,20 +1,21 @@
 package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.client.ClientIteration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The actions that {@link Iteration#onEnd} has registered.
+ * The actions that {@link ClientIteration#onEnd} has registered.
  *
  * <p>Safe for use by many threads.
  */
-public final class EndActions {
+final class EndActions {
   private @Nullable Node newest;
 
   private record Node(Iteration.Action action, @Nullable Node older) {}
 
   /** Adds an action, which runs before those added earlier. */
-  public synchronized void add(Iteration.Action action) {
+  synchronized void add(Iteration.Action action) {
     newest = new Node(action, newest);
   }
 
@@ -24,7 +25,7 @@ public final class EndActions {
    * @param failure what the scenario's body threw, if anything
    * @return that failure, or else the first that an action threw
    */
-  public @Nullable Throwable run(@Nullable Throwable failure) {
+  @Nullable Throwable run(@Nullable Throwable failure) {
     Throwable first = failure;
     for (Node node = take(); node != null; node = node.older) {
       try {

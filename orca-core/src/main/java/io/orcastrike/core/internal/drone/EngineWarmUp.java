@@ -21,8 +21,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Warms up the engine before a drone joins, so that cold code does not slow the first seconds of
@@ -30,7 +28,6 @@ import org.slf4j.LoggerFactory;
  * neither the target nor the author's code.
  */
 public final class EngineWarmUp {
-  private static final Logger LOG = LoggerFactory.getLogger(EngineWarmUp.class);
   private static final double RATE = 10_000;
   private static final double RATE_BESIDE_CLIENT = 3_000;
   private static final int CLIENT_USERS = 8;
@@ -38,9 +35,6 @@ public final class EngineWarmUp {
   private static final long MAX_MILLIS = 3_000;
   private static final Duration CLIENT_GRACE = Duration.ofSeconds(1);
   private static final long TICK = 20_000_000L;
-
-  /** Well above the longest warm-up, and below the minute that a leader waits for its drones. */
-  private static final long MAX_NANOS = 20_000_000_000L;
 
   private EngineWarmUp() {}
 
@@ -117,10 +111,6 @@ public final class EngineWarmUp {
     try {
       while (!load.isDone()) {
         long now = clock.nanos();
-        if (now - t0 > MAX_NANOS) {
-          LOG.warn("continuing without the rest of the warm-up, which did not end in time");
-          return;
-        }
         clock.sleepUntil(now + TICK);
         load.tick(now + TICK);
         codec.accept(recorder.cutAll((int) ((now - t0) / 1_000_000_000L), health.sample(now)));

@@ -8,12 +8,15 @@ import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Ledger;
 import io.orcastrike.api.Scenario;
+import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.core.internal.drone.IterationTimer.Times;
 import io.orcastrike.core.internal.ledger.Resends;
 import io.orcastrike.core.internal.ledger.WriteRecorder;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.recorder.CountedErrors;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
 import io.orcastrike.core.internal.recorder.StepRecorder;
+import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
@@ -26,7 +29,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -34,29 +36,25 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One iteration. Runs the scenario's body and records the outcome exactly once, whether the body
- * finishes or is cut off.
+ * finishes or is cut off. Outside of a load, a listener is told what happens.
  *
  * <p>Used as {@link Iteration} says, and by the thread that cuts it.
  */
-public final class IterationRun implements Iteration {
-  private static final long NOT_PAUSING = Long.MIN_VALUE;
-
+public final class IterationRun implements Iteration, ClientIteration {
   private final WorkloadRun workload;
   private final long number;
   private final User user;
   private final long due;
   private final Scenario scenario;
   private final ScenarioRecorder recorder;
+  private final @Nullable IterationListener listener;
   private final StepRecorder trail = new StepRecorder();
   private final CountedErrors counted = new CountedErrors();
   private final EndActions endActions = new EndActions();
   private final AtomicBoolean ended = new AtomicBoolean();
-  private final AtomicLong pausedNanos = new AtomicLong();
+  private final IterationTimer timer;
   private volatile @Nullable Thread thread;
   private volatile long start;
-
-  /** When the current pause began. */
-  private volatile long pausingSince = NOT_PAUSING;
 
   /** The poll that the iteration's own thread is in. */
   private volatile @Nullable Polling polling;
@@ -69,7 +67,16 @@ public final class IterationRun implements Iteration {
   /** Caches the rows requested, so that asking again does not advance a per-drone feeder. */
   private @Nullable Map<Feeder<?>, Object> rows;
 
-  public IterationRun(WorkloadRun workload, long number, User user, long due) {
+  IterationRun(WorkloadRun workload, long number, User user, long due) {
+    this(workload, number, user, due, null);
+  }
+
+  public IterationRun(
+      WorkloadRun workload,
+      long number,
+      User user,
+      long due,
+      @Nullable IterationListener listener) {
     int place = workload.schedule().scenarioOf(number);
     this.workload = workload;
     this.number = number;
@@ -78,6 +85,8 @@ public final class IterationRun implements Iteration {
     this.start = due;
     this.scenario = workload.schedule().scenario(place);
     this.recorder = workload.recorder(place);
+    this.timer = new IterationTimer(workload.clock());
+    this.listener = listener;
   }
 
   /**
@@ -85,22 +94,21 @@ public final class IterationRun implements Iteration {
    *
    * @param now the time
    * @param slotFree the earliest time it could have started if the drone had no lag
+   * @return what the body or one of its end actions threw, which has been recorded
    */
-  void run(long now, long slotFree) {
+  public @Nullable Throwable run(long now, long slotFree) {
     thread = Thread.currentThread();
     trail.own();
     start = now;
     workload.lag(this, now, slotFree);
     try {
-      if (!ended.get()) {
-        runBody();
-      }
+      return ended.get() ? null : runBody();
     } finally {
       workload.ended(this);
     }
   }
 
-  private void runBody() {
+  private @Nullable Throwable runBody() {
     Throwable failure = null;
     try {
       scenario.body().run(this);
@@ -110,15 +118,23 @@ public final class IterationRun implements Iteration {
     }
     failure = endActions.run(failure);
     if (ended.compareAndSet(false, true)) {
-      Optional<Shortage> shortage = Shortage.of(failure);
-      shortage.ifPresent(workload::recordShortage);
-      record(failure == null ? IterationOutcome.SUCCEEDED : outcomeOf(shortage), failure);
+      Shortage.of(failure).ifPresent(workload::recordShortage);
+      record(outcomeOf(failure), failure);
     }
+    return failure;
+  }
+
+  /** Runs the end actions of an iteration that was not {@link #run}, and returns their failure. */
+  public @Nullable Throwable runEndActions() {
+    return endActions.run(null);
   }
 
   /** A resource shortage on the drone does not count as a failure of the target. */
-  private static IterationOutcome outcomeOf(Optional<Shortage> shortage) {
-    return shortage.filter(lack -> lack != Shortage.NAME).isPresent()
+  private static IterationOutcome outcomeOf(@Nullable Throwable failure) {
+    if (failure == null) {
+      return IterationOutcome.SUCCEEDED;
+    }
+    return Shortage.of(failure).filter(lack -> lack != Shortage.NAME).isPresent()
         ? IterationOutcome.INTERRUPTED
         : IterationOutcome.FAILED;
   }
@@ -145,12 +161,12 @@ public final class IterationRun implements Iteration {
           number,
           user.number(),
           isWarmUp(),
-          times.response,
-          times.service,
-          times.paused,
-          times.service + pausedNanos.get(),
+          times.response(),
+          times.service(),
+          times.paused(),
+          times.service() + timer.pausedNanos(),
           stuck.map(StepRecorder.Mark::name).orElse(""),
-          stuck.map(step -> Math.min(times.end - step.begin(), times.service)).orElse(0L));
+          stuck.map(step -> Math.min(times.end() - step.begin(), times.service())).orElse(0L));
       recordIfSlow(
           stuck.isPresent() ? IterationOutcome.FAILED : IterationOutcome.INTERRUPTED, times);
     }
@@ -160,14 +176,14 @@ public final class IterationRun implements Iteration {
   /** Tells whether the iteration waits by its own choice, and not for a response. */
   private boolean isWaiting() {
     Polling poll = polling;
-    return pausingSince != NOT_PAUSING || (poll != null && poll.isWaiting());
+    return timer.isPausing() || (poll != null && poll.isWaiting());
   }
 
   boolean isPolling() {
     return polling != null;
   }
 
-  private boolean isOwnThread() {
+  boolean isOwnThread() {
     return Thread.currentThread().equals(thread);
   }
 
@@ -190,20 +206,14 @@ public final class IterationRun implements Iteration {
     return workload.isWarmUp(due);
   }
 
-  private record Times(long end, long response, long service, long paused) {}
-
   private Times times() {
-    long earlierPauses = pausedNanos.get(); // read first, so that no pause counts twice
-    long since = pausingSince;
-    long end = workload.clock().nanos();
-    long paused = earlierPauses + (since == NOT_PAUSING ? 0 : end - since);
-    long from = workload.schedule().hasDueTimes() ? due : start;
-    return new Times(end, end - from - paused, end - start - paused, paused);
+    return timer.times(workload.schedule().hasDueTimes() ? due : start, start);
   }
 
   private void record(IterationOutcome outcome, @Nullable Throwable failure) {
     Times times = times();
-    recorder.ended(outcome, isWarmUp(), times.end, times.response, times.service, times.paused);
+    recorder.ended(
+        outcome, isWarmUp(), times.end(), times.response(), times.service(), times.paused());
     recordIfSlow(outcome, times);
     if (failure != null && counted.isNew(failure)) {
       recorder.error("", failure, trail.trace(), number, user.number());
@@ -211,10 +221,22 @@ public final class IterationRun implements Iteration {
   }
 
   private void recordIfSlow(IterationOutcome outcome, Times times) {
-    if (recorder.isSlow(isWarmUp(), times.response)) {
+    if (recorder.isSlow(isWarmUp(), times.response())) {
       recorder.slow(
-          number, user.number(), outcome, start, times.end, times.response, times.service, trail);
+          number,
+          user.number(),
+          outcome,
+          start,
+          times.end(),
+          times.response(),
+          times.service(),
+          trail);
     }
+  }
+
+  @Override
+  public ClientIteration forClient() {
+    return this;
   }
 
   @Override
@@ -255,16 +277,19 @@ public final class IterationRun implements Iteration {
   @Override
   public <T extends @Nullable Object> T step(String name, Callable<T> action) throws Exception {
     checkName("step", name);
-    requireCurrent(name);
-    long pausedBefore = pausedNanos.get();
+    user.requireCurrent(this, name);
+    long pausedBefore = timer.pausedNanos();
     long begin = workload.clock().nanos();
     StepRecorder.Mark mark = trail.begin(name, begin);
+    if (listener != null) {
+      listener.stepBegan();
+    }
     try {
       T result = action.call();
-      recordStep(name, IterationOutcome.SUCCEEDED, pausedBefore, mark);
+      recordStep(mark, pausedBefore, null);
       return result;
     } catch (Throwable e) {
-      String trace = recordStep(name, outcomeOf(Shortage.of(e)), pausedBefore, mark);
+      String trace = recordStep(mark, pausedBefore, e);
       if (!ended.get() && counted.isNew(e)) {
         recorder.error(name, e, trace, number, user.number());
       }
@@ -272,14 +297,22 @@ public final class IterationRun implements Iteration {
     }
   }
 
-  /** Rejects an iteration that was kept in user state, whose steps would go unrecorded. */
-  private void requireCurrent(String step) {
-    IterationRun current = user.running();
-    if (current != null && current.number != number && current.isOwnThread()) {
-      throw new IllegalStateException(
-          "step \"%s\" belongs to an iteration that has ended; do not keep an Iteration, or an object that holds one such as HttpUser, in user state"
-              .formatted(step));
+  /** Returns the id of the step's trace, or an empty string. */
+  private String recordStep(
+      StepRecorder.Mark mark, long pausedBefore, @Nullable Throwable failure) {
+    long end = workload.clock().nanos();
+    long paused = isOwnThread() ? timer.pausedNanos() - pausedBefore : 0;
+    long arrived = failure == null ? mark.endOr(end) : end;
+    long took = Math.max(0, arrived - mark.begin() - paused);
+    if (listener != null) {
+      listener.stepEnded(mark.name(), Duration.ofNanos(took), failure);
     }
+    if (ended.get()) {
+      return "";
+    }
+    IterationOutcome outcome = outcomeOf(failure);
+    recorder.step(mark.name(), outcome, isWarmUp(), end, took);
+    return trail.end(mark, outcome, mark.begin() + took);
   }
 
   @Override
@@ -291,20 +324,14 @@ public final class IterationRun implements Iteration {
       Predicate<? super T> until)
       throws Exception {
     Polling poll = new Polling(workload.clock(), name, interval, timeout);
-    Callable<T> unlessCutOff =
-        () -> {
-          if (ended.get()) { // an attempt may swallow the interrupt, and other threads get none
-            throw new InterruptedException("the iteration has ended");
-          }
-          return attempt.call();
-        };
+    Callable<T> loop = () -> poll.run(attempt, until, ended::get);
     if (!isOwnThread()) {
-      return step(name, () -> poll.run(unlessCutOff, until));
+      return step(name, loop);
     }
     Polling around = polling;
     polling = poll;
     try {
-      return step(name, () -> poll.run(unlessCutOff, until));
+      return step(name, loop);
     } finally {
       polling = around;
     }
@@ -313,13 +340,22 @@ public final class IterationRun implements Iteration {
   @Override
   public void timed(String name, Duration took) {
     recordTimed(name, 0, took.toNanos(), null);
+    if (listener != null) {
+      listener.happened(
+          new IterationEvent.Step(name, took, Optional.empty(), "", name.contains(PART)));
+    }
   }
 
   @Override
   public void timed(String name, long beginNanos, long endNanos, @Nullable Throwable failure) {
-    requireCurrent(name);
+    user.requireCurrent(this, name);
     recordTimed(
         name, Math.max(0, Clock.system().nanos() - endNanos), endNanos - beginNanos, failure);
+    if (listener != null) {
+      Duration took = Duration.ofNanos(endNanos - beginNanos);
+      listener.happened(
+          new IterationEvent.Step(name, took, Optional.ofNullable(failure), "", false));
+    }
   }
 
   private void recordTimed(String name, long ago, long took, @Nullable Throwable failure) {
@@ -328,8 +364,7 @@ public final class IterationRun implements Iteration {
       return;
     }
     long end = workload.clock().nanos() - ago;
-    IterationOutcome outcome =
-        failure == null ? IterationOutcome.SUCCEEDED : outcomeOf(Shortage.of(failure));
+    IterationOutcome outcome = outcomeOf(failure);
     recorder.step(name, outcome, isWarmUp(), end, took);
     trail.timed(name, outcome, end, took);
     if (failure != null && counted.isNew(failure)) {
@@ -345,11 +380,25 @@ public final class IterationRun implements Iteration {
   @Override
   public void trace(String id) {
     trail.trace(id);
+    if (listener != null) {
+      listener.happened(new IterationEvent.Trace(id));
+    }
   }
 
   @Override
   public void exchange(Supplier<String> text) {
-    recorder.exchange(number, text);
+    if (listener == null) {
+      recorder.exchange(number, text);
+    } else {
+      listener.happened(new IterationEvent.Exchange(text));
+    }
+  }
+
+  @Override
+  public void note(Supplier<String> text) {
+    if (listener != null) {
+      listener.noted(text.get());
+    }
   }
 
   @Override
@@ -382,6 +431,9 @@ public final class IterationRun implements Iteration {
       return result;
     } finally {
       log.end(counter, isAcknowledged, requests.end(id));
+      if (listener != null) {
+        listener.happened(new IterationEvent.Write(ledger.name(), id, isAcknowledged));
+      }
     }
   }
 
@@ -405,41 +457,20 @@ public final class IterationRun implements Iteration {
     if (!ended.get()) {
       recorder.check(name, passed, isWarmUp());
     }
+    if (listener != null) {
+      listener.happened(new IterationEvent.Check(name, passed));
+    }
     return passed;
   }
 
   @Override
   public void pause(Duration duration) throws InterruptedException {
-    long begin = beginPause();
-    try {
-      workload.clock().sleepUntil(begin + duration.toNanos());
-    } finally {
-      endPause(begin);
-    }
+    timer.pause(listener == null ? duration : listener.pausing(duration));
   }
 
   @Override
   public <T> T pauseUntil(Future<T> work) throws InterruptedException, ExecutionException {
-    if (!isOwnThread()) {
-      return work.get();
-    }
-    long begin = beginPause();
-    try {
-      return work.get();
-    } finally {
-      endPause(begin);
-    }
-  }
-
-  private long beginPause() {
-    long begin = workload.clock().nanos();
-    pausingSince = begin;
-    return begin;
-  }
-
-  private void endPause(long begin) {
-    pausingSince = NOT_PAUSING;
-    pausedNanos.addAndGet(workload.clock().nanos() - begin);
+    return isOwnThread() ? timer.pauseUntil(work) : work.get();
   }
 
   @Override
@@ -447,6 +478,9 @@ public final class IterationRun implements Iteration {
     checkName("counter", counter);
     if (!ended.get() && !isWarmUp()) {
       workload.count(counter, amount);
+    }
+    if (listener != null) {
+      listener.happened(new IterationEvent.Count(counter, amount));
     }
   }
 
@@ -456,19 +490,8 @@ public final class IterationRun implements Iteration {
     if (!ended.get() && !isWarmUp()) {
       workload.value(distribution, value);
     }
-  }
-
-  /** Returns the id of the step's trace, or an empty string. */
-  private String recordStep(
-      String name, IterationOutcome outcome, long pausedBefore, StepRecorder.Mark mark) {
-    if (ended.get()) {
-      return "";
+    if (listener != null) {
+      listener.happened(new IterationEvent.Value(distribution, value));
     }
-    long end = workload.clock().nanos();
-    long paused = isOwnThread() ? pausedNanos.get() - pausedBefore : 0;
-    long arrived = outcome == IterationOutcome.SUCCEEDED ? mark.endOr(end) : end;
-    long took = Math.max(0, arrived - mark.begin() - paused);
-    recorder.step(name, outcome, isWarmUp(), end, took);
-    return trail.end(mark, outcome, mark.begin() + took);
   }
 }

@@ -1,7 +1,7 @@
 package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.api.Iteration;
-import io.orcastrike.api.ResponseDetails;
+import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.spi.Clock;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Runs on one thread; any thread may ask whether it is waiting.
  */
-public final class Polling {
+final class Polling {
   private final Clock clock;
   private final long interval;
   private final long timeout;
@@ -28,7 +29,7 @@ public final class Polling {
    *
    * @throws IllegalArgumentException if interval or timeout is not positive
    */
-  public Polling(Clock clock, String name, Duration interval, Duration timeout) {
+  Polling(Clock clock, String name, Duration interval, Duration timeout) {
     if (!interval.isPositive() || !timeout.isPositive()) {
       throw new IllegalArgumentException(
           "interval and timeout must be positive, were %s and %s (poll \"%s\")"
@@ -39,11 +40,18 @@ public final class Polling {
     this.timeout = TimeUnit.NANOSECONDS.convert(timeout);
   }
 
-  /** Returns the first result that meets the condition in time. */
-  public <T extends @Nullable Object> T run(Callable<T> attempt, Predicate<? super T> until)
-      throws Exception {
+  /**
+   * Returns the first result that meets the condition in time.
+   *
+   * @param hasEnded whether the iteration has ended
+   */
+  <T extends @Nullable Object> T run(
+      Callable<T> attempt, Predicate<? super T> until, BooleanSupplier hasEnded) throws Exception {
     long begin = clock.nanos();
     for (long attempts = 1; ; attempts++) {
+      if (hasEnded.getAsBoolean()) { // an attempt may swallow the interrupt; other threads get none
+        throw new InterruptedException("the iteration has ended");
+      }
       T result = attempt.call();
       boolean isMet = until.test(result);
       long now = clock.nanos();

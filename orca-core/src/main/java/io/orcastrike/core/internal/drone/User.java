@@ -63,6 +63,16 @@ public final class User {
     return running;
   }
 
+  /** Rejects a step of an iteration that was kept in user state, which would go unrecorded. */
+  void requireCurrent(IterationRun iteration, String step) {
+    IterationRun current = running;
+    if (current != null && current.number() != iteration.number() && current.isOwnThread()) {
+      throw new IllegalStateException(
+          "step \"%s\" belongs to an iteration that has ended; do not keep an Iteration, or an object that holds one such as HttpUser, in user state"
+              .formatted(step));
+    }
+  }
+
   /** Returns the user's state for a key, creating it if absent. */
   @SuppressWarnings({"unchecked", "NullAway"}) // each key always maps to one type
   <T extends @Nullable Object, E extends Exception> T keep(

@@ -27,7 +27,7 @@ public final class Resends {
     inProgress.put(id, write);
   }
 
-  /** Notes a request; see {@link io.orcastrike.api.Iteration#sent}. */
+  /** Notes a request; see {@link io.orcastrike.api.client.ClientIteration#sent}. */
   public synchronized void sent(boolean isSafe, int times, Predicate<String> mayContain) {
     unsafeRequests += isSafe ? 0 : 1;
     if (times > 1) {

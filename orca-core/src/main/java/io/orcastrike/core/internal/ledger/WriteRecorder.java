@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Numbers and records the writes of one drone.
@@ -24,6 +25,9 @@ public final class WriteRecorder {
 
   private final Map<String, Log> logs = new LinkedHashMap<>();
 
+  /** The log for all ledgers that the plan does not have, or null to reject them. */
+  private final @Nullable Log undeclared;
+
   /**
    * Creates a recorder.
    *
@@ -31,6 +35,16 @@ public final class WriteRecorder {
    */
   public WriteRecorder(WriteIds ids, int drone) {
     ids.ledgers().forEach(ledger -> logs.put(ledger, new Log(ledger, ids.start(ledger, drone))));
+    this.undeclared = null;
+  }
+
+  private WriteRecorder(Log undeclared) {
+    this.undeclared = undeclared;
+  }
+
+  /** Returns a recorder that only hands out ids, for an iteration without a plan. */
+  public static WriteRecorder forAnyLedger(String idStart) {
+    return new WriteRecorder(new Log("", idStart));
   }
 
   /**
@@ -39,7 +53,7 @@ public final class WriteRecorder {
    * @throws IllegalArgumentException if the plan does not have the ledger
    */
   public Log log(String ledger) {
-    Log log = logs.get(ledger);
+    Log log = logs.getOrDefault(ledger, undeclared);
     if (log == null) {
       throw new IllegalArgumentException(
           "the plan must declare ledger \"%s\" with verify(...)".formatted(ledger));

@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.verdict;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Workload;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
@@ -24,7 +25,8 @@ final class Warnings {
 
   /** Returns a warning if most of the steps' time was spent in the client's own pool. */
   static Optional<String> poolWait(Measurements run) {
-    double waited = micros(run, key -> key.step().endsWith(Iteration.PART + Iteration.POOL_WAIT));
+    double waited =
+        micros(run, key -> key.step().endsWith(Iteration.PART + ClientIteration.POOL_WAIT));
     // A step that was cut off did not report its wait.
     boolean failuresCount = !run.whole().hasUnfinished();
     double all =

@@ -3,14 +3,18 @@ package io.orcastrike.core.internal.drone;
 import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.Rate.perSecond;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.spi.Clock;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,7 +55,7 @@ class DroneWarmUpTest {
   @Test
   void skipsWarmUpAlreadyDoneByClient() throws InterruptedException {
     AtomicInteger calls = new AtomicInteger();
-    warmUp.warm(it -> it.step("call", calls::incrementAndGet), LENGTH);
+    warmUp.warm(runner -> runner.run(it -> it.step("call", calls::incrementAndGet), LENGTH));
     int asked = clock.asked();
     warmUp.warm(plan(100));
 
@@ -61,7 +65,7 @@ class DroneWarmUpTest {
 
   @Test
   void finishesWarmUpStartedByClient() throws InterruptedException {
-    warmUp.warm(it -> it.pause(Duration.ofMillis(1)), LENGTH.dividedBy(4));
+    warmUp.warm(runner -> runner.run(it -> it.pause(Duration.ofMillis(1)), LENGTH.dividedBy(4)));
     int asked = clock.asked();
     warmUp.warm(plan(100));
 
@@ -76,6 +80,37 @@ class DroneWarmUpTest {
 
     assertThat(clock.asked()).isZero();
     assertThat(disabled.clientLength(plan(100))).isZero();
+  }
+
+  @Test
+  void abandonsStuckWarmUpAndRunsTheNext() throws InterruptedException {
+    DroneWarmUp impatient = new DroneWarmUp(clock, JvmWarmUp.CODE, Duration.ofMillis(10));
+    Semaphore stuck = new Semaphore(0);
+    CountDownLatch next = new CountDownLatch(1);
+    try {
+      impatient.warm(runner -> stuck.acquireUninterruptibly());
+      impatient.warm(runner -> next.countDown());
+
+      next.await();
+      assertThat(Thread.currentThread().isInterrupted()).isFalse();
+    } finally {
+      stuck.release();
+    }
+  }
+
+  @Test
+  void reportsFailedWarmUpOnce() {
+    IOException failure = new IOException("no loopback");
+
+    assertThatIllegalStateException()
+        .isThrownBy(
+            () ->
+                warmUp.warm(
+                    runner -> {
+                      throw failure;
+                    }))
+        .withMessage("warm-up failed: java.io.IOException: no loopback")
+        .withCause(failure);
   }
 
   private RunPlan plan(double rate) {

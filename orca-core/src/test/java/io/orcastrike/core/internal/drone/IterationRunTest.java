@@ -155,7 +155,7 @@ class IterationRunTest {
                 "call",
                 () -> {
                   response.get();
-                  it.stepEnded(Duration.ofMillis(299));
+                  it.forClient().stepEnded(Duration.ofMillis(299));
                 });
     Bench bench = Bench.started(Plans.of(iterations(1), body));
     bench.at(0).until(() -> response.getNumberOfDependents() > 0).at(300);
@@ -285,8 +285,8 @@ class IterationRunTest {
     MetricsSnapshot snapshot =
         run(
             it -> {
-              it.trace("of all");
-              it.step("pay", () -> it.trace("4bf92f35"));
+              it.forClient().trace("of all");
+              it.step("pay", () -> it.forClient().trace("4bf92f35"));
               it.timed("pay > first byte", Duration.ofMillis(70));
             });
 
@@ -314,7 +314,7 @@ class IterationRunTest {
                 it.step(
                     "pay",
                     () -> {
-                      it.trace("4bf92f35");
+                      it.forClient().trace("4bf92f35");
                       throw new IOException("no");
                     }));
 

@@ -6,6 +6,7 @@ import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.core.internal.debug.StandaloneIteration;
 import io.orcastrike.core.internal.load.Bench;
@@ -124,7 +125,8 @@ class WaitingTest {
   void excludesWaitForUnmeasuredWork() {
     CompletableFuture<String> token = new CompletableFuture<>();
     Bench bench =
-        Bench.started(Plans.of(iterations(1), it -> it.step("call", () -> it.pauseUntil(token))));
+        Bench.started(
+            Plans.of(iterations(1), it -> it.step("call", () -> it.forClient().pauseUntil(token))));
     bench.at(0).until(() -> token.getNumberOfDependents() > 0).at(300);
     token.complete("t");
 
@@ -133,11 +135,12 @@ class WaitingTest {
 
   @Test
   void skipsOnlyPausesBetweenStepsOutsideOfRun() throws Exception {
-    try (StandaloneIteration it = new StandaloneIteration(0, getClass().getClassLoader())) {
+    try (StandaloneIteration standalone = StandaloneIteration.withoutPlan(0)) {
+      Iteration it = standalone.iteration();
       it.pause(ofHours(1));
       it.step("wait", () -> it.pause(ofMillis(1)));
 
-      assertThat(it.events())
+      assertThat(standalone.events())
           .startsWith(
               new IterationEvent.Pause(ofHours(1), true),
               new IterationEvent.Pause(ofMillis(1), false));

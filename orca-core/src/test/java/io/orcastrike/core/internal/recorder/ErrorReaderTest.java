@@ -3,7 +3,7 @@ package io.orcastrike.core.internal.recorder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.RequirementException;
-import io.orcastrike.api.ResponseDetails;
+import io.orcastrike.api.client.ResponseDetails;
 import java.io.IOException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;

@@ -3,7 +3,7 @@ package io.orcastrike.core.internal.recorder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.orcastrike.api.ResponseDetails;
+import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.core.internal.metrics.ErrorAggregator;
 import io.orcastrike.core.internal.metrics.MetricLimits;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;

@@ -4,19 +4,19 @@ import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 
 /** Encodes ASN.1 values of less than 64 KB (X.690), for which the JDK has no public API. */
-final class Der {
-  static final int INTEGER = 0x02;
-  static final int BIT_STRING = 0x03;
+public final class Der {
+  public static final int INTEGER = 0x02;
+  public static final int BIT_STRING = 0x03;
   static final int OCTET_STRING = 0x04;
-  static final int UTC_TIME = 0x17;
-  static final int SEQUENCE = 0x30;
+  public static final int UTC_TIME = 0x17;
+  public static final int SEQUENCE = 0x30;
 
   /** Marks a length that is given in further bytes. */
   private static final int LONG = 0x80;
 
   private Der() {}
 
-  static byte[] of(int tag, byte[]... content) {
+  public static byte[] of(int tag, byte[]... content) {
     int length = Arrays.stream(content).mapToInt(part -> part.length).sum();
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     out.write(tag);

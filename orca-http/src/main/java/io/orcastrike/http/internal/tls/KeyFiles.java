@@ -51,7 +51,8 @@ public final class KeyFiles {
     return read("key store", store, () -> managers(open(store, password), password.toCharArray()));
   }
 
-  static KeyManager[] managers(PrivateKey key, List<Certificate> chain)
+  /** Returns the managers for a key and its chain of certificates. */
+  public static KeyManager[] managers(PrivateKey key, List<Certificate> chain)
       throws GeneralSecurityException {
     KeyStore store = emptyStore();
     store.setKeyEntry("key", key, IN_MEMORY, chain.toArray(Certificate[]::new));

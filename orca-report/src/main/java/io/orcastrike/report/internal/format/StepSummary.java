@@ -1,7 +1,7 @@
 package io.orcastrike.report.internal.format;
 
 import static io.orcastrike.api.Iteration.PART;
-import static io.orcastrike.api.Iteration.POOL_WAIT;
+import static io.orcastrike.api.client.ClientIteration.POOL_WAIT;
 
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;

@@ -1,4 +1,6 @@
-package io.orcastrike.api;
+package io.orcastrike.api.client;
+
+import io.orcastrike.api.Iteration;
 
 /**
  * Details of the response that caused an exception. Any client's exception may implement this.

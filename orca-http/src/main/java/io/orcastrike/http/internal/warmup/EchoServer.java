@@ -1,8 +1,7 @@
-package io.orcastrike.http;
+package io.orcastrike.http.internal.warmup;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.orcastrike.http.internal.tls.SelfSigned;
 import io.orcastrike.http.internal.wire.Origin;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,9 +20,9 @@ import javax.net.ssl.SSLServerSocket;
  *
  * <p>Safe for use by many threads.
  */
-final class EchoServer implements AutoCloseable {
+public final class EchoServer implements AutoCloseable {
   /** The length of a response body. */
-  static final int LENGTH = 100;
+  public static final int LENGTH = 100;
 
   private static final int MAX_HEAD = 8 * 1024;
   private static final byte[] END_OF_HEAD = "\r\n\r\n".getBytes(US_ASCII);
@@ -38,7 +37,7 @@ final class EchoServer implements AutoCloseable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
   /** Starts a server; a secure one has a certificate that nobody trusts. */
-  EchoServer(boolean secure) throws IOException {
+  public EchoServer(boolean secure) throws IOException {
     ServerSocketFactory sockets =
         secure ? SelfSigned.context().getServerSocketFactory() : ServerSocketFactory.getDefault();
     server = sockets.createServerSocket(0, 0, InetAddress.getLoopbackAddress());
@@ -50,7 +49,7 @@ final class EchoServer implements AutoCloseable {
     return (head + LENGTH + "\r\n" + field + "\r\n" + "x".repeat(LENGTH)).getBytes(US_ASCII);
   }
 
-  Origin origin() {
+  public Origin origin() {
     return new Origin(
         server instanceof SSLServerSocket,
         server.getInetAddress().getHostAddress(),

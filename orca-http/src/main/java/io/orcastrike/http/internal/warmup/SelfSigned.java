@@ -1,7 +1,9 @@
-package io.orcastrike.http.internal.tls;
+package io.orcastrike.http.internal.warmup;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.orcastrike.http.internal.tls.Der;
+import io.orcastrike.http.internal.tls.KeyFiles;
 import java.io.ByteArrayInputStream;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;

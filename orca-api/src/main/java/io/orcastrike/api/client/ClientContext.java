@@ -1,0 +1,44 @@
+package io.orcastrike.api.client;
+
+import io.orcastrike.api.DroneContext;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+
+/**
+ * What a drone offers to a protocol client. {@link DroneContext#forClient()} returns it.
+ *
+ * <p>Safe for use by many threads. Only Orca implements this interface, and methods may be added to
+ * it.
+ */
+public interface ClientContext {
+  /**
+   * Returns for how long a client may run warm-up iterations before the load begins. It is at most
+   * 6 s, and zero if the plan starts with only a few iterations per second.
+   */
+  Duration warmUpLength();
+
+  /**
+   * Runs a client's warm-up on another thread, and waits for it. After 20 s the drone interrupts
+   * the warm-up, logs a warning and returns, so that it still joins the run.
+   *
+   * @throws IllegalStateException if the warm-up threw, with that exception as its cause
+   * @throws InterruptedException if the calling thread is interrupted; the warm-up is, too
+   */
+  void warmUp(WarmUp warmUp) throws InterruptedException;
+
+  /**
+   * Makes the delay of a client's event loop count as generator lag. During the load, the drone
+   * gives the loop an empty task every 10 ms, and measures how late it runs. A loop that rejects a
+   * task is no longer watched.
+   */
+  void watchEventLoop(Executor loop);
+
+  /**
+   * Reports something about a client that affects the figures, such as its TLS provider. The
+   * summary shows it, and a comparison lists it if it differs between runs. It is kept as the
+   * {@link DroneContext#result} {@code setup.<name>}, in which a drone lists all distinct values.
+   *
+   * @throws IllegalArgumentException if this drone's results would exceed 32 KB
+   */
+  void reportSetup(String name, String value);
+}

@@ -1,0 +1,101 @@
+package io.orcastrike.api.client;
+
+import io.orcastrike.api.Iteration;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an iteration offers to a protocol client. {@link Iteration#forClient()} returns it.
+ *
+ * <p>Safe for use by the same threads as its iteration. Only Orca implements this interface, and
+ * methods may be added to it.
+ */
+public interface ClientIteration {
+  /**
+   * The name of the sub-step in which a client waits for a connection from its own pool. If most of
+   * the time is spent there, the result says so beside the verdict.
+   */
+  String POOL_WAIT = "pool wait";
+
+  /**
+   * Records a step that began and ended at the given instants, for work that does not fit into one
+   * call of {@link Iteration#step}. A message that waited in a buffer is thus timed until it
+   * arrived. A failure is reported as an error of the step, and fails the iteration only if it is
+   * also thrown. Does nothing once the iteration has ended.
+   *
+   * @param beginNanos when the step began, by {@link System#nanoTime()}
+   * @param endNanos when it ended, by the same clock
+   * @param failure why the step failed, or null if it succeeded
+   * @throws IllegalArgumentException if the end is before the beginning
+   */
+  void timed(String name, long beginNanos, long endNanos, @Nullable Throwable failure);
+
+  /**
+   * Dates back the end of the calling thread's current step, for a client whose responses arrive on
+   * another thread. If the step succeeds, it is recorded as having ended then. The times of outer
+   * steps and of the scenario do not change. Outside of a step, it does nothing.
+   *
+   * @param ago how long ago the response arrived; a negative value counts as zero
+   */
+  void stepEnded(Duration ago);
+
+  /**
+   * Sets the trace id that the system under test uses for the current work. The id is attached to
+   * the current step, or else to the iteration. Reports show it with errors and the slowest
+   * iterations, so you can look up their traces. The last id wins, and an empty id clears it.
+   *
+   * @param id at most 200 characters of it are kept
+   */
+  void trace(String id);
+
+  /**
+   * Logs a request and its response for debugging. {@code orca check --once -v} shows the text, and
+   * {@code orca run --http-log} writes it to a file for the first iterations.
+   *
+   * @param text called only if the text will be shown or logged
+   */
+  void exchange(Supplier<String> text);
+
+  /**
+   * Describes the outcome of the calling thread's current step in a few words, such as a status.
+   * {@code orca check --once} shows the last such text on the step's line.
+   *
+   * @param text called only outside of a run
+   */
+  void note(Supplier<String> text);
+
+  /**
+   * Runs an action when the scenario's body has returned or thrown, so that a client can finish
+   * what the body left open. Actions run on the iteration's thread, newest first, and count towards
+   * its time. They can still record steps, and an exception fails the iteration.
+   */
+  void onEnd(Iteration.Action action);
+
+  /**
+   * Reports a request of a client that can resend requests by itself. A {@linkplain Iteration#write
+   * write} in progress may be found twice without counting as duplicated if a request with its id
+   * is resent. A resent safe request has that effect only if the write makes no other kind of
+   * request.
+   *
+   * @param isSafe whether the request is meant to change nothing, as a GET in HTTP
+   * @param times how often it was sent, from 1, without attempts that the server is known not to
+   *     have processed
+   * @param mayContain tells whether the request may contain an id; called only if it was resent,
+   *     before this method returns
+   */
+  void sent(boolean isSafe, int times, Predicate<String> mayContain);
+
+  /**
+   * Waits for work that is not to be measured, such as fetching an access token. On the iteration's
+   * own thread the wait is excluded like a {@link Iteration#pause}, but it is never skipped.
+   *
+   * @param work must end by itself, as it does with a timeout
+   * @return its result
+   * @throws ExecutionException if the work failed
+   */
+  <T> T pauseUntil(Future<T> work) throws InterruptedException, ExecutionException;
+}

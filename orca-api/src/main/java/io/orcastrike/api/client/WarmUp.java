@@ -1,0 +1,27 @@
+package io.orcastrike.api.client;
+
+import io.orcastrike.api.Scenario;
+import java.time.Duration;
+
+/**
+ * Exercises a client's code against a stand-in for the target, so that the first seconds of the
+ * load do not measure class loading and compilation. It must not touch the target.
+ *
+ * @see ClientContext#warmUp
+ */
+@FunctionalInterface
+public interface WarmUp {
+  /** Starts the stand-in, runs iterations against it, and stops it. */
+  void run(Runner runner) throws Exception;
+
+  /** Runs warm-up iterations. */
+  @FunctionalInterface
+  interface Runner {
+    /**
+     * Runs a body like real iterations, a few at a time and back to back, without recording them.
+     *
+     * @param length for all calls together, at most {@link ClientContext#warmUpLength()}
+     */
+    void run(Scenario.Body body, Duration length) throws InterruptedException;
+  }
+}

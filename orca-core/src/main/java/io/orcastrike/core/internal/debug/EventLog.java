@@ -1,0 +1,109 @@
+package io.orcastrike.core.internal.debug;
+
+import io.orcastrike.core.internal.drone.IterationListener;
+import io.orcastrike.result.IterationEvent;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists the events of an iteration, and skips its think time.
+ *
+ * <p>Safe for use by many threads.
+ */
+final class EventLog implements IterationListener {
+  /** After so many pauses the scenario is probably in a loop, which must not spin. */
+  private static final int MAX_INSTANT_PAUSES = 100;
+
+  private static final Duration SHORT_PAUSE = Duration.ofMillis(10);
+
+  private final List<IterationEvent> events = new ArrayList<>();
+
+  /** Each thread's innermost open step. */
+  private final Map<Thread, OpenStep> open = new HashMap<>();
+
+  private int skipped;
+
+  private static final class OpenStep {
+    final @Nullable OpenStep around;
+    String note = "";
+
+    /**
+     * Its checks, counts and values, which are listed after it; those after an inner step follow
+     * that one.
+     */
+    final List<IterationEvent> held = new ArrayList<>();
+
+    boolean hasInnerSteps;
+
+    OpenStep(@Nullable OpenStep around) {
+      this.around = around;
+    }
+  }
+
+  synchronized List<IterationEvent> events() {
+    return List.copyOf(events);
+  }
+
+  @Override
+  public synchronized void stepBegan() {
+    OpenStep around = current();
+    if (around != null) {
+      around.hasInnerSteps = true;
+    }
+    open.put(Thread.currentThread(), new OpenStep(around));
+  }
+
+  @Override
+  public synchronized void noted(String note) {
+    OpenStep step = current();
+    if (step != null) {
+      step.note = note;
+    }
+  }
+
+  @Override
+  public synchronized void stepEnded(String name, Duration took, @Nullable Throwable failure) {
+    OpenStep step = Objects.requireNonNull(current());
+    open.compute(Thread.currentThread(), (thread, ended) -> step.around);
+    events.add(new IterationEvent.Step(name, took, Optional.ofNullable(failure), step.note, false));
+    events.addAll(step.held);
+  }
+
+  /** Skips a pause between steps. One within a step is real: the step is waiting for something. */
+  @Override
+  public synchronized Duration pausing(Duration asked) {
+    boolean isSkipped = current() == null;
+    events.add(new IterationEvent.Pause(asked, isSkipped));
+    if (!isSkipped) {
+      return asked;
+    }
+    if (++skipped <= MAX_INSTANT_PAUSES) {
+      return Duration.ZERO;
+    }
+    return asked.compareTo(SHORT_PAUSE) < 0 ? asked : SHORT_PAUSE;
+  }
+
+  @Override
+  public synchronized void happened(IterationEvent event) {
+    OpenStep step = current();
+    boolean followsStep =
+        event instanceof IterationEvent.Check
+            || event instanceof IterationEvent.Count
+            || event instanceof IterationEvent.Value;
+    if (followsStep && step != null && !step.hasInnerSteps) {
+      step.held.add(event);
+    } else {
+      events.add(event);
+    }
+  }
+
+  private @Nullable OpenStep current() {
+    return open.get(Thread.currentThread());
+  }
+}

@@ -1,0 +1,85 @@
+package io.orcastrike.http;
+
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.client.ClientContext;
+import io.orcastrike.http.internal.socket.TlsSettings;
+import io.orcastrike.http.internal.warmup.EchoServer;
+import io.orcastrike.http.internal.warmup.HttpWarmUp;
+import io.orcastrike.http.internal.wire.Origin;
+import io.orcastrike.http.internal.wire.PhaseTimings;
+import io.orcastrike.http.internal.wire.WireRequest;
+import io.orcastrike.http.internal.wire.WireResponse;
+import io.orcastrike.http.internal.wire.WireSettings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Objects;
+
+/**
+ * A client with the settings of a test's own, which calls a warm-up server instead of the target.
+ *
+ * <p>Safe for use by many threads.
+ */
+final class WarmUpClient implements HttpWarmUp.Client {
+  private static final int MAX_CONNECTIONS = 8;
+
+  private final Http http;
+
+  WarmUpClient(HttpSettings settings, Origin server, boolean http2) {
+    WireSettings standard = WireSettings.standard();
+    WireSettings wire =
+        new WireSettings(
+            standard.timeouts(),
+            TlsSettings.of(settings.wire().tls().engines().options().forWarmUp()),
+            standard.addresses(),
+            true,
+            null,
+            standard.maxHeadBytes());
+    this.http =
+        new Http(
+            HttpSettingsBuilder.builder(settings)
+                .origin(server)
+                .http2(http2)
+                .limit(Math.min(settings.limit(), MAX_CONNECTIONS))
+                .wire(wire)
+                .maxBody(EchoServer.LENGTH)
+                .build());
+  }
+
+  /** Warms up the code that a client with these settings needs. */
+  static void warmUp(HttpSettings settings, ClientContext drone) {
+    Origin target = settings.origin();
+    try {
+      if (target.secure()) { // even without time to warm up, users must not wait for a provider
+        settings.wire().tls().engines().prepare(target.host(), target.isNamed());
+      }
+      HttpWarmUp.Clients clients = (server, http2) -> new WarmUpClient(settings, server, http2);
+      new HttpWarmUp(target.secure(), settings.http2(), clients).runOn(drone);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public void run(Iteration it) throws IOException, InterruptedException {
+    HttpUser user = http.user(it);
+    long number = it.number();
+    user.get("/");
+    user.step("warm-up").query("q", number).check(HttpCheck.status(200)).get("/{n}", number);
+  }
+
+  @Override
+  public void ping() throws IOException, InterruptedException {
+    WireRequest request = Objects.requireNonNull(http.route("GET", "/").plain());
+    try (WireResponse reply =
+        http.connections().exchange(http.settings().origin(), request, new PhaseTimings())) {
+      reply.discard();
+    }
+  }
+
+  @Override
+  public void close() {
+    http.close();
+  }
+}
