@@ -1,6 +1,5 @@
 package io.orcastrike.core;
 
-import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.debug.StandaloneIteration;
@@ -8,7 +7,6 @@ import io.orcastrike.core.internal.drone.DroneSettings;
 import io.orcastrike.core.internal.drone.DroneTestContext;
 import io.orcastrike.core.internal.drone.DroneWarmUp;
 import io.orcastrike.core.internal.drone.Preparation;
-import io.orcastrike.core.internal.leader.RunSettings;
 import io.orcastrike.core.internal.leader.TestLifecycle;
 import io.orcastrike.core.internal.leader.Verifier;
 import io.orcastrike.core.internal.ledger.WriteHistory;
@@ -23,7 +21,6 @@ import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.spi.Clock;
-import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestNotFoundException;
 import java.time.Duration;
@@ -90,7 +87,7 @@ public record DebugRun(
    */
   public static DebugRun of(Orca.Builder asked) throws TestNotFoundException, InterruptedException {
     try (TestBundle found = asked.loader.find(asked.test)) {
-      TestLifecycle leader = plan(asked, found, StartedRun.options(asked, found));
+      TestLifecycle leader = TestLifecycle.load(found, asked.settings(found), asked.secrets);
       return run(asked, leader, leader.plan().tooFewRows(), Optional.empty());
     }
   }
@@ -116,7 +113,8 @@ public record DebugRun(
       throws TestNotFoundException, InterruptedException {
     EarlierIteration earlier = EarlierIteration.of(run, iteration);
     try (TestBundle found = asked.loader.find(asked.test)) {
-      TestLifecycle leader = plan(asked, found, earlier.settings(StartedRun.options(asked, found)));
+      TestLifecycle leader =
+          TestLifecycle.load(found, earlier.settings(asked.settings(found)), asked.secrets);
       List<String> warnings;
       try {
         earlier.requireIn(leader.plan());
@@ -149,7 +147,7 @@ public record DebugRun(
     List<ThresholdResult> verified = List.of();
     Optional<String> failure = Optional.empty();
     try {
-      Message.Announcement announce = leader.announce(leader.setUp(() -> false), 0);
+      Message.Announcement announce = leader.settings().announcement(leader.setUp(() -> false), 0);
       DroneTestContext drone = prepare(asked, announce);
       WriteRecorder writes = drone.writeRecorder(0);
       try {
@@ -184,17 +182,6 @@ public record DebugRun(
     return new Verifier(leader, runId, history, drone -> true)
         .verify(Clock.system(), () -> false)
         .thresholds();
-  }
-
-  private static TestLifecycle plan(Orca.Builder asked, TestBundle found, RunSettings options)
-      throws TestNotFoundException {
-    LoadedBundle loaded = found.open();
-    try {
-      return new TestLifecycle(loaded, options, Parameters.of(options.parameters(), asked.secrets));
-    } catch (RuntimeException | Error e) {
-      loaded.close();
-      throw e;
-    }
   }
 
   private static DroneTestContext prepare(Orca.Builder asked, Message.Announcement announce)

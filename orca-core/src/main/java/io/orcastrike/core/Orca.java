@@ -9,9 +9,9 @@ import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.SteadyLoad;
 import io.orcastrike.core.config.Swarm;
-import io.orcastrike.core.internal.drone.UnsentBatches;
-import io.orcastrike.core.internal.leader.RunRecovery;
-import io.orcastrike.core.internal.protocol.Envelope;
+import io.orcastrike.core.internal.load.PlanOverrides;
+import io.orcastrike.core.internal.protocol.RunSettings;
+import io.orcastrike.core.internal.protocol.RunSettingsBuilder;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.core.loader.InlineBundleLoader;
@@ -21,9 +21,9 @@ import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.Probe;
 import io.orcastrike.spi.ResultSink;
+import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -81,20 +82,13 @@ public final class Orca {
   }
 
   /**
-   * Returns a builder that recovers the report of a run whose leader died. It uses the data that
-   * the leader received, plus any files of unacknowledged drone results copied into the folder. No
-   * load is generated, and the run is reported as not completed.
+   * Returns a builder that recovers the report of a run whose leader died.
    *
+   * @param loader finds the run's test, which is needed for its plan
    * @param folder of that run
-   * @throws IOException if the journal cannot be read, or the leader is still running
    */
-  public static Builder report(TestLoader loader, Path folder) throws IOException {
-    RunRecovery recovery = RunRecovery.of(folder);
-    Builder builder = new Builder(loader, recovery.announce().test());
-    builder.lock = Optional.of(recovery.announce().lock());
-    builder.recovery = Optional.of(recovery);
-    builder.unsent = UnsentBatches.in(folder);
-    return builder;
+  public static Recovery recover(TestLoader loader, Path folder) {
+    return new Recovery(loader, folder);
   }
 
   /** Returns a builder for a swarm drone that finds tests with its own loader. */
@@ -132,8 +126,6 @@ public final class Orca {
     Optional<Swarm> swarm = Optional.empty();
     Optional<List<LockedFile>> lock = Optional.empty();
     Optional<InlineBundle> bundle = Optional.empty();
-    Optional<RunRecovery> recovery = Optional.empty();
-    List<Envelope> unsent = List.of();
 
     Builder(TestLoader loader, String test) {
       this.loader = loader;
@@ -355,6 +347,23 @@ public final class Orca {
      */
     public Run start() throws TestNotFoundException {
       return StartedRun.start(this);
+    }
+
+    /** Returns the settings for a run. Unless a seed was set, each call chooses another. */
+    RunSettings settings(TestBundle found) {
+      long chosenSeed = seed.orElseGet(() -> ThreadLocalRandom.current().nextLong(1L << 53));
+      return RunSettingsBuilder.builder()
+          .test(found.address())
+          .lock(found.lock())
+          .parameters(parameters)
+          .overrides(new PlanOverrides(chosenSeed, scale, maxDuration, steady, thresholds))
+          .tags(tags)
+          .note(note)
+          .maxLag(maxLag)
+          .losses(losses)
+          .min(drones)
+          .max(Math.max(drones, maxDrones))
+          .build();
     }
   }
 }

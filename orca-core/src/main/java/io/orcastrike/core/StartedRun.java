@@ -1,26 +1,18 @@
 package io.orcastrike.core;
 
-import io.orcastrike.api.Parameters;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.core.internal.bundle.BundleLock;
-import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.leader.JournalWriter;
 import io.orcastrike.core.internal.leader.Leader;
-import io.orcastrike.core.internal.leader.ReportAssembler;
 import io.orcastrike.core.internal.leader.RunFolder;
-import io.orcastrike.core.internal.leader.RunRecovery;
-import io.orcastrike.core.internal.leader.RunSettings;
-import io.orcastrike.core.internal.leader.RunSettingsBuilder;
 import io.orcastrike.core.internal.leader.RunSinks;
 import io.orcastrike.core.internal.leader.TestLifecycle;
-import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.probe.RunProbes;
 import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.IOException;
@@ -30,7 +22,6 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
@@ -55,93 +46,49 @@ final class StartedRun implements Run {
       if (asked.lock.isPresent()) {
         BundleLock.check(found, asked.lock.get(), "the lock file");
       }
-      return start(asked, found);
+      TestLifecycle test = TestLifecycle.load(found, asked.settings(found), asked.secrets);
+      try {
+        return start(asked, test);
+      } catch (IOException e) {
+        test.discard();
+        throw new UncheckedIOException(e);
+      } catch (RuntimeException | Error e) {
+        test.discard();
+        throw e;
+      }
     }
   }
 
-  private static Run start(Orca.Builder asked, TestBundle found) throws TestNotFoundException {
-    LoadedBundle loaded = found.open();
-    try {
-      return start(asked, found, loaded);
-    } catch (IOException e) {
-      loaded.close();
-      throw new UncheckedIOException(e);
-    } catch (RuntimeException | Error e) {
-      loaded.close();
-      throw e;
-    }
-  }
-
-  private static Run start(Orca.Builder asked, TestBundle found, LoadedBundle loaded)
-      throws IOException {
-    RunSettings options =
-        asked.recovery.map(RunRecovery::options).orElseGet(() -> options(asked, found));
-    Parameters parameters = Parameters.of(options.parameters(), asked.secrets);
-    TestLifecycle test = new TestLifecycle(loaded, options, parameters);
+  private static Run start(Orca.Builder asked, TestLifecycle test) throws IOException {
     test.plan().tooFewRows().forEach(LOG::warn);
-    Instant now = Instant.EPOCH.plusNanos(asked.clock.wallNanos());
-    String id = asked.recovery.map(RunRecovery::runId).orElseGet(() -> RunIds.at(now));
+    String id = RunIds.at(Instant.EPOCH.plusNanos(asked.clock.wallNanos()));
     RunFolder folder =
-        asked.recovery.isPresent()
-            ? new RunFolder(Optional.of(asked.recovery.get().folder()), false)
-            : RunFolder.of(
-                asked.folder.map(ofRun -> ofRun.apply(id)), RunSinks.takeRecord(asked.sinks));
-    boolean isLocal = asked.swarm.isEmpty() && asked.recovery.isEmpty();
+        RunFolder.of(asked.folder.map(ofRun -> ofRun.apply(id)), RunSinks.takeRecord(asked.sinks));
+    boolean isLocal = asked.swarm.isEmpty();
     LocalDrones local = isLocal ? LocalDrones.of(asked) : LocalDrones.none();
-    JournalWriter log =
-        asked.recovery.isPresent()
-            ? JournalWriter.ofRecovery(folder.path().orElseThrow())
-            : JournalWriter.begin(folder.path());
+    JournalWriter log = JournalWriter.begin(folder.path());
     Leader leader =
         new Leader(
+            id,
             test,
-            new ReportAssembler(id, test, options, now),
             asked.swarm.orElseGet(local::swarm),
             asked.clock,
             log,
             asked.bundle,
             new RunSinks(asked.sinks, folder.path()),
-            new RunProbes(
-                asked.probes, asked.clock, test.plan().targetMetrics(), new SecretMask(parameters)),
+            new RunProbes(asked.probes, asked.clock, test.plan().targetMetrics(), test.mask()),
             isLocal ? asked.drones : asked.swarmSize);
-    FutureTask<RunReport> result = new FutureTask<>(() -> lead(leader, asked, local, folder, log));
+    FutureTask<RunReport> result = new FutureTask<>(() -> lead(leader, local, folder, log));
     Thread.ofPlatform().name("orca-leader").daemon().start(result);
     return new StartedRun(id, leader, result);
   }
 
-  /** Returns the settings for a run. */
-  static RunSettings options(Orca.Builder asked, TestBundle found) {
-    return RunSettingsBuilder.builder()
-        .test(found.address())
-        .lock(found.lock())
-        .parameters(asked.parameters)
-        .overrides(
-            new PlanOverrides(
-                asked.seed.orElseGet(() -> ThreadLocalRandom.current().nextLong(1L << 53)),
-                asked.scale,
-                asked.maxDuration,
-                asked.steady,
-                asked.thresholds))
-        .tags(asked.tags)
-        .note(asked.note)
-        .maxLag(asked.maxLag)
-        .losses(asked.losses)
-        .min(asked.drones)
-        .max(Math.max(asked.drones, asked.maxDrones))
-        .build();
-  }
-
   private static RunReport lead(
-      Leader leader, Orca.Builder asked, LocalDrones local, RunFolder folder, JournalWriter log)
+      Leader leader, LocalDrones local, RunFolder folder, JournalWriter log)
       throws InterruptedException, IOException {
     try (folder;
         log;
         local) {
-      if (asked.recovery.isPresent()) {
-        try (RunRecovery recovery = asked.recovery.get()) {
-          return leader.report(recovery, asked.unsent);
-        }
-      }
       local.start();
       RunReport report = leader.lead();
       if (report.complete() && !log.hasFailed()) {

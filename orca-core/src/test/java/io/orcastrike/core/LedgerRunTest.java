@@ -375,7 +375,7 @@ class LedgerRunTest {
     }
     assertThat(calls).hasValue(2);
 
-    RunReport report = Orca.report(loader, copy).start().await();
+    RunReport report = Orca.recover(loader, copy).report();
 
     assertThat(calls).hasValue(2);
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);

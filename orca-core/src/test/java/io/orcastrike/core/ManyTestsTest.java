@@ -12,7 +12,9 @@ import io.orcastrike.core.internal.drone.DroneTestContext;
 import io.orcastrike.core.internal.drone.DroneWarmUp;
 import io.orcastrike.core.internal.drone.Preparation;
 import io.orcastrike.core.internal.drone.UnsentBatches;
+import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.protocol.AnnouncementBuilder;
+import io.orcastrike.core.internal.protocol.EncodedOverrides;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.loader.Compiled;
 import io.orcastrike.core.loader.Jar;
@@ -177,8 +179,7 @@ class ManyTestsTest {
         AnnouncementBuilder.builder()
             .test(test)
             .lock(jars.find(test).lock())
-            .seed(7)
-            .scale(1)
+            .overrides(EncodedOverrides.of(new PlanOverrides(7, 1, Optional.empty())))
             .min(1)
             .max(1)
             .notAfter(Long.MAX_VALUE)

@@ -88,11 +88,10 @@ public final class ReportCommand implements Callable<Integer> {
   private void finish(Path folder) throws CliException, InterruptedException {
     RunFiles files = new RunFiles(console, Optional.of(folder));
     try {
-      Orca.report(SwarmTestArgument.ofRun(folder, console, maven), folder)
+      Orca.recover(SwarmTestArgument.ofRun(folder, console, maven), folder)
           .secrets(new TestEnvironment(console.environment()))
           .sink(files)
-          .start()
-          .await();
+          .report();
     } catch (IOException e) {
       throw unreadable(folder, e);
     } catch (TestNotFoundException e) {

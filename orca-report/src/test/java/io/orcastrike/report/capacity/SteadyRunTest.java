@@ -18,6 +18,7 @@ import io.orcastrike.core.config.SteadyLoad;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.protocol.AnnouncementBuilder;
 import io.orcastrike.core.internal.protocol.Codec;
+import io.orcastrike.core.internal.protocol.EncodedOverrides;
 import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.Header;
 import io.orcastrike.core.internal.protocol.Message;
@@ -176,20 +177,14 @@ class SteadyRunTest {
       Message.Announcement announce =
           AnnouncementBuilder.builder()
               .test("test")
-              .seed(overrides.seed())
-              .scale(overrides.scale())
-              .maxDurationMillis(overrides.maxDuration().map(Duration::toMillis).orElse(0L))
-              .steadyRate(overrides.steady().map(SteadyLoad::perSecond).orElse(0.0))
-              .settleMillis(overrides.steady().map(load -> load.settle().toMillis()).orElse(0L))
-              .holdMillis(overrides.steady().map(load -> load.hold().toMillis()).orElse(0L))
-              .thresholds(overrides.thresholds().stream().map(Threshold::toString).toList())
+              .overrides(EncodedOverrides.of(overrides))
               .min(1)
               .max(1)
               .build();
       Codec codec = new Codec();
       Header header = new Header(Header.VERSION, "run", "leader", "leader", 0, 0);
       Message read = codec.decode(codec.encode(new Envelope(header, announce))).message();
-      assertThat(((Message.Announcement) read).overrides()).isEqualTo(overrides);
+      assertThat(((Message.Announcement) read).overrides().decode()).isEqualTo(overrides);
     }
   }
 

@@ -67,7 +67,8 @@ public final class DroneTestContext implements DroneContext, ClientContext {
     this.parameters = parameters;
     this.values = announce.values();
     this.plan =
-        RunPlan.of(loaded.test().plan(parameters), announce.overrides(), loaded.classLoader());
+        RunPlan.of(
+            loaded.test().plan(parameters), announce.overrides().decode(), loaded.classLoader());
   }
 
   public RunPlan plan() {

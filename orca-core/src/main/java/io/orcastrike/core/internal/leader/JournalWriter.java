@@ -51,7 +51,7 @@ public class JournalWriter implements AutoCloseable {
   }
 
   /** Recreates only the interval file, which replaying the journal fills again. */
-  public static JournalWriter ofRecovery(Path folder) throws IOException {
+  static JournalWriter ofRecovery(Path folder) throws IOException {
     return new JournalWriter(null, beginIntervals(folder));
   }
 

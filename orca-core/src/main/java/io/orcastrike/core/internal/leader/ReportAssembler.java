@@ -1,14 +1,12 @@
 package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.api.Target;
-import io.orcastrike.core.config.LossPolicy;
-import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
-import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.core.internal.protocol.LeaderStateMachine;
 import io.orcastrike.core.internal.protocol.Loss;
 import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.protocol.RunSettings;
 import io.orcastrike.core.internal.protocol.TeamMember;
 import io.orcastrike.core.internal.verdict.RunEnd;
 import io.orcastrike.core.internal.verdict.RunEndBuilder;
@@ -28,9 +26,11 @@ import java.nio.file.FileSystemException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -45,66 +45,25 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Used by one thread at a time: the leader's.
  */
-public final class ReportAssembler {
+final class ReportAssembler {
   private static final Logger LOG = LoggerFactory.getLogger(ReportAssembler.class);
-
-  private static final long SECOND = 1_000_000_000L;
 
   private final String runId;
   private final TestLifecycle test;
-  private final RunSettings options;
-  private final Map<Integer, Message.FinalReport> lasts = new HashMap<>();
+  private final RunSettings settings;
+  private final Instant createdAt;
   private final List<String> warnings = new ArrayList<>();
-  private final List<Loss> losses = new ArrayList<>();
-  private final List<DroneLoss> lost = new ArrayList<>();
   private final List<SteeringEvent> steering = new ArrayList<>();
-  private List<TeamMember> team = List.of();
-  private Instant startedAt;
   private @Nullable StopReason ending;
   private @Nullable StopReason failure;
   private Verifier.Outcome verified = new Verifier.Outcome(List.of(), List.of());
 
-  public ReportAssembler(String runId, TestLifecycle test, RunSettings options, Instant now) {
+  /** Creates the assembler of a run, which counts as started now unless its load starts. */
+  ReportAssembler(String runId, TestLifecycle test, Instant now) {
     this.runId = runId;
     this.test = test;
-    this.options = options;
-    this.startedAt = now;
-  }
-
-  String runId() {
-    return runId;
-  }
-
-  Duration maxLag() {
-    return options.maxLag();
-  }
-
-  /** Returns the journal's first entry. */
-  JournalEntry.RunStarted opening(Message.Announcement announce) {
-    return new JournalEntry.RunStarted(
-        runId,
-        options.tags(),
-        options.note(),
-        options.maxLag().toNanos(),
-        options.losses(),
-        announce);
-  }
-
-  LossPolicy losses() {
-    return options.losses();
-  }
-
-  /** Notes that a drone of the team was lost. */
-  void lost(Loss loss, String reason) {
-    losses.add(loss);
-    String name = team.get(loss.drone()).name();
-    lost.add(new DroneLoss(name, Math.max(0, loss.instant()) / SECOND, reason));
-    warnings.add("drone %s was lost: %s".formatted(name, reason));
-  }
-
-  /** Returns the drones that were lost, in order. */
-  List<DroneLoss> lost() {
-    return List.copyOf(lost);
+    this.settings = test.settings();
+    this.createdAt = now;
   }
 
   /** Records a failure that prevents the run from proceeding. */
@@ -123,6 +82,14 @@ public final class ReportAssembler {
     }
     LOG.error("the run failed unexpectedly", thrown);
     return fail(Verdict.INTERNAL_ERROR, "the run failed unexpectedly: " + thrown);
+  }
+
+  /** Records why the state machine started no load, unless the leader itself has failed. */
+  void notStarted(LeaderStateMachine machine) {
+    if (failure == null) {
+      Verdict verdict = machine.prepareFailed() ? Verdict.NOT_PREPARED : Verdict.NO_QUORUM;
+      fail(verdict, machine.failure().orElse(""));
+    }
   }
 
   /** Records why the run ends early. The first reason wins. */
@@ -145,74 +112,64 @@ public final class ReportAssembler {
     steering.add(command);
   }
 
-  void started(List<TeamMember> members, long t0) {
-    team = members;
-    startedAt = Instant.EPOCH.plusNanos(t0);
-  }
-
-  void last(int drone, Message.FinalReport last) {
-    lasts.put(drone, last);
-  }
-
   void verified(Verifier.Outcome outcome) {
     verified = outcome;
   }
 
-  RunInfo info() {
+  RunInfo info(Optional<RunningLoad> load) {
     return RunInfo.builder(runId, test.plan().plan().name())
         .targets(test.plan().plan().targets().stream().map(Target::toString).toList())
-        .test(options.test())
-        .lock(options.lock())
-        .startedAt(startedAt)
+        .test(settings.test())
+        .lock(settings.lock())
+        .startedAt(load.map(RunningLoad::startedAt).orElse(createdAt))
         .planned(test.plan().duration())
-        .seed(options.overrides().seed())
-        .scale(options.overrides().scale())
-        .parameters(options.parameters())
-        .tags(options.tags())
-        .note(options.note())
-        .maxLag(options.maxLag())
-        .drones(team.stream().map(TeamMember::name).toList())
+        .seed(settings.overrides().seed())
+        .scale(settings.overrides().scale())
+        .parameters(settings.parameters())
+        .tags(settings.tags())
+        .note(settings.note())
+        .maxLag(settings.maxLag())
+        .drones(load.map(RunningLoad::names).orElse(List.of()))
         .orcaVersion(Versions.orca())
         .javaVersion(Versions.java())
         .build();
   }
 
-  /** Builds the report. */
-  RunReport build(Optional<RunResults> measured, @Nullable LeaderStateMachine machine) {
-    addAskedWarnings();
+  /** Builds the report. Without a load, an ending or a failure must have been recorded. */
+  RunReport build(Optional<RunningLoad> load) {
+    load.ifPresent(this::addLossWarnings);
+    load.ifPresent(this::addAskedWarnings);
     addSteeringWarning();
-    return measured.isPresent() && machine != null
-        ? full(measured.get(), machine)
-        : withoutLoad(machine);
+    return load.map(this::full).orElseGet(this::withoutLoad);
   }
 
-  private RunReport withoutLoad(@Nullable LeaderStateMachine machine) {
-    StopReason cause = ending != null ? ending : failure;
-    Verdict verdict = cause == null ? Verdict.NO_QUORUM : cause.verdict();
-    String reason = cause == null ? "" : cause.reason();
-    if (cause == null && machine != null) {
-      verdict = machine.prepareFailed() ? Verdict.NOT_PREPARED : Verdict.NO_QUORUM;
-      reason = machine.failure().orElse("");
-    }
-    return RunReport.builder(info(), verdict)
-        .reasons(List.of(reason))
+  private RunReport withoutLoad() {
+    StopReason cause = Objects.requireNonNull(ending != null ? ending : failure);
+    return RunReport.builder(info(Optional.empty()), cause.verdict())
+        .reasons(List.of(cause.reason()))
         .steering(steering)
         .warnings(warnings)
         .build();
   }
 
-  private RunReport full(RunResults results, LeaderStateMachine machine) {
+  private RunReport full(RunningLoad load) {
+    RunResults results = load.results();
+    LeaderStateMachine machine = load.machine();
+    Map<Integer, Message.FinalReport> lasts = load.finalReports();
     List<DroneResult> drones = new ArrayList<>();
     boolean complete = true;
     long loadMicros = 0;
     Map<String, Long> stoppedMicros = new HashMap<>();
-    RunPlan plan = new SteeringHandler(test.plan(), machine).plan();
     List<DroneAggregator> received = results.aggregation().drones();
     IntPredicate agrees = i -> lasts.containsKey(i) && received.get(i).agrees(lasts.get(i).sums());
     IterationBalance balance =
         new IterationBalance(
-            plan, received.stream().map(DroneAggregator::sums).toList(), agrees, lasts, losses);
-    for (int i = 0; i < team.size(); i++) {
+            load.plan(),
+            received.stream().map(DroneAggregator::sums).toList(),
+            agrees,
+            lasts,
+            machine.losses());
+    for (int i = 0; i < load.team().size(); i++) {
       Message.FinalReport last = lasts.get(i);
       boolean intact = agrees.test(i) && machine.isContiguous(i);
       complete &= intact;
@@ -221,21 +178,21 @@ public final class ReportAssembler {
         last.stoppedMicros()
             .forEach((name, micros) -> stoppedMicros.merge(name, micros, Math::max));
       }
-      drones.add(drone(results, balance.drone(i), i, last, intact));
+      drones.add(drone(load, i, balance.drone(i), intact));
     }
     Map<String, Totals> workloads = balance.workloads();
     RunEnd end =
         RunEndBuilder.builder()
             .ending(Optional.ofNullable(failure != null ? failure : ending))
-            .failure(failureOf(machine, plan, workloads))
+            .failure(failureOf(load, workloads))
             .complete(complete)
-            .lost(lostNames())
+            .lost(load.lost().stream().map(DroneLoss::drone).toList())
             .workloads(workloads)
-            .endless(endless())
-            .isTrial(options.overrides().steady().isPresent())
+            .endless(endless(lasts.values()))
+            .isTrial(settings.overrides().steady().isPresent())
             .finalThresholds(verified.thresholds())
             .build();
-    RunReport report = results.report(info(), end, stoppedMicros, drones);
+    RunReport report = results.report(info(Optional.of(load)), end, stoppedMicros, drones);
     warnings.addAll(report.warnings());
     return RunReportBuilder.builder(report)
         .elapsed(
@@ -243,23 +200,16 @@ public final class ReportAssembler {
                 ? Duration.ofSeconds(results.aggregation().covered())
                 : Duration.ofNanos(loadMicros * 1_000))
         .ledgers(verified.ledgers())
-        .losses(lost)
+        .losses(load.lost())
         .steering(steering)
         .warnings(warnings)
         .build();
   }
 
-  private boolean isLost(int drone) {
-    return losses.stream().anyMatch(loss -> loss.drone() == drone);
-  }
-
-  private DroneResult drone(
-      RunResults results,
-      Totals totals,
-      int number,
-      Message.@Nullable FinalReport last,
-      boolean intact) {
-    TeamMember member = team.get(number);
+  private DroneResult drone(RunningLoad load, int number, Totals totals, boolean intact) {
+    RunResults results = load.results();
+    TeamMember member = load.team().get(number);
+    Message.FinalReport last = load.finalReports().get(number);
     List<String> its =
         new ArrayList<>(RunEvaluator.warnings(results.aggregation().drones().get(number)));
     DroneResultBuilder drone =
@@ -280,19 +230,20 @@ public final class ReportAssembler {
   }
 
   /** Returns why the run, or the load of a drone, could not go on. */
-  private Optional<String> failureOf(
-      LeaderStateMachine machine, RunPlan plan, Map<String, Totals> workloads) {
-    List<String> failures = new ArrayList<>(machine.failure().stream().toList());
+  private Optional<String> failureOf(RunningLoad load, Map<String, Totals> workloads) {
+    List<String> failures = new ArrayList<>(load.machine().failure().stream().toList());
     if (ending == null) {
-      plan.schedules().stream()
+      load.plan().schedules().stream()
           .filter(schedule -> notReached(workloads, schedule) > 0)
           .forEach(schedule -> failures.addAll(schedule.tooFewRows(true)));
     }
-    for (int i = 0; i < team.size(); i++) {
-      Message.FinalReport last = lasts.get(i);
-      if (last != null && !last.failure().isEmpty() && !isLost(i)) {
+    List<Integer> lost = load.machine().losses().stream().map(Loss::drone).toList();
+    for (int i = 0; i < load.team().size(); i++) {
+      Message.FinalReport last = load.finalReports().get(i);
+      if (last != null && !last.failure().isEmpty() && !lost.contains(i)) {
         failures.add(
-            "drone %s stopped generating load: %s".formatted(team.get(i).name(), last.failure()));
+            "drone %s stopped generating load: %s"
+                .formatted(load.team().get(i).name(), last.failure()));
       }
     }
     return failures.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", failures));
@@ -302,16 +253,19 @@ public final class ReportAssembler {
     return workloads.getOrDefault(schedule.workload().name(), Totals.ZERO).notReached();
   }
 
-  private List<String> lostNames() {
-    return losses.stream().map(loss -> team.get(loss.drone()).name()).toList();
+  private static Map<String, Long> endless(Collection<Message.FinalReport> lasts) {
+    Map<String, Long> endless = new TreeMap<>();
+    lasts.forEach(last -> last.endless().forEach((name, n) -> endless.merge(name, n, Long::sum)));
+    return endless;
   }
 
-  private Map<String, Long> endless() {
-    Map<String, Long> endless = new TreeMap<>();
-    lasts
-        .values()
-        .forEach(last -> last.endless().forEach((name, n) -> endless.merge(name, n, Long::sum)));
-    return endless;
+  /** Lost drones are named first, since they may explain the other warnings. */
+  private void addLossWarnings(RunningLoad load) {
+    warnings.addAll(
+        0,
+        load.lost().stream()
+            .map(loss -> "drone %s was lost: %s".formatted(loss.drone(), loss.reason()))
+            .toList());
   }
 
   private void addSteeringWarning() {
@@ -324,13 +278,14 @@ public final class ReportAssembler {
     }
   }
 
-  private void addAskedWarnings() {
+  private void addAskedWarnings(RunningLoad load) {
+    Collection<Message.FinalReport> lasts = load.finalReports().values();
     if (lasts.isEmpty()) {
       return; // unknown which parameters prepare would have read
     }
     Set<String> asked = new TreeSet<>(test.asked());
-    lasts.values().forEach(last -> asked.addAll(last.asked()));
-    for (String given : new TreeSet<>(options.parameters().keySet())) {
+    lasts.forEach(last -> asked.addAll(last.asked()));
+    for (String given : new TreeSet<>(settings.parameters().keySet())) {
       if (!asked.contains(given)) {
         warnings.add(
             "parameter \"%s\" is not used; the test reads only %s".formatted(given, asked));

@@ -1,26 +1,47 @@
 package io.orcastrike.core.internal.leader;
 
+import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
+import io.orcastrike.core.internal.protocol.Channels;
+import io.orcastrike.core.internal.protocol.ClockReading;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.CodecException;
+import io.orcastrike.core.internal.protocol.Effect;
+import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.core.internal.protocol.JournalFile;
-import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.protocol.LeaderSettings;
+import io.orcastrike.core.internal.protocol.LeaderSettingsBuilder;
+import io.orcastrike.core.internal.protocol.LeaderStateMachine;
+import io.orcastrike.core.internal.protocol.RunSettings;
+import io.orcastrike.core.internal.verdict.StopReason;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.Clock;
+import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the journal of a run whose leader died, to build a report from the data it received.
+ * Replays the journal of a run whose leader died, to build a report from the data it received.
+ * Nothing is sent, and of the test's code only {@code plan} is called.
  *
  * <p>Used by one thread at a time.
  */
 public final class RunRecovery implements AutoCloseable {
+  /** No time passes in a replay. */
+  private static final ClockReading NOW = new ClockReading(0, 0);
+
   private final Path folder;
   private final JournalFile journal;
   private final Codec codec = new Codec();
   private final JournalEntry.RunStarted started;
+  private Optional<RunningLoad> load = Optional.empty();
 
   private RunRecovery(Path folder, JournalFile journal) throws IOException {
     this.folder = folder;
@@ -48,12 +69,76 @@ public final class RunRecovery implements AutoCloseable {
     }
   }
 
+  /** Returns the settings that the run was started with. */
+  public RunSettings settings() {
+    return started.settings();
+  }
+
   /**
-   * Returns the next entry, or null at the end.
+   * Replays the rest of the journal, and hands the report to the sinks. Called once.
    *
-   * @throws IOException if it cannot be read
+   * @param test planned with the run's {@link #settings}
+   * @param unsent unacknowledged batches that drones saved
+   * @throws IOException if the journal cannot be read, or the run's intervals cannot be written
    */
-  @Nullable JournalEntry next() throws IOException {
+  public RunReport report(
+      TestLifecycle test, List<Envelope> unsent, List<ResultSink> resultSinks, Clock clock)
+      throws IOException, InterruptedException {
+    ReportAssembler reports =
+        new ReportAssembler(started.run(), test, Instant.EPOCH.plusNanos(clock.wallNanos()));
+    LeaderStateMachine machine = new LeaderStateMachine(leaderSettings(), NOW);
+    try (JournalWriter intervals = JournalWriter.ofRecovery(folder)) {
+      for (JournalEntry entry = next(); entry != null; entry = next()) {
+        if (entry instanceof JournalEntry.LoggedMessage logged) {
+          replay(logged.envelope(), machine, test, intervals);
+        } else if (entry instanceof JournalEntry.Steered steered) {
+          reports.steered(steered.event());
+        } else if (entry instanceof JournalEntry.Probed probed) {
+          load.ifPresent(running -> running.results().add(probed.batch()));
+        }
+      }
+      unsent.forEach(batch -> replay(batch, machine, test, intervals));
+      load.ifPresent(RunningLoad::end);
+      intervals.sync();
+    }
+    reports.ending(new StopReason(Verdict.NOT_COMPLETED, "partial result: the leader died", true));
+    if (load.isPresent()) {
+      reports.verified(load.get().verify(started.run(), clock, () -> true));
+    }
+    RunReport report = reports.build(load);
+    RunSinks sinks = new RunSinks(resultSinks, Optional.of(folder));
+    if (load.isPresent()) {
+      sinks.started(report.info());
+    }
+    return sinks.end(report);
+  }
+
+  private void replay(
+      Envelope message, LeaderStateMachine machine, TestLifecycle test, JournalWriter intervals) {
+    for (Effect effect : machine.restore(message, NOW)) {
+      switch (effect) {
+        case Effect.Go go -> load = Optional.of(new RunningLoad(go, test, machine, intervals));
+        case Effect.Merge merge -> load.ifPresent(running -> running.merge(merge));
+        case Effect.Lost lost -> load.ifPresent(running -> running.lose(lost));
+        default -> {} // nothing is sent or journaled again
+      }
+    }
+  }
+
+  /** Returns settings for a state machine that only replays, and so needs only the loss policy. */
+  private LeaderSettings leaderSettings() {
+    return LeaderSettingsBuilder.builder()
+        .run(started.run())
+        .process("recovery")
+        .announce(settings().announcement(Map.of(), 0))
+        .losses(settings().losses())
+        .timing(ProtocolTiming.IN_PROCESS)
+        .channels(new Channels("recovery"))
+        .build();
+  }
+
+  /** Returns the next entry, or null at the end. */
+  private @Nullable JournalEntry next() throws IOException {
     byte[] entry = journal.next();
     if (entry == null) {
       return null;
@@ -63,36 +148,6 @@ public final class RunRecovery implements AutoCloseable {
     } catch (CodecException e) {
       throw new IOException("journal is corrupt or from another Orca version: " + folder, e);
     }
-  }
-
-  /** Returns where the journal is. */
-  public Path folder() {
-    return folder;
-  }
-
-  public String runId() {
-    return started.run();
-  }
-
-  public Message.Announcement announce() {
-    return started.announce();
-  }
-
-  /** Returns the run's settings. */
-  public RunSettings options() {
-    Message.Announcement announce = announce();
-    return RunSettingsBuilder.builder()
-        .test(announce.test())
-        .lock(announce.lock())
-        .parameters(announce.parameters())
-        .overrides(announce.overrides())
-        .tags(started.tags())
-        .note(started.note())
-        .maxLag(Duration.ofNanos(started.maxLagNanos()))
-        .losses(started.losses())
-        .min(announce.min())
-        .max(announce.max())
-        .build();
   }
 
   @Override

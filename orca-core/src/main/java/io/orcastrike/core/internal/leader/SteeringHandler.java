@@ -21,6 +21,10 @@ import java.util.Locale;
 final class SteeringHandler {
   private static final long SECOND = 1_000_000_000L;
 
+  /** The response to a load change while there is no load. */
+  static final SteeringResponse NO_LOAD =
+      SteeringResponse.no("the load has not started or has already ended");
+
   private final RunPlan plan;
   private final LeaderStateMachine machine;
 
@@ -38,7 +42,7 @@ final class SteeringHandler {
   SteeringResponse change(
       SteeringCommand command, long elapsed, ClockReading now, List<Effect> effects) {
     if (elapsed < 0 || machine.state() != LeaderStateMachine.State.RUNNING) {
-      return SteeringResponse.no("the load has not started or has already ended");
+      return NO_LOAD;
     }
     Progress.Steering load = last();
     long instant = machine.steerableFrom(now);

@@ -2,14 +2,13 @@ package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.api.FinishedRun;
 import io.orcastrike.api.Parameters;
-import io.orcastrike.api.Threshold;
-import io.orcastrike.core.config.SteadyLoad;
 import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.load.RunPlan;
-import io.orcastrike.core.internal.protocol.AnnouncementBuilder;
-import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.protocol.RunSettings;
 import io.orcastrike.spi.LoadedBundle;
+import io.orcastrike.spi.TestBundle;
+import io.orcastrike.spi.TestNotFoundException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The leader's side of a test: planning, setup and teardown. */
@@ -27,20 +27,40 @@ public final class TestLifecycle {
   private static final int MAX_VALUE_CHARACTERS = 32 * 1024;
 
   private final LoadedBundle loaded;
-  private final RunSettings options;
+  private final RunSettings settings;
   private final Parameters parameters;
   private final RunPlan plan;
   private Map<String, String> values = Map.of();
 
-  /** Calls the test's {@code plan} method. Its exceptions propagate. */
-  public TestLifecycle(LoadedBundle loaded, RunSettings options, Parameters parameters) {
+  private TestLifecycle(
+      LoadedBundle loaded, RunSettings settings, Function<String, Optional<String>> secrets) {
     this.loaded = loaded;
-    this.options = options;
-    this.parameters = parameters;
+    this.settings = settings;
+    this.parameters = Parameters.of(settings.parameters(), secrets);
     ClassLoader tests = loaded.classLoader();
     this.plan =
         TestCodeRunner.here(
-            tests, () -> RunPlan.of(loaded.test().plan(parameters), options.overrides(), tests));
+            tests, () -> RunPlan.of(loaded.test().plan(parameters), settings.overrides(), tests));
+  }
+
+  /**
+   * Loads a test and calls its {@code plan} method, whose exceptions propagate. The test stays
+   * loaded until {@link #tearDown} or {@link #discard}.
+   */
+  public static TestLifecycle load(
+      TestBundle found, RunSettings settings, Function<String, Optional<String>> secrets)
+      throws TestNotFoundException {
+    LoadedBundle loaded = found.open();
+    try {
+      return new TestLifecycle(loaded, settings, secrets);
+    } catch (RuntimeException | Error e) {
+      loaded.close();
+      throw e;
+    }
+  }
+
+  public RunSettings settings() {
+    return settings;
   }
 
   public RunPlan plan() {
@@ -53,25 +73,6 @@ public final class TestLifecycle {
 
   Set<String> asked() {
     return parameters.asked();
-  }
-
-  public Message.Announcement announce(Map<String, String> setUpValues, long notAfter) {
-    return AnnouncementBuilder.builder()
-        .test(options.test())
-        .lock(options.lock())
-        .parameters(options.parameters())
-        .values(setUpValues)
-        .seed(options.overrides().seed())
-        .scale(options.overrides().scale())
-        .maxDurationMillis(options.overrides().maxDuration().map(Duration::toMillis).orElse(0L))
-        .steadyRate(options.overrides().steady().map(SteadyLoad::perSecond).orElse(0.0))
-        .settleMillis(options.overrides().steady().map(load -> load.settle().toMillis()).orElse(0L))
-        .holdMillis(options.overrides().steady().map(load -> load.hold().toMillis()).orElse(0L))
-        .thresholds(options.overrides().thresholds().stream().map(Threshold::toString).toList())
-        .min(options.min())
-        .max(options.max())
-        .notAfter(notAfter)
-        .build();
   }
 
   /**
@@ -163,7 +164,7 @@ public final class TestLifecycle {
     loaded.close();
   }
 
-  SecretMask mask() {
+  public SecretMask mask() {
     return new SecretMask(parameters);
   }
 

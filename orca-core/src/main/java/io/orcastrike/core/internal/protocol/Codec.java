@@ -22,13 +22,16 @@ import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
+import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.result.Distribution;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,15 +106,22 @@ public final class Codec {
   }
 
   private static ObjectMapper json() {
-    SimpleModule distributions = new SimpleModule();
-    distributions.addSerializer(new DistributionSerializer());
-    distributions.addDeserializer(Distribution.class, new DistributionDeserializer());
+    SimpleModule values = new SimpleModule();
+    values.addSerializer(new DistributionSerializer());
+    values.addDeserializer(Distribution.class, new DistributionDeserializer());
+    encodeAs(values, Duration.class, Long.class, Duration::toNanos, Duration::ofNanos);
+    encodeAs(
+        values,
+        PlanOverrides.class,
+        EncodedOverrides.class,
+        EncodedOverrides::of,
+        EncodedOverrides::decode);
     JsonFactory factory =
         JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEEPEST).build())
             .build();
     return JsonMapper.builder(factory)
-        .addModule(distributions)
+        .addModule(values)
         .addMixIn(Message.class, TypedMessage.class)
         .addMixIn(JournalEntry.class, TypedEntry.class)
         .addMixIn(Message.LeaderHeartbeat.class, NullableBeat.class)
@@ -126,6 +136,31 @@ public final class Codec {
         .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
         .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
         .build();
+  }
+
+  /** Writes and reads a type as another one. */
+  private static <T, E> void encodeAs(
+      SimpleModule module,
+      Class<T> type,
+      Class<E> encoded,
+      Function<T, E> to,
+      Function<E, T> from) {
+    module.addSerializer(
+        new StdSerializer<>(type) {
+          @Override
+          public void serialize(T value, JsonGenerator out, SerializerProvider provider)
+              throws IOException {
+            provider.defaultSerializeValue(to.apply(value), out);
+          }
+        });
+    module.addDeserializer(
+        type,
+        new StdDeserializer<T>(type) {
+          @Override
+          public T deserialize(JsonParser in, DeserializationContext context) throws IOException {
+            return from.apply(context.readValue(in, encoded));
+          }
+        });
   }
 
   /** Returns a message's bytes. */

@@ -1,11 +1,9 @@
 package io.orcastrike.core.internal.protocol;
 
-import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.SteeringEvent;
-import java.util.Map;
 
 /**
  * What a leader writes into the files of its run. Instants are seconds from T0.
@@ -14,19 +12,7 @@ import java.util.Map;
  */
 public sealed interface JournalEntry {
   /** The first entry: the run's settings. */
-  record RunStarted(
-      String run,
-      Map<String, String> tags,
-      String note,
-      long maxLagNanos,
-      LossPolicy losses,
-      Message.Announcement announce)
-      implements JournalEntry {
-    /** Copies the tags. */
-    public RunStarted {
-      tags = Map.copyOf(tags);
-    }
-  }
+  record RunStarted(String run, RunSettings settings) implements JournalEntry {}
 
   /** What the leader decided, or a drone sent. */
   record LoggedMessage(Envelope envelope) implements JournalEntry {}

@@ -1,17 +1,12 @@
 package io.orcastrike.core.internal.protocol;
 
-import io.orcastrike.api.Threshold;
-import io.orcastrike.core.config.SteadyLoad;
 import io.orcastrike.core.internal.load.LoadChange;
-import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.metrics.MetricsChecksum;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.result.LockedFile;
 import io.soabase.recordbuilder.core.RecordBuilder;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,28 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Message {
 
-  /**
-   * Leader to all: a run wants drones.
-   *
-   * @param maxDurationMillis when every load ends at the latest; 0: when the plan says
-   * @param steadyRate arrivals per second that are kept instead of the plan's curves; 0: as planned
-   * @param settleMillis the time to reach that rate
-   * @param holdMillis the time to hold it
-   * @param thresholds replacements for the plan's thresholds, as text; empty to keep them
-   */
+  /** Leader to all: a run wants drones. */
   @RecordBuilder
   record Announcement(
       String test,
       List<LockedFile> lock,
       Map<String, String> parameters,
       Map<String, String> values,
-      long seed,
-      double scale,
-      long maxDurationMillis,
-      double steadyRate,
-      long settleMillis,
-      long holdMillis,
-      List<String> thresholds,
+      EncodedOverrides overrides,
       int min,
       int max,
       long notAfter)
@@ -52,27 +33,6 @@ public sealed interface Message {
       lock = List.copyOf(lock);
       parameters = Map.copyOf(parameters);
       values = Map.copyOf(values);
-      thresholds = List.copyOf(thresholds);
-    }
-
-    /**
-     * Returns the run's plan overrides.
-     *
-     * @throws IllegalArgumentException if the announced values are invalid
-     */
-    public PlanOverrides overrides() {
-      return new PlanOverrides(
-          seed,
-          scale,
-          maxDurationMillis == 0
-              ? Optional.empty()
-              : Optional.of(Duration.ofMillis(maxDurationMillis)),
-          steadyRate == 0
-              ? Optional.empty()
-              : Optional.of(
-                  new SteadyLoad(
-                      steadyRate, Duration.ofMillis(settleMillis), Duration.ofMillis(holdMillis))),
-          thresholds.stream().map(Threshold::parse).toList());
     }
   }
 

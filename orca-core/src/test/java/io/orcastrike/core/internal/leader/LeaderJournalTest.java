@@ -18,10 +18,13 @@ import io.orcastrike.core.internal.drone.DroneWarmUp;
 import io.orcastrike.core.internal.drone.UnsentBatches;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.probe.RunProbes;
+import io.orcastrike.core.internal.protocol.AnnouncementBuilder;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.CodecException;
 import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.protocol.RunSettings;
+import io.orcastrike.core.internal.protocol.RunSettingsBuilder;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.RunReport;
@@ -31,7 +34,6 @@ import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -75,7 +77,8 @@ class LeaderJournalTest {
     @Override
     void append(JournalEntry entry) {
       switch (entry) {
-        case JournalEntry.RunStarted started -> note("leader", started.announce());
+        case JournalEntry.RunStarted started ->
+            note("leader", started.settings().announcement(Map.of(), 0));
         case JournalEntry.LoggedMessage said ->
             note(said.envelope().header().sender(), said.envelope().message());
         default -> throw new IllegalArgumentException("nobody steers: " + entry);
@@ -149,11 +152,11 @@ class LeaderJournalTest {
             .max(DRONES)
             .build();
     TestLifecycle test =
-        new TestLifecycle(loader.load(loader.name()), options, Parameters.of(options.parameters()));
+        TestLifecycle.load(loader.find(loader.name()), options, secret -> Optional.empty());
     Leader leader =
         new Leader(
+            "run",
             test,
-            new ReportAssembler("run", test, options, Instant.EPOCH),
             new Swarm(new NotingTransport(), NAMESPACE, ProtocolTiming.IN_PROCESS),
             Clock.system(),
             new NotingLog(),
@@ -220,6 +223,10 @@ class LeaderJournalTest {
             long acknowledged = answer.nextBatch() - 1;
             assertThat(acknowledged)
                 .isLessThanOrEqualTo(safeBatches.values().stream().reduce(0L, Math::max));
+          } else if (message instanceof Message.Announcement announcement) {
+            // The journal holds the settings from which it is made, without the deadline.
+            assertThat(safe)
+                .contains(AnnouncementBuilder.builder(announcement).notAfter(0).build());
           } else {
             assertThat(safe).contains(message);
           }

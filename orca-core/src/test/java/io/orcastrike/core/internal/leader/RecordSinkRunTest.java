@@ -201,7 +201,7 @@ class RecordSinkRunTest {
       assertThat(PrivateFolder.in(folder).resolve("journal")).doesNotExist();
       NotedRecordSink sink = outOfReach();
       sink.required = true;
-      RunReport again = Orca.report(loader, copy).sink(sink).start().await();
+      RunReport again = Orca.recover(loader, copy).sink(sink).report();
       assertThat(again.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
       assertThat(again.series()).isEqualTo(first.series()).isNotEmpty();
       assertThat(sink.order()).containsExactly("started", "recorded", "ended", "closed");

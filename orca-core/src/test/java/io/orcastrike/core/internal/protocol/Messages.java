@@ -1,8 +1,11 @@
 package io.orcastrike.core.internal.protocol;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.LossPolicy.Kind;
+import io.orcastrike.core.config.SteadyLoad;
 import io.orcastrike.core.internal.load.LoadChange;
+import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.core.internal.protocol.Message.Membership;
@@ -11,8 +14,10 @@ import io.orcastrike.core.internal.protocol.Message.Phase;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.TargetMetric;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Messages of all types. */
 final class Messages {
@@ -28,11 +33,25 @@ final class Messages {
     return List.of(
         new JournalEntry.RunStarted(
             "run",
-            Map.of("url", HOSTILE),
-            HOSTILE,
-            5,
-            new LossPolicy(Kind.RESPREAD, 0.5),
-            (Message.Announcement) all().getFirst()),
+            RunSettingsBuilder.builder()
+                .test(HOSTILE)
+                .lock(List.of(new LockedFile("a.jar", "ab".repeat(32))))
+                .parameters(Map.of("a", HOSTILE))
+                .overrides(
+                    new PlanOverrides(
+                        Long.MIN_VALUE,
+                        0.5,
+                        Optional.of(Duration.ofMinutes(1)),
+                        Optional.of(
+                            new SteadyLoad(1 / 3.0, Duration.ofSeconds(5), Duration.ofSeconds(30))),
+                        List.of(Threshold.parse("p95(checkout) < 800 ms"))))
+                .tags(Map.of("url", HOSTILE))
+                .note(HOSTILE)
+                .maxLag(Duration.ofNanos(5))
+                .losses(new LossPolicy(Kind.RESPREAD, 0.5))
+                .min(1)
+                .max(1_000)
+                .build()),
         new JournalEntry.LoggedMessage(new Envelope(HEADER, all().getLast())),
         new JournalEntry.Steered(new SteeringEvent(7, "rate 1.5", HOSTILE, false, HOSTILE)),
         new JournalEntry.Probed(
@@ -56,13 +75,15 @@ final class Messages {
             .lock(List.of(new LockedFile("a.jar", "ab".repeat(32))))
             .parameters(Map.of("a\u0000\u20ac", HOSTILE, "", ""))
             .values(Map.of("url", "http://localhost"))
-            .seed(Long.MIN_VALUE)
-            .scale(1e-300)
-            .maxDurationMillis(60_000)
-            .steadyRate(1e-300)
-            .settleMillis(5_000)
-            .holdMillis(30_000)
-            .thresholds(List.of("p95(" + HOSTILE + ") < 800 ms"))
+            .overrides(
+                new EncodedOverrides(
+                    Long.MIN_VALUE,
+                    1e-300,
+                    60_000,
+                    1e-300,
+                    5_000,
+                    30_000,
+                    List.of("p95(" + HOSTILE + ") < 800 ms")))
             .min(1)
             .max(1_000)
             .notAfter(Long.MAX_VALUE)

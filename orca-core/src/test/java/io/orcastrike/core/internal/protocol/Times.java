@@ -1,8 +1,10 @@
 package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.core.config.ProtocolTiming;
+import io.orcastrike.core.internal.load.PlanOverrides;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** What the tests of both machines share: the times of a swarm, a clock moved by hand, messages. */
 public final class Times {
@@ -42,8 +44,7 @@ public final class Times {
     return AnnouncementBuilder.builder()
         .test("shop")
         .parameters(Map.of("rate", "5"))
-        .seed(7)
-        .scale(1)
+        .overrides(EncodedOverrides.of(new PlanOverrides(7, 1, Optional.empty())))
         .min(min)
         .max(max)
         .notAfter(notAfter)

@@ -2,9 +2,11 @@ package io.orcastrike.core.internal.protocol.sim;
 
 import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.internal.load.LoadChange;
+import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.metrics.CountAggregator;
 import io.orcastrike.core.internal.protocol.AnnouncementBuilder;
 import io.orcastrike.core.internal.protocol.Effect;
+import io.orcastrike.core.internal.protocol.EncodedOverrides;
 import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.Header;
 import io.orcastrike.core.internal.protocol.LeaderSettings;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
@@ -68,8 +71,7 @@ final class SimLeader extends Participant {
     Message.Announcement announce =
         AnnouncementBuilder.builder()
             .test("test")
-            .seed(1)
-            .scale(1)
+            .overrides(EncodedOverrides.of(new PlanOverrides(1, 1, Optional.empty())))
             .min(spec.min())
             .max(spec.max())
             .notAfter(clock.wallNanos() + 60 * SECOND)

@@ -1,4 +1,4 @@
-package io.orcastrike.core.internal.leader;
+package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.internal.load.PlanOverrides;
@@ -9,10 +9,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The settings that a run was started with.
+ * The settings that a run was started with. The journal holds them whole.
+ *
+ * <p>Immutable.
  *
  * @param test the address at which drones find the test
  * @param lock its exact files
+ * @param min how many drones must join
+ * @param max how many may
  */
 @RecordBuilder
 public record RunSettings(
@@ -30,5 +34,16 @@ public record RunSettings(
     lock = List.copyOf(lock);
     parameters = Map.copyOf(parameters);
     tags = Map.copyOf(tags);
+  }
+
+  /**
+   * Returns what drones are told of these settings.
+   *
+   * @param values what the test's {@code setUp} returned
+   * @param notAfter when the leader stops waiting for drones
+   */
+  public Message.Announcement announcement(Map<String, String> values, long notAfter) {
+    return new Message.Announcement(
+        test, lock, parameters, values, EncodedOverrides.of(overrides), min, max, notAfter);
   }
 }

@@ -1,0 +1,83 @@
+package io.orcastrike.core;
+
+import io.orcastrike.core.internal.bundle.BundleLock;
+import io.orcastrike.core.internal.drone.UnsentBatches;
+import io.orcastrike.core.internal.leader.RunRecovery;
+import io.orcastrike.core.internal.leader.TestLifecycle;
+import io.orcastrike.core.internal.protocol.RunSettings;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.Clock;
+import io.orcastrike.spi.ResultSink;
+import io.orcastrike.spi.TestBundle;
+import io.orcastrike.spi.TestLoader;
+import io.orcastrike.spi.TestNotFoundException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Recovers the report of a run whose leader died. It uses the data that the leader received, plus
+ * any files of unacknowledged drone results copied into the run's folder. No load is generated, and
+ * neither ledger readers nor final checks are called.
+ *
+ * <p>Used by one thread at a time.
+ *
+ * @see Orca#recover
+ */
+public final class Recovery {
+  private final TestLoader loader;
+  private final Path folder;
+  private final List<ResultSink> sinks = new ArrayList<>();
+  private Function<String, Optional<String>> secrets = name -> Optional.empty();
+
+  Recovery(TestLoader loader, Path folder) {
+    this.loader = loader;
+    this.folder = folder;
+  }
+
+  /**
+   * Adds a function that looks up the secrets that the test's plan reads. The first source that has
+   * a secret wins.
+   */
+  public Recovery secrets(Function<String, Optional<String>> source) {
+    Function<String, Optional<String>> before = secrets;
+    secrets = name -> before.apply(name).or(() -> source.apply(name));
+    return this;
+  }
+
+  /** Hands the recovered results to a sink, which is closed afterwards. */
+  public Recovery sink(ResultSink sink) {
+    sinks.add(sink);
+    return this;
+  }
+
+  /**
+   * Reads the run's journal, waits for the sinks, and returns a report with the verdict {@link
+   * Verdict#NOT_COMPLETED}.
+   *
+   * @throws IOException if the journal cannot be read, or the leader is still running
+   * @throws TestNotFoundException if the run's test is not found, or its files have changed
+   * @throws RuntimeException what {@link Orca.Builder#start} throws for a plan that is wrong
+   */
+  public RunReport report() throws IOException, TestNotFoundException, InterruptedException {
+    try (RunRecovery recovery = RunRecovery.of(folder)) {
+      TestLifecycle test = load(recovery.settings());
+      try {
+        return recovery.report(test, UnsentBatches.in(folder), sinks, Clock.system());
+      } finally {
+        test.discard();
+      }
+    }
+  }
+
+  private TestLifecycle load(RunSettings settings) throws TestNotFoundException {
+    try (TestBundle found = loader.find(settings.test())) {
+      BundleLock.check(found, settings.lock(), "the lock file");
+      return TestLifecycle.load(found, settings, secrets);
+    }
+  }
+}

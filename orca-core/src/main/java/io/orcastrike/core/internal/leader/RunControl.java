@@ -1,0 +1,142 @@
+package io.orcastrike.core.internal.leader;
+
+import io.orcastrike.core.config.SteeringCommand;
+import io.orcastrike.core.config.SteeringResponse;
+import io.orcastrike.core.internal.protocol.ClockReading;
+import io.orcastrike.core.internal.protocol.Effect;
+import io.orcastrike.core.internal.protocol.JournalEntry;
+import io.orcastrike.core.internal.protocol.LeaderStateMachine;
+import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.verdict.StopReason;
+import io.orcastrike.result.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/**
+ * Collects requests to end or steer a run from any thread, and turns them into orders on the
+ * leader's thread.
+ */
+final class RunControl {
+  private static final long SECOND = 1_000_000_000L;
+
+  private final ReportAssembler reports;
+  private final JournalWriter log;
+  private final SteeringQueue requests = new SteeringQueue();
+  private final ConcurrentLinkedQueue<StopReason> endings = new ConcurrentLinkedQueue<>();
+
+  /** Whether somebody wants the run to end at once. */
+  private volatile boolean skipsVerification;
+
+  RunControl(ReportAssembler reports, JournalWriter log) {
+    this.reports = reports;
+    this.log = log;
+  }
+
+  /** Ends the run at somebody's request. Thread-safe. */
+  void end(StopReason ending) {
+    if (ending.interrupts() || ending.verdict() == Verdict.TERMINATED) {
+      skipsVerification = true;
+    }
+    endings.add(ending);
+  }
+
+  /** Ends the load by the leader's own decision. The load is still verified. */
+  void endLoad(StopReason ending) {
+    endings.add(ending);
+  }
+
+  /** Submits a command and waits briefly for the response. Thread-safe. */
+  SteeringResponse steer(SteeringCommand command, String by) throws InterruptedException {
+    return requests.ask(command, by);
+  }
+
+  /** Tells whether an ending waits to be applied. Thread-safe. */
+  boolean hasEnding() {
+    return !endings.isEmpty();
+  }
+
+  /** Tells whether somebody wants the run to end without verification. Thread-safe. */
+  boolean skipsVerification() {
+    return skipsVerification;
+  }
+
+  /** Orders the waiting endings, and returns the effects. */
+  List<Effect> applyEndings(LeaderStateMachine machine, ClockReading now) {
+    List<Effect> effects = new ArrayList<>();
+    for (StopReason ending = endings.poll(); ending != null; ending = endings.poll()) {
+      effects.addAll(order(machine, ending, now));
+    }
+    return effects;
+  }
+
+  /** Reports the waiting endings, when there are no drones to give orders to. */
+  void reportEndings() {
+    endings.forEach(reports::ending);
+  }
+
+  /**
+   * Applies the waiting commands.
+   *
+   * @param effects collects the state machine's effects
+   * @return the responses to give after journaling and sending
+   */
+  List<Runnable> applyCommands(
+      LeaderStateMachine machine,
+      Optional<RunningLoad> load,
+      ClockReading now,
+      List<Effect> effects) {
+    return requests.apply(
+        load.map(running -> running.elapsed(now) / SECOND).orElse(0L),
+        request ->
+            switch (request.command()) {
+              case SteeringCommand.Stop stop ->
+                  reports.isEnding()
+                      ? SteeringResponse.no("the run is already stopping")
+                      : stop(machine, "stopped by " + request.by(), false, now, effects);
+              case SteeringCommand.Abort abort ->
+                  stop(machine, "aborted by " + request.by(), true, now, effects);
+              case SteeringCommand change ->
+                  load.map(running -> running.steer(change, now, effects))
+                      .orElse(SteeringHandler.NO_LOAD);
+            },
+        command -> {
+          reports.steered(command);
+          log.append(new JournalEntry.Steered(command));
+        });
+  }
+
+  /** Refuses all waiting and future commands. */
+  void refuseCommands() {
+    requests.close();
+  }
+
+  private SteeringResponse stop(
+      LeaderStateMachine machine,
+      String reason,
+      boolean interrupts,
+      ClockReading now,
+      List<Effect> effects) {
+    if (machine.state() == LeaderStateMachine.State.RELEASING) {
+      return SteeringResponse.no("the run has ended");
+    }
+    if (interrupts) {
+      skipsVerification = true;
+    }
+    effects.addAll(order(machine, new StopReason(Verdict.NOT_COMPLETED, reason, interrupts), now));
+    return SteeringResponse.yes(
+        interrupts
+            ? "aborting: interrupting running iterations"
+            : "stopping: waiting for running iterations to finish");
+  }
+
+  private List<Effect> order(LeaderStateMachine machine, StopReason ending, ClockReading now) {
+    if (machine.state() == LeaderStateMachine.State.RELEASING) {
+      return List.of(); // the run has ended
+    }
+    reports.ending(ending);
+    Message.Order order = ending.interrupts() ? Message.Order.ABORT : Message.Order.STOP;
+    return machine.order(order, ending.reason(), now);
+  }
+}

@@ -1,0 +1,178 @@
+package io.orcastrike.core.internal.leader;
+
+import io.orcastrike.core.config.SteeringCommand;
+import io.orcastrike.core.config.SteeringResponse;
+import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.protocol.ClockReading;
+import io.orcastrike.core.internal.protocol.Effect;
+import io.orcastrike.core.internal.protocol.LeaderStateMachine;
+import io.orcastrike.core.internal.protocol.Loss;
+import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.protocol.TeamMember;
+import io.orcastrike.result.DroneLoss;
+import io.orcastrike.result.Progress;
+import io.orcastrike.spi.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The state of a run from the start of its load on: the team, its steering, and all that it has
+ * sent. A live leader and the replay of a journal fill it in the same way.
+ *
+ * <p>Used by one thread at a time.
+ */
+final class RunningLoad {
+  private static final long SECOND = 1_000_000_000L;
+
+  /** How much longer than its plan a run may take before it is aborted. */
+  private static final long MAX_OVERDUE = 60 * SECOND;
+
+  private final TestLifecycle test;
+  private final LeaderStateMachine machine;
+  private final List<TeamMember> team;
+  private final long t0;
+  private final SteeringHandler steering;
+  private final IntervalWriter intervals;
+  private final RunResults results;
+  private final Map<Integer, Message.FinalReport> finalReports = new HashMap<>();
+  private final List<DroneLoss> lost = new ArrayList<>();
+
+  RunningLoad(Effect.Go go, TestLifecycle test, LeaderStateMachine machine, JournalWriter journal) {
+    this.test = test;
+    this.machine = machine;
+    this.team = go.team();
+    this.t0 = go.t0();
+    this.steering = new SteeringHandler(test.plan(), machine);
+    this.intervals = new IntervalWriter(journal, team);
+    this.results =
+        new RunResults(
+            steering::plan,
+            names(),
+            test.settings().maxLag(),
+            intervals::unfinished,
+            intervals::swarm);
+  }
+
+  /** Adds a drone's batch. */
+  void merge(Effect.Merge merge) {
+    int drone = merge.drone();
+    Message.Batch batch = merge.batch();
+    if (batch.snapshot() != null) {
+      MetricsSnapshot merged = results.aggregation().add(drone, batch.snapshot(), batch.closes());
+      intervals.add(drone, batch, merged);
+      results.writes().add(drone, batch.snapshot().writes());
+    }
+    if (batch.last() != null) {
+      finalReports.put(drone, batch.last());
+      intervals.finish(drone);
+      results.aggregation().finish(drone);
+    }
+  }
+
+  /** Stops waiting for a lost drone's data. Data that still arrives is merged. */
+  void lose(Effect.Lost effect) {
+    Loss loss = effect.loss();
+    String name = team.get(loss.drone()).name();
+    lost.add(new DroneLoss(name, Math.max(0, loss.instant()) / SECOND, effect.reason()));
+    intervals.lost(loss.drone());
+    results.aggregation().finish(loss.drone());
+  }
+
+  /**
+   * Changes the load if possible.
+   *
+   * @param effects collects the state machine's effects
+   */
+  SteeringResponse steer(SteeringCommand command, ClockReading now, List<Effect> effects) {
+    return steering.change(command, now.wall() - t0, now, effects);
+  }
+
+  /** Returns the nanoseconds from the start of the load to a wall time; negative before it. */
+  long sinceStart(long wallNanos) {
+    return wallNanos - t0;
+  }
+
+  /** Returns the nanoseconds since the start of the load; 0 before it. */
+  long elapsed(ClockReading now) {
+    return Math.max(0, sinceStart(now.wall()));
+  }
+
+  /** Tells whether the plan still has iterations to start. */
+  boolean isDue(ClockReading now) {
+    return elapsed(now) < steering.duration(elapsed(now)).toNanos();
+  }
+
+  /** Tells whether the load should have ended long ago. */
+  boolean isOverdue(ClockReading now) {
+    return elapsed(now) > steering.durationWithGrace(elapsed(now)).toNanos() + MAX_OVERDUE;
+  }
+
+  Progress progress(ClockReading now, Progress.State state) {
+    long elapsed = elapsed(now);
+    return results.progress(
+        Duration.ofNanos(elapsed),
+        steering.duration(elapsed),
+        state,
+        steering.load(elapsed),
+        machine::isHeard,
+        lost);
+  }
+
+  /** Writes the remaining partial intervals, once no more data will arrive. */
+  void end() {
+    results.aggregation().close();
+    intervals.close();
+  }
+
+  /**
+   * Verifies the ledgers and runs the final checks.
+   *
+   * @param stopped once true, no more test code runs, and what is left is inconclusive
+   */
+  Verifier.Outcome verify(String runId, Clock clock, BooleanSupplier stopped)
+      throws InterruptedException {
+    return new Verifier(test, runId, results.writes(), machine::isContiguous)
+        .verify(clock, stopped);
+  }
+
+  Instant startedAt() {
+    return Instant.EPOCH.plusNanos(t0);
+  }
+
+  List<TeamMember> team() {
+    return team;
+  }
+
+  List<String> names() {
+    return team.stream().map(TeamMember::name).toList();
+  }
+
+  /** Returns the plan with the steering so far. */
+  RunPlan plan() {
+    return steering.plan();
+  }
+
+  LeaderStateMachine machine() {
+    return machine;
+  }
+
+  RunResults results() {
+    return results;
+  }
+
+  /** Returns the final reports that have arrived, by the index of their drone. */
+  Map<Integer, Message.FinalReport> finalReports() {
+    return finalReports;
+  }
+
+  /** Returns the drones that were lost, in order. */
+  List<DroneLoss> lost() {
+    return lost;
+  }
+}

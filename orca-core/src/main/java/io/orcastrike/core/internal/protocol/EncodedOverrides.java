@@ -1,0 +1,68 @@
+package io.orcastrike.core.internal.protocol;
+
+import io.orcastrike.api.Threshold;
+import io.orcastrike.core.config.SteadyLoad;
+import io.orcastrike.core.internal.load.PlanOverrides;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * {@link PlanOverrides} as messages and journals hold them. Reading a message does not decode them:
+ * a drone does that while it prepares, so that it can refuse a run that it does not understand, and
+ * a leader never parses thresholds that a drone has sent.
+ *
+ * <p>Immutable.
+ *
+ * @param maxDurationMillis when every load ends at the latest; 0: when the plan says
+ * @param steadyRate arrivals per second that are kept instead of the plan's curves; 0: as planned
+ * @param settleMillis the time to reach that rate
+ * @param holdMillis the time to hold it
+ * @param thresholds replacements for the plan's thresholds, as text; empty to keep them
+ */
+public record EncodedOverrides(
+    long seed,
+    double scale,
+    long maxDurationMillis,
+    double steadyRate,
+    long settleMillis,
+    long holdMillis,
+    List<String> thresholds) {
+  /** Copies the thresholds. */
+  public EncodedOverrides {
+    thresholds = List.copyOf(thresholds);
+  }
+
+  /** Encodes a run's overrides. */
+  public static EncodedOverrides of(PlanOverrides overrides) {
+    Optional<SteadyLoad> steady = overrides.steady();
+    return new EncodedOverrides(
+        overrides.seed(),
+        overrides.scale(),
+        overrides.maxDuration().map(Duration::toMillis).orElse(0L),
+        steady.map(SteadyLoad::perSecond).orElse(0.0),
+        steady.map(load -> load.settle().toMillis()).orElse(0L),
+        steady.map(load -> load.hold().toMillis()).orElse(0L),
+        overrides.thresholds().stream().map(Threshold::toString).toList());
+  }
+
+  /**
+   * Returns the overrides.
+   *
+   * @throws IllegalArgumentException if the values are invalid
+   */
+  public PlanOverrides decode() {
+    return new PlanOverrides(
+        seed,
+        scale,
+        maxDurationMillis == 0
+            ? Optional.empty()
+            : Optional.of(Duration.ofMillis(maxDurationMillis)),
+        steadyRate == 0
+            ? Optional.empty()
+            : Optional.of(
+                new SteadyLoad(
+                    steadyRate, Duration.ofMillis(settleMillis), Duration.ofMillis(holdMillis))),
+        thresholds.stream().map(Threshold::parse).toList());
+  }
+}
