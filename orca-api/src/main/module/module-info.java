@@ -1,7 +1,15 @@
 /** The API for writing load tests. */
+@SuppressWarnings("module") // the modules that share its internals are compiled later
 module io.orcastrike.api {
   requires static org.jspecify;
 
   exports io.orcastrike.api;
   exports io.orcastrike.api.client;
+  exports io.orcastrike.api.internal to
+      io.orcastrike.core,
+      io.orcastrike.http,
+      io.orcastrike.http.websocket,
+      io.orcastrike.maven,
+      io.orcastrike.report,
+      io.orcastrike.testkit;
 }

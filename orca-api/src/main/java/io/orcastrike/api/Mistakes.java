@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.internal.Formats;
 import java.util.List;
 
 /**
@@ -51,6 +52,6 @@ record Mistakes(List<String> found, String place) {
   private static String outOfRange(
       String what, String relation, double bound, String unit, double value) {
     return "%s must be %s %s%s, was %s"
-        .formatted(what, relation, ValueFormat.text(bound), unit, ValueFormat.text(value));
+        .formatted(what, relation, Formats.exact(bound), unit, Formats.exact(value));
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.internal.Formats;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.Map;
@@ -79,7 +80,7 @@ public final class Parameters {
    */
   public Duration duration(String name, Duration otherwise) {
     String type = "a duration such as 250ms, 2s, 1.5m, 1h or PT2S";
-    return parsed(name, otherwise, type, ValueFormat::parse);
+    return parsed(name, otherwise, type, Formats::parseDuration);
   }
 
   /**

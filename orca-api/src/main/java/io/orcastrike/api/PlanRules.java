@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.internal.Formats;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -131,7 +132,7 @@ final class PlanRules {
     mistakes.rule(
         !duration.isPositive() || bounds.warmUp().compareTo(duration) < 0,
         "warmUp must be shorter than the workload (%s), was %s"
-            .formatted(ValueFormat.text(duration), ValueFormat.text(bounds.warmUp())));
+            .formatted(Formats.duration(duration), Formats.duration(bounds.warmUp())));
   }
 
   private static void checkArrivals(ArrivalRate arrivals, Mistakes mistakes) {
@@ -156,13 +157,13 @@ final class PlanRules {
   private static void checkTime(String name, Duration time, Mistakes mistakes) {
     mistakes.rule(
         !time.isNegative() && time.compareTo(MAX_DURATION) <= 0,
-        name + " must be between 0 s and 30 days, was " + ValueFormat.text(time));
+        name + " must be between 0 s and 30 days, was " + Formats.duration(time));
   }
 
   private static void checkMaxDuration(Duration maximum, Mistakes mistakes) {
     mistakes.rule(
         maximum.isPositive() && maximum.compareTo(MAX_DURATION) <= 0,
-        "maxDuration must be positive and at most 30 days, was " + ValueFormat.text(maximum));
+        "maxDuration must be positive and at most 30 days, was " + Formats.duration(maximum));
   }
 
   /** The starting value and stages of a load profile. */
@@ -178,7 +179,7 @@ final class PlanRules {
           ofStage.checkRange(what, stage.target(), 0, max, unit);
         }
         before = stage.target();
-        String duration = ValueFormat.text(stage.duration());
+        String duration = Formats.duration(stage.duration());
         ofStage.rule(!stage.duration().isNegative(), "duration must be >= 0 s, was " + duration);
       }
       mistakes.rule(
@@ -191,7 +192,7 @@ final class PlanRules {
       mistakes.rule(!total.isZero(), "the workload has no duration; add rampTo(...) or hold(...)");
       mistakes.rule(
           total.compareTo(MAX_DURATION) <= 0,
-          "workload duration must be at most 30 days, was " + ValueFormat.text(total));
+          "workload duration must be at most 30 days, was " + Formats.duration(total));
     }
   }
 }

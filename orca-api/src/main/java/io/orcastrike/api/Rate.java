@@ -1,5 +1,7 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.internal.Formats;
+
 /**
  * A number of events per unit of time. It is validated by the plan that uses it, which reports
  * where a bad rate is.
@@ -30,6 +32,6 @@ public record Rate(double perSecond) {
 
   @Override
   public String toString() {
-    return ValueFormat.text(perSecond) + "/s";
+    return Formats.exact(perSecond) + "/s";
   }
 }

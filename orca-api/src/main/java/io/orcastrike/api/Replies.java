@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.internal.Formats;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -351,7 +352,7 @@ public final class Replies<K, V> implements AutoCloseable {
     }
 
     void timeOut() {
-      String time = ValueFormat.text(Duration.ofNanos(timeoutNanos));
+      String time = Formats.duration(Duration.ofNanos(timeoutNanos));
       synchronized (lock) {
         String message =
             isSent

@@ -1,5 +1,7 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.internal.Formats;
+
 /**
  * Which figure of a distribution a metric looks at.
  *
@@ -15,7 +17,7 @@ public sealed interface Statistic {
   record Percentile(double percent) implements Statistic {
     @Override
     public String toString() {
-      return "p" + ValueFormat.text(percent);
+      return "p" + Formats.exact(percent);
     }
   }
 

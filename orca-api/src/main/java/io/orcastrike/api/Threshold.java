@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.internal.Formats;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -199,17 +200,17 @@ public record Threshold(
   /** Returns the part of the rule after the operator, such as {@code 800 ms over 30 s}. */
   public String limitText() {
     return boundText()
-        + over.map(window -> " over " + ValueFormat.text(window)).orElse("")
-        + (holdingFor.isZero() ? "" : " holding for " + ValueFormat.text(holdingFor))
+        + over.map(window -> " over " + Formats.duration(window)).orElse("")
+        + (holdingFor.isZero() ? "" : " holding for " + Formats.duration(holdingFor))
         + (aborts ? " or abort" : "");
   }
 
   private String boundText() {
     Unit unit = metric.kind().unit();
     return switch (unit) {
-      case MILLISECONDS -> ValueFormat.text(bound) + " " + unit.symbol();
-      case SHARE -> ValueFormat.text(bound * 100) + unit.symbol();
-      case PER_SECOND, NONE -> ValueFormat.text(bound) + unit.symbol();
+      case MILLISECONDS -> Formats.exact(bound) + " " + unit.symbol();
+      case SHARE -> Formats.exact(bound * 100) + unit.symbol();
+      case PER_SECOND, NONE -> Formats.exact(bound) + unit.symbol();
     };
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.internal.Formats;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -105,19 +106,19 @@ final class ThresholdRules {
     mistakes.rule(
         time.toSeconds() >= minSeconds && time.toNanosPart() == 0,
         "%s must be a whole number of seconds >= %s s, was %s"
-            .formatted(what, minSeconds, ValueFormat.text(time)));
+            .formatted(what, minSeconds, Formats.duration(time)));
     Duration run = plan.duration();
     mistakes.rule(
         time.compareTo(run) <= 0 || !run.isPositive(),
         "%s must not be longer than the run (%s), was %s"
-            .formatted(what, ValueFormat.text(run), ValueFormat.text(time)));
+            .formatted(what, Formats.duration(run), Formats.duration(time)));
   }
 
   private void checkStatistic(Statistic statistic) {
     if (statistic instanceof Statistic.Percentile(double percent)) {
       mistakes.rule(
           percent > 0 && percent <= 100,
-          "percentile must be greater than 0 and at most 100, was " + ValueFormat.text(percent));
+          "percentile must be greater than 0 and at most 100, was " + Formats.exact(percent));
     }
   }
 
@@ -142,7 +143,7 @@ final class ThresholdRules {
 
   private void checkBound(boolean condition, String rule) {
     double bound = threshold.bound();
-    mistakes.rule(condition || !Double.isFinite(bound), rule + ", was " + ValueFormat.text(bound));
+    mistakes.rule(condition || !Double.isFinite(bound), rule + ", was " + Formats.exact(bound));
   }
 
   private void checkSelector(Selector selector) {

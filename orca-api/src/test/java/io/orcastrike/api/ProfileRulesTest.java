@@ -100,7 +100,7 @@ class ProfileRulesTest {
             "the workload has no duration; add rampTo(...) or hold(...) (workload \"shoppers\")"),
         arguments(
             FIVE.pacing(Duration.ofMillis(-1500)),
-            "pacing must be between 0 s and 30 days, was -1500 ms (workload \"shoppers\")"),
+            "pacing must be between 0 s and 30 days, was -1.5 s (workload \"shoppers\")"),
         arguments(
             FIVE.pacing(ofDays(31)),
             "pacing must be between 0 s and 30 days, was 2678400 s (workload \"shoppers\")"),
@@ -125,7 +125,7 @@ class ProfileRulesTest {
             "grace must be between 0 s and 30 days, was -0.000001 ms (workload \"shoppers\")"),
         arguments(
             FIVE.grace(FOREVER.getDuration()),
-            "grace must be between 0 s and 30 days, was 9223372036854775807999.999999 ms (workload"
+            "grace must be between 0 s and 30 days, was 9223372036854775807.999999999 s (workload"
                 + " \"shoppers\")"),
         arguments(
             TEN.warmUp(ofSeconds(-1)),

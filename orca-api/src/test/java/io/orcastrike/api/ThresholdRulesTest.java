@@ -122,7 +122,7 @@ class ThresholdRulesTest {
             "window must be a whole number of seconds >= 1 s, was 0 s"),
         arguments(
             p95().below(TIME).over(ofMillis(1500)),
-            "window must be a whole number of seconds >= 1 s, was 1500 ms"),
+            "window must be a whole number of seconds >= 1 s, was 1.5 s"),
         arguments(
             p95().below(TIME).over(ofSeconds(61)),
             "window must not be longer than the run (60 s), was 61 s"),

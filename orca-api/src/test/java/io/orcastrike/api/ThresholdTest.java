@@ -67,7 +67,7 @@ class ThresholdTest {
         arguments(errorRate().below(0.5).abort(), "errorRate < 50% or abort"),
         arguments(
             errorRate().below(0.01).over(ofMillis(1500)).holdingFor(ofSeconds(5)).abort(),
-            "errorRate < 1% over 1500 ms holding for 5 s or abort"));
+            "errorRate < 1% over 1.5 s holding for 5 s or abort"));
   }
 
   @ParameterizedTest

@@ -154,8 +154,10 @@ class ArchitectureTest {
 
   @Test
   void resultAndSpiDoNotDependOnCore() {
-    assertThat(graph.reachableFrom(ORCA + "result")).containsOnly(ORCA + "api");
-    assertThat(graph.reachableFrom(ORCA + "spi")).containsOnly(ORCA + "api", ORCA + "result");
+    assertThat(graph.reachableFrom(ORCA + "result"))
+        .containsOnly(ORCA + "api", ORCA + "api.internal");
+    assertThat(graph.reachableFrom(ORCA + "spi"))
+        .containsOnly(ORCA + "api", ORCA + "api.internal", ORCA + "result");
   }
 
   @Test
@@ -207,7 +209,7 @@ class ArchitectureTest {
         "io.netty.util.concurrent");
     usesOnly(
         Module.MAVEN_LOADER.classes(),
-        "maven spi core.loader.TestFiles result.LockedFile",
+        "maven api.internal spi core.loader.TestFiles result.LockedFile",
         "javax.net.ssl",
         "eu.maveniverse",
         "org.eclipse.aether",
@@ -223,7 +225,7 @@ class ArchitectureTest {
     usesOnly(Module.MICROMETER.classes(), "micrometer result spi", "io.micrometer.core.instrument");
     usesOnly(
         in("report.html"),
-        "report result spi",
+        "report api.internal result spi",
         "com.sun.net.httpserver",
         "com.fasterxml.jackson.core");
   }

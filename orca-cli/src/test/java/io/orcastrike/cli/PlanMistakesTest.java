@@ -167,7 +167,7 @@ class PlanMistakesTest {
   void reportsTooFewRowsForArrivals() throws Exception {
     String load = "arrivalRate(perSecond(20)).hold(ofMinutes(10))";
     write("", load, "it.row(once);", ".feed(once)");
-    String words = "needs 12,000 rows of feeder \"rows\": its 10 rows last 0.5 s of 600 s";
+    String words = "needs 12,000 rows of feeder \"rows\": its 10 rows last 500 ms of 600 s";
 
     assertThat(console.run("check", "Mistaken.java")).isZero();
     assertThat(console.out()).contains(words);

@@ -2,11 +2,8 @@ package io.orcastrike.result;
 
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Formats;
 import io.soabase.recordbuilder.core.RecordBuilder;
-import java.math.BigDecimal;
-import java.math.MathContext;
-import java.math.RoundingMode;
-import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
@@ -107,10 +104,10 @@ public record ThresholdResult(
     int digits = 3;
     while (digits < MAX_DIGITS
         && value != bound
-        && round(value * scale, digits).equals(round(bound * scale, digits))) {
+        && Formats.number(value * scale, digits).equals(Formats.number(bound * scale, digits))) {
       digits++;
     }
-    String number = round(value * scale, digits);
+    String number = Formats.number(value * scale, digits);
     return number + (unit == Threshold.Unit.MILLISECONDS ? " " : "") + unit.symbol();
   }
 
@@ -124,16 +121,6 @@ public record ThresholdResult(
       case INCONCLUSIVE -> "unknown";
       case PASSED, FAILED, UNDECIDED -> "over " + text(bound);
     };
-  }
-
-  private static String round(double value, int digits) {
-    if (Math.abs(value) >= Math.pow(10, digits - 1) - 0.05 || value == 0) {
-      return String.format(Locale.ROOT, "%,.0f", value);
-    }
-    return new BigDecimal(value)
-        .round(new MathContext(digits, RoundingMode.HALF_UP))
-        .stripTrailingZeros()
-        .toPlainString();
   }
 
   /**
@@ -158,10 +145,9 @@ public record ThresholdResult(
     }
     double margin = margin().getAsDouble();
     if (margin < -1 && !comparison.isMinimum()) {
-      return round(1 - margin, 3) + " times the limit";
+      return Formats.number(1 - margin) + " times the limit";
     }
-    double percent = Math.abs(margin) * 100;
-    String amount = round(percent < 9.95 ? percent : Math.rint(percent), 3) + "%";
+    String amount = Formats.percent(Math.abs(margin));
     if (margin >= 0) {
       return "margin " + amount;
     }

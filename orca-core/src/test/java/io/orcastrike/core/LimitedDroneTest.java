@@ -133,8 +133,7 @@ class LimitedDroneTest {
     run.await();
     assertThat(tooFast)
         .isEqualTo(
-            SteeringResponse.no(
-                "rate factor must be at most 2.00 (rate limit of drone d1), was 2.1"));
+            SteeringResponse.no("rate factor must be at most 2 (rate limit of drone d1), was 2.1"));
     assertThat(fast.accepted()).as("%s", fast).isTrue();
   }
 
@@ -154,7 +153,7 @@ class LimitedDroneTest {
       assertThat(report.reasons())
           .containsExactly(
               "drone d2 was lost: it was asked for 3.0 times the planned rate, but its rate limit"
-                  + " allows 2.00 times");
+                  + " allows 2 times");
       deceived.close();
       assertThat(deceived.await()).isFalse();
     }

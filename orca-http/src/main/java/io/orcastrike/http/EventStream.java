@@ -1,13 +1,13 @@
 package io.orcastrike.http;
 
 import static io.orcastrike.api.Iteration.PART;
-import static io.orcastrike.http.internal.wire.ExchangePhase.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.ResponseDetails;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.http.internal.encoding.KeptBody;
 import io.orcastrike.http.internal.json.Json;
 import io.orcastrike.http.internal.json.JsonException;
@@ -208,7 +208,7 @@ public final class EventStream implements AutoCloseable {
           throw ended
               ? new EOFException(described("ended without a matching event"))
               : new HttpTimeoutException(
-                  described("had no matching event within " + text(timeout)));
+                  described("had no matching event within " + Formats.duration(timeout)));
         });
   }
 
@@ -364,7 +364,7 @@ public final class EventStream implements AutoCloseable {
           deadline(),
           new HttpTimeoutException(
               "event stream of %s had no event within %s of the start of the call"
-                  .formatted(route.call(), text(limit))));
+                  .formatted(route.call(), Formats.duration(limit))));
     } else {
       finish(deadline(), endsAtLimit ? null : timedOut());
     }
@@ -400,7 +400,7 @@ public final class EventStream implements AutoCloseable {
 
   private IOException timedOut() {
     return new HttpTimeoutException(
-        described("did not end within " + text(limit))
+        described("did not end within " + Formats.duration(limit))
             + "; raise timeout(...), or use endAfter(...)");
   }
 

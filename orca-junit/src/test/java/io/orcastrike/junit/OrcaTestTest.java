@@ -115,7 +115,7 @@ class OrcaTestTest {
     results.testEvents().assertStatistics(stats -> stats.succeeded(0).failed(3));
     assertThat(failure(results, "breaksItsOwnRule"))
         .isInstanceOf(AssertionError.class)
-        .hasMessageContaining("p99.0 of step \"pay\" of all scenarios (service)")
+        .hasMessageContaining("p99 of step \"pay\" of all scenarios (service)")
         .hasMessageContaining("plan \"shop\": PASSED")
         .hasMessageContaining("times: checkout: 20 succeeded, p50 ")
         .hasMessageContaining("times: checkout/pay: 20 succeeded, p50 ")

@@ -1,8 +1,8 @@
 package io.orcastrike.maven;
 
+import io.orcastrike.api.internal.Formats;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import org.eclipse.aether.AbstractRepositoryListener;
@@ -71,7 +71,7 @@ final class DownloadProgress {
           expected == 0
               ? "%s POMs".formatted(descriptions.size())
               : files.size() + " of " + expected + " files";
-      String size = String.format(Locale.ROOT, "%.1f MB", bytes / 1e6);
+      String size = Formats.number(Math.round(bytes / 1e5) / 10.0) + " MB";
       return "%s: %s, %s%s"
           .formatted(wanted, count, size, from.isEmpty() ? " fetched" : " from " + from);
     } finally {

@@ -1,5 +1,6 @@
 package io.orcastrike.maven;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.spi.TestNotFoundException;
 import java.util.List;
 import java.util.Locale;
@@ -32,11 +33,7 @@ final class ResolutionTask {
         return task.get(options.deadline().toNanos(), TimeUnit.NANOSECONDS);
       } catch (TimeoutException e) {
         throw TestNotFoundException.of(
-            String.format(
-                Locale.ROOT,
-                "%s was not resolved within %,.3g s",
-                wanted,
-                options.deadline().toNanos() / 1e9),
+            "%s was not resolved within %s".formatted(wanted, Formats.duration(options.deadline())),
             repositories.described(),
             "a slow repository or network; %s".formatted(progress.text()),
             "again; completed downloads are cached");

@@ -32,8 +32,8 @@ class DownloadProgressTest {
     // Time stands still: the first line and the last.
     assertThat(lines)
         .containsExactly(
-            "com.acme:shop:1.2: 0 POMs, 0.0 MB from acme",
-            "com.acme:shop:1.2: 2 of 2 files, 0.0 MB from acme");
+            "com.acme:shop:1.2: 0 POMs, 0 MB from acme",
+            "com.acme:shop:1.2: 2 of 2 files, 0 MB from acme");
     lines.clear();
     loader.find("com.acme:shop:1.2");
     assertThat(lines).as("nothing had to be fetched").isEmpty();

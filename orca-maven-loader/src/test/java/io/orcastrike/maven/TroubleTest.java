@@ -191,7 +191,7 @@ class TroubleTest {
     assertTrouble(
         loader().timeout(Duration.ofSeconds(30)).deadline(Duration.ofMillis(1_500)),
         TEST,
-        "com.acme:shop:1.2 was not resolved within 1.50 s",
+        "com.acme:shop:1.2 was not resolved within 1.5 s",
         "acme (%s), no-central".formatted(server.url()));
     awaitEndOfSearch();
   }

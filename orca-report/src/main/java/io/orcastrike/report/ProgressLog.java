@@ -1,5 +1,6 @@
 package io.orcastrike.report;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.text.ProgressSummary;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.Distribution;
@@ -7,7 +8,6 @@ import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
-import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
@@ -71,12 +71,12 @@ public final class ProgressLog implements ResultSink {
     ProgressSummary now = new ProgressSummary(progress);
     Distribution response = now.response();
     boolean isCurrent = progress.hasCurrentData();
-    return "t=%ss target=%s started=%s err=%s%% p50=%s p95=%s p99=%s thresholds=%s/%s drones=%s/%s valid=%s%s%s"
+    return "t=%ss target=%s started=%s err=%s p50=%s p95=%s p99=%s thresholds=%s/%s drones=%s/%s valid=%s%s%s"
         .formatted(
             progress.elapsed().toSeconds(),
             isCurrent ? rate(now.target()) : "-",
             isCurrent ? rate(now.started()) : "-",
-            String.format(Locale.ROOT, "%.2f", now.errorRate() * 100),
+            Formats.percent(now.errorRate()),
             millis(response, 50),
             millis(response, 95),
             millis(response, 99),
@@ -99,18 +99,18 @@ public final class ProgressLog implements ResultSink {
 
   /** Describes the load change; empty if none. */
   private static String steered(Progress.Steering load) {
-    String rate = load.factor() == 1 ? "" : " rate=" + TerminalText.factor(load.factor());
+    String rate = load.factor() == 1 ? "" : " rate=" + Formats.exact(load.factor());
     return load.paused() ? rate + " load=paused" : rate;
   }
 
   private static String rate(double perSecond) {
-    return TerminalText.ungrouped(TerminalText.rate(perSecond)) + "/s";
+    return Formats.ungrouped(Formats.number(perSecond)) + "/s";
   }
 
   private static String millis(Distribution distribution, double percent) {
     return distribution.isEmpty()
         ? "-"
-        : TerminalText.ungrouped(TerminalText.millis(distribution.percentile(percent))) + "ms";
+        : Formats.ungrouped(Formats.millis(distribution.percentile(percent))) + "ms";
   }
 
   private static String value(String text) {

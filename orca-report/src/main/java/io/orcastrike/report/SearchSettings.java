@@ -5,11 +5,11 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Workload;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.config.SteadyLoad;
 import io.orcastrike.report.InvalidSearchException.Subject;
 import io.orcastrike.report.capacity.CapacitySearch;
 import io.orcastrike.report.internal.capacity.TrialLength;
-import io.orcastrike.report.internal.text.TerminalText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -78,9 +78,9 @@ record SearchSettings(
           Subject.SAMPLES,
           "%s/s yields too few samples for the percentiles in %s; at least %s/s is required"
               .formatted(
-                  TerminalText.rate(begin),
-                  TerminalText.duration(asked.hold),
-                  TerminalText.rate(Math.ceil(enough))));
+                  Formats.number(begin),
+                  Formats.argument(asked.hold),
+                  Formats.number(Math.ceil(enough))));
     }
     try {
       double min = Math.max(enough, begin / MAX_DOWN);
@@ -111,9 +111,9 @@ record SearchSettings(
                 + " requests fail"
             : "in %s a rate %s above the target's capacity may still pass; hold each rate for %s to detect this"
                 .formatted(
-                    TerminalText.duration(hold),
-                    TerminalText.percent(overshoot),
-                    TerminalText.duration(
+                    Formats.argument(hold),
+                    Formats.percent(overshoot),
+                    Formats.argument(
                         Duration.ofSeconds(
                             (long) Math.ceil(hold.toSeconds() * overshoot / search.precision())))));
   }

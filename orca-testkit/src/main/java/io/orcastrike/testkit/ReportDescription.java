@@ -1,5 +1,6 @@
 package io.orcastrike.testkit;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
@@ -9,7 +10,6 @@ import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Totals;
-import java.text.NumberFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -59,9 +59,7 @@ final class ReportDescription {
 
   /** Formats a share, 0 to 1, such as {@code 2.5%}. */
   static String percent(double share) {
-    NumberFormat format = NumberFormat.getPercentInstance(Locale.ROOT);
-    format.setMaximumFractionDigits(4);
-    return format.format(share);
+    return Formats.number(share * 100, 6) + "%";
   }
 
   private static void line(StringBuilder text, String what, String line) {
@@ -71,14 +69,14 @@ final class ReportDescription {
   private static String totals(Totals totals) {
     return "%s planned, %s started, %s succeeded, %s failed, %s interrupted, %s dropped, %s not reached, %s undelivered"
         .formatted(
-            totals.planned(),
-            totals.started(),
-            totals.succeeded(),
-            totals.failed(),
-            totals.interrupted(),
-            totals.dropped().total(),
-            totals.notReached(),
-            totals.undelivered());
+            Formats.count(totals.planned()),
+            Formats.count(totals.started()),
+            Formats.count(totals.succeeded()),
+            Formats.count(totals.failed()),
+            Formats.count(totals.interrupted()),
+            Formats.count(totals.dropped().total()),
+            Formats.count(totals.notReached()),
+            Formats.count(totals.undelivered()));
   }
 
   private static String threshold(ThresholdResult threshold) {
@@ -94,8 +92,7 @@ final class ReportDescription {
     ErrorKey key = error.key();
     String place = key.step().isEmpty() ? key.scenario() : key.scenario() + "/" + key.step();
     String line = key.place().isEmpty() ? "" : " (%s)".formatted(key.place());
-    String times =
-        error.count() == 1 ? "once" : String.format(Locale.ROOT, "%,d times", error.count());
+    String times = error.count() == 1 ? "once" : Formats.plural(error.count(), "time");
     return "%s in %s: %s%s".formatted(times, place, error.message(), line);
   }
 
@@ -122,15 +119,14 @@ final class ReportDescription {
     }
 
     private static String line(String name, Distribution times) {
-      return String.format(
-          Locale.ROOT,
-          "%s: %d succeeded, p50 %.1f ms, p95 %.1f ms, p99 %.1f ms, max %.1f ms",
-          name,
-          times.count(),
-          times.percentile(50) / 1e3,
-          times.percentile(95) / 1e3,
-          times.percentile(99) / 1e3,
-          times.max() / 1e3);
+      return "%s: %s succeeded, p50 %s ms, p95 %s ms, p99 %s ms, max %s ms"
+          .formatted(
+              name,
+              Formats.count(times.count()),
+              Formats.millis(times.percentile(50)),
+              Formats.millis(times.percentile(95)),
+              Formats.millis(times.percentile(99)),
+              Formats.millis(times.max()));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.testkit;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
@@ -73,7 +74,7 @@ public final class SeriesAssert {
    * @param percent above 0, at most 100, such as 99.9
    */
   public AbstractDurationAssert<?> percentile(double percent) {
-    return time("p" + percent, times -> times.percentile(percent));
+    return time("p" + Formats.exact(percent), times -> times.percentile(percent));
   }
 
   /** Begins assertions on the mean. */

@@ -47,12 +47,12 @@ class AssertionsTest {
         .hasMessageContaining("expected the verdict to be PASSED")
         .hasMessageContaining("plan \"shop\": FAILED")
         .hasMessageContaining("because: threshold p95(scenario-0) < 5 ms failed")
-        .hasMessageContaining("totals: 2006 planned, 2003 started, 2000 succeeded, 3 failed")
+        .hasMessageContaining("totals: 2,006 planned, 2,003 started, 2,000 succeeded, 3 failed")
         .hasMessageContaining("threshold: p95(shop) < 5 ms failed, observed 9.5 ms")
         .hasMessageContaining("error: once in shop-0/shop: shop 0")
         .hasMessageContaining("warning: shop");
     fails(() -> assertThat(failed).scenario("shop-0").p99().isLessThan(ofMillis(1)))
-        .hasMessageContaining("p99.0 of scenario \"shop-0\" (response)")
+        .hasMessageContaining("p99 of scenario \"shop-0\" (response)")
         .hasMessageContaining("totals: ");
     fails(() -> assertThat(failed).hasNoErrors());
     fails(() -> assertThat(failed).hasNoWarnings());

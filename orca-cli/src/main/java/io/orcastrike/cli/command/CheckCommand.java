@@ -6,6 +6,7 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.Workload;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.Configuration;
 import io.orcastrike.cli.option.LoadOptions;
@@ -26,7 +27,6 @@ import io.orcastrike.core.TestEnvironment;
 import io.orcastrike.core.loader.InlineAddress;
 import io.orcastrike.core.loader.TestAddress;
 import io.orcastrike.importer.TestFromRecording;
-import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.report.internal.text.TextStyle;
@@ -198,7 +198,7 @@ public final class CheckCommand implements Callable<Integer> {
             .formatted(
                 TextStyle.BOLD.on(TerminalText.harmless(plan.name()), capabilities),
                 loaded.test().getClass().getName(),
-                NumberFormatter.clock(plan.duration())));
+                Formats.clock(plan.duration().toSeconds())));
     if (!plan.targets().isEmpty()) {
       lines.add("  to " + plan.targets().stream().map(Target::toString).collect(joining(", ")));
     }
@@ -211,7 +211,7 @@ public final class CheckCommand implements Callable<Integer> {
                   TextStyle.BOLD.on(TerminalText.harmless(workload.name()), capabilities),
                   workload.unit(),
                   workload.planned().isPresent()
-                      ? TerminalText.count(workload.planned().getAsLong()) + " iterations"
+                      ? Formats.count(workload.planned().getAsLong()) + " iterations"
                       : "as many iterations as the users can run"));
       lines.add("  " + mix(plan.workloads().get(i)));
       lines.addAll(TextChart.lines(workload, capabilities));
@@ -242,7 +242,7 @@ public final class CheckCommand implements Callable<Integer> {
             verification.ledger().name(),
             verification.deadline().isZero()
                 ? "read once"
-                : "writes must appear within " + TerminalText.duration(verification.deadline()),
+                : "writes must appear within " + Formats.argument(verification.deadline()),
             verification.ledger().allowsDuplicates() ? ", duplicates allowed" : "");
   }
 
@@ -253,7 +253,7 @@ public final class CheckCommand implements Callable<Integer> {
             scenario ->
                 TerminalText.harmless(scenario.name())
                     + " "
-                    + TerminalText.percent((double) scenario.weight() / all))
+                    + Formats.percent((double) scenario.weight() / all))
         .collect(joining(", "));
   }
 }

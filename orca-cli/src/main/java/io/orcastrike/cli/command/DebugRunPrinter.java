@@ -1,5 +1,6 @@
 package io.orcastrike.cli.command;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.DebugRun;
@@ -145,8 +146,7 @@ final class DebugRunPrinter {
         (kind, times) -> {
           if (times > max) {
             table.row(
-                TextStyle.DIM,
-                "%s more not shown: %s".formatted(TerminalText.count(times - max), kind));
+                TextStyle.DIM, "%s more not shown: %s".formatted(Formats.count(times - max), kind));
           }
         });
   }
@@ -204,11 +204,9 @@ final class DebugRunPrinter {
               "",
               write.id() + (write.acknowledged() ? " acknowledged" : " not acknowledged"));
       case IterationEvent.Count count ->
-          table.row(
-              TextStyle.PLAIN, "count " + count.name(), TerminalText.count(count.amount()), "");
+          table.row(TextStyle.PLAIN, "count " + count.name(), Formats.count(count.amount()), "");
       case IterationEvent.Value value ->
-          table.row(
-              TextStyle.PLAIN, "value " + value.name(), TerminalText.count(value.value()), "");
+          table.row(TextStyle.PLAIN, "value " + value.name(), Formats.count(value.value()), "");
     }
   }
 
@@ -219,6 +217,6 @@ final class DebugRunPrinter {
   }
 
   private static String millis(Duration duration) {
-    return TerminalText.threeDigits(duration.toNanos() / 1e6);
+    return Formats.threeDigits(duration.toNanos() / 1e6);
   }
 }

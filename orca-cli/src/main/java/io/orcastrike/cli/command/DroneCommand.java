@@ -1,7 +1,7 @@
 package io.orcastrike.cli.command;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.option.CommonOptions;
-import io.orcastrike.cli.option.DurationConverter;
 import io.orcastrike.cli.option.LimitOptions;
 import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.option.MavenOptions;
@@ -205,7 +205,7 @@ public final class DroneCommand implements Callable<Integer> {
     try {
       while (!drone.isBusy()) {
         if (System.nanoTime() >= end) {
-          console.screen().line("no run started within " + DurationConverter.text(max));
+          console.screen().line("no run started within " + Formats.argument(max));
           drone.close();
           return;
         }

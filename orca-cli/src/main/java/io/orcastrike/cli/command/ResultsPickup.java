@@ -1,6 +1,6 @@
 package io.orcastrike.cli.command;
 
-import io.orcastrike.cli.option.DurationConverter;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import java.io.IOException;
@@ -29,9 +29,7 @@ final class ResultsPickup {
     }
     console
         .screen()
-        .line(
-            "waiting up to %s for the results to be fetched"
-                .formatted(DurationConverter.text(max)));
+        .line("waiting up to %s for the results to be fetched".formatted(Formats.argument(max)));
     long end = System.nanoTime() + max.toNanos();
     while (Files.exists(mark) && System.nanoTime() < end) {
       Thread.sleep(BETWEEN_LOOKS);

@@ -1,6 +1,6 @@
 package io.orcastrike.cli.command;
 
-import io.orcastrike.cli.option.DurationConverter;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.option.SwarmOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
@@ -113,7 +113,7 @@ final class SwarmConnector {
           lastPrinted = reason;
         }
         if (max != null && System.nanoTime() - begin >= max.toNanos()) {
-          String text = "cannot connect to Redis within " + DurationConverter.text(max);
+          String text = "cannot connect to Redis within " + Formats.argument(max);
           throw new CliException(Verdict.PASSED, text, e);
         }
       }

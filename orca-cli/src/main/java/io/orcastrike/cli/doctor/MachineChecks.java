@@ -1,5 +1,6 @@
 package io.orcastrike.cli.doctor;
 
+import io.orcastrike.api.internal.Formats;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,8 +130,7 @@ record MachineChecks(long heap, long memory) implements Check {
       String figure =
           "%s%s"
               .formatted(
-                  processors,
-                  quota.map(max -> String.format(Locale.ROOT, ", CPU quota %.3g", max)).orElse(""));
+                  processors, quota.map(max -> ", CPU quota " + Formats.number(max)).orElse(""));
       if (quota.filter(max -> max < processors).isPresent()) {
         return List.of(
             Finding.warning(

@@ -1,5 +1,6 @@
 package io.orcastrike.cli.doctor;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.redis.RedisAcl;
 import io.orcastrike.redis.RedisAddress;
 import io.orcastrike.redis.RedisProbe;
@@ -93,12 +94,11 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
       }
       Duration off = clock.get().ahead().abs();
       String figure =
-          String.format(
-              Locale.ROOT,
-              "%.1f ms %s Redis, accurate to %.1f ms",
-              off.toNanos() / 1e6,
-              clock.get().ahead().isNegative() ? "ahead of" : "behind",
-              clock.get().within().toNanos() / 1e6);
+          "%s ms %s Redis, accurate to %s ms"
+              .formatted(
+                  Formats.millis(off.toNanos() / 1e3),
+                  clock.get().ahead().isNegative() ? "ahead of" : "behind",
+                  Formats.millis(clock.get().within().toNanos() / 1e3));
       Duration surely = off.minus(clock.get().within());
       if (surely.compareTo(VISIBLE) <= 0) {
         return List.of(Finding.ok("clock", figure));
@@ -185,12 +185,11 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
       Duration median = sorted.get(sorted.size() / 2);
       Duration max = sorted.getLast();
       String figure =
-          String.format(
-              Locale.ROOT,
-              "median %.2f ms, max %.2f ms, %s samples",
-              median.toNanos() / 1e6,
-              max.toNanos() / 1e6,
-              sorted.size());
+          "median %s ms, max %s ms, %s samples"
+              .formatted(
+                  Formats.millis(median.toNanos() / 1e3),
+                  Formats.millis(max.toNanos() / 1e3),
+                  sorted.size());
       if (median.compareTo(SLOW) <= 0 && max.compareTo(STALLED) <= 0) {
         return List.of(Finding.ok("round trip", figure));
       }

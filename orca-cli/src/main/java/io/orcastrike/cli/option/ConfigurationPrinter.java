@@ -1,5 +1,6 @@
 package io.orcastrike.cli.option;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TextStyle;
 import io.orcastrike.report.internal.text.TextTable;
@@ -57,7 +58,7 @@ public final class ConfigurationPrinter {
   private static String value(OptionSpec option) {
     Object value = option.getValue();
     if (value instanceof Duration duration) {
-      return DurationConverter.text(duration);
+      return Formats.argument(duration);
     }
     return value == null ? "" : value.toString();
   }

@@ -2,6 +2,7 @@ package io.orcastrike.cli.option;
 
 import static java.util.stream.Collectors.joining;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.core.config.LossPolicy;
 import java.time.Duration;
@@ -49,7 +50,7 @@ final class Flags {
   private static String text(OptionSpec option, Object value) {
     boolean isPercent = Stream.of(option.converters()).anyMatch(PercentConverter.class::isInstance);
     return switch (value) {
-      case Duration time -> DurationConverter.text(time);
+      case Duration time -> Formats.argument(time);
       case LossPolicy policy -> LossPolicyConverter.text(policy);
       case Double share when isPercent -> PercentConverter.text(share);
       default -> value.toString();

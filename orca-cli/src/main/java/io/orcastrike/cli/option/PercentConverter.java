@@ -1,6 +1,6 @@
 package io.orcastrike.cli.option;
 
-import java.util.Locale;
+import io.orcastrike.api.internal.Formats;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
@@ -13,7 +13,7 @@ public final class PercentConverter implements ITypeConverter<Double> {
 
   /** Formats a share in parsable form. */
   static String text(double share) {
-    return String.format(Locale.ROOT, "%.6f", share * 100).replaceFirst("\\.?0+$", "") + "%";
+    return Formats.exact(share * 100) + "%";
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.orcastrike.cli.terminal;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Difference;
 import io.orcastrike.report.compare.Comparison.Outcome;
@@ -82,7 +83,7 @@ public record ComparisonText(
 
   private static String percentile(RunReport report, SeriesKey key, double percent) {
     Distribution times = report.find(key).map(SeriesStats::judged).orElse(Distribution.EMPTY);
-    return times.isEmpty() ? "-" : TerminalText.millis(times.percentile(percent));
+    return times.isEmpty() ? "-" : Formats.millis(times.percentile(percent));
   }
 
   private List<String> setUp() {

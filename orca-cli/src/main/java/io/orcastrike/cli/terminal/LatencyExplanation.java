@@ -1,6 +1,6 @@
 package io.orcastrike.cli.terminal;
 
-import io.orcastrike.report.internal.text.TerminalText;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.IterationOutcome;
@@ -35,8 +35,8 @@ public final class LatencyExplanation {
               misses it (coordinated omission) and would report a fast shop.
             """,
             percent,
-            TerminalText.millis(responded),
-            TerminalText.millis(served));
+            Formats.millis(responded),
+            Formats.millis(served));
       }
     }
     return "";

@@ -1,7 +1,7 @@
 package io.orcastrike.cli.terminal;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.terminal.TextChart.Bar;
-import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.report.internal.text.ProgressSummary;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TerminalLine;
@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 
 /** The block that shows a run's progress: at most 14 lines, none wider than the terminal. */
 public final class LiveBlock {
@@ -97,9 +96,9 @@ public final class LiveBlock {
     if (!progress.hasCurrentData()) {
       return line.add("no current data" + steered(), TextStyle.DOUBTFUL).toString();
     }
-    line.add("target %s/s".formatted(TerminalText.rate(now.target())));
-    line.add("   started %s/s".formatted(TerminalText.rate(now.started())));
-    line.add("   in flight %s".formatted(TerminalText.count(now.inFlight())));
+    line.add("target %s/s".formatted(Formats.number(now.target())));
+    line.add("   started %s/s".formatted(Formats.number(now.started())));
+    line.add("   in flight %s".formatted(Formats.count(now.inFlight())));
     if (progress.oldestRunning().compareTo(Duration.ofSeconds(5)) >= 0) {
       line.add(
           "   oldest %s s".formatted(progress.oldestRunning().toSeconds()), TextStyle.DOUBTFUL);
@@ -119,7 +118,7 @@ public final class LiveBlock {
     String rate =
         load.factor() == 1
             ? ""
-            : capabilities.text("   rate ×", "   rate x") + TerminalText.factor(load.factor());
+            : capabilities.text("   rate ×", "   rate x") + Formats.exact(load.factor());
     return load.paused() ? rate + "   paused  " : rate + (rate.isEmpty() ? "" : "  ");
   }
 
@@ -133,27 +132,25 @@ public final class LiveBlock {
         .add("   p95 " + millis(response, 95))
         .add("   p99 " + millis(response, 99))
         .add("   p99.9 " + millis(response, 99.9))
-        .add("   max %s ms".formatted(TerminalText.millis(response.max())))
+        .add("   max %s ms".formatted(Formats.millis(response.max())))
         .add("   (service p99 %s)".formatted(millis(now.service(), 99)), TextStyle.DIM)
         .toString();
   }
 
   private String errors() {
     TerminalLine line = new TerminalLine(capabilities, width).label("errors");
-    line.add(
-        TerminalText.percent(now.errorRate()), now.failed() > 0 ? TextStyle.BAD : TextStyle.PLAIN);
+    line.add(Formats.percent(now.errorRate()), now.failed() > 0 ? TextStyle.BAD : TextStyle.PLAIN);
     if (now.failed() > 0) {
-      line.add(" (%s)".formatted(TerminalText.count(now.failed())));
+      line.add(" (%s)".formatted(Formats.count(now.failed())));
     }
-    String dropped =
-        "   dropped %s".formatted(TerminalText.count(progress.totals().dropped().total()));
+    String dropped = "   dropped %s".formatted(Formats.count(progress.totals().dropped().total()));
     String separator = "   ";
     for (ErrorGroup group : progress.errors()) {
       String piece =
           separator
               + TerminalText.brief(group.message(), Math.max(32, width / 4))
               + " "
-              + TerminalText.count(group.count());
+              + Formats.count(group.count());
       if (!line.fits(piece + dropped)) {
         break;
       }
@@ -210,7 +207,7 @@ public final class LiveBlock {
     ThresholdResult result = judged.result();
     String since =
         result.state() == State.FAILED && result.firstBreach().isPresent()
-            ? " since " + NumberFormatter.clock(result.firstBreach().getAsLong())
+            ? " since " + Formats.clock(result.firstBreach().getAsLong())
             : "";
     String observed =
         result.observed().isPresent() ? " (%s)".formatted(judged.observed()) : " (no data yet)";
@@ -233,7 +230,7 @@ public final class LiveBlock {
                   separator,
                   TerminalText.brief(name, 24),
                   millis(series.judged(), 99),
-                  TerminalText.threeDigits(
+                  Formats.threeDigits(
                       progress.rates().perSecond(series.key().workload(), series.count())));
       if (!line.fits(piece)) {
         break; // do not skip to a faster one that fits
@@ -255,9 +252,9 @@ public final class LiveBlock {
     line.add(
         "  %s late".formatted(now.late()), now.late() > 0 ? TextStyle.DOUBTFUL : TextStyle.PLAIN);
     line.add("  %s lost".formatted(now.lost()), now.lost() > 0 ? TextStyle.BAD : TextStyle.PLAIN);
-    line.add("   lag p99 %s ms".formatted(TerminalText.millis(now.lagP99())));
-    line.add(String.format(Locale.ROOT, "   cpu max %.0f%%", worst.cpuShare() * 100));
-    line.add(String.format(Locale.ROOT, "   gc max %.1f%%", worst.gcShare() * 100));
+    line.add("   lag p99 %s ms".formatted(Formats.millis(now.lagP99())));
+    line.add("   cpu max " + Formats.percent(worst.cpuShare()));
+    line.add("   gc max " + Formats.percent(worst.gcShare()));
     TextStyle style = made ? TextStyle.GOOD : TextStyle.BAD;
     return line + (isUnknown ? TextStyle.DOUBTFUL : style).on(load, capabilities);
   }
@@ -283,10 +280,10 @@ public final class LiveBlock {
   }
 
   private static String millis(Distribution distribution, double percent) {
-    return TerminalText.millis(distribution.percentile(percent));
+    return Formats.millis(distribution.percentile(percent));
   }
 
   private static String clock(Duration time) {
-    return NumberFormatter.clock(time);
+    return Formats.clock(time.toSeconds());
   }
 }

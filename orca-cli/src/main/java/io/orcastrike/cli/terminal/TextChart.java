@@ -1,9 +1,8 @@
 package io.orcastrike.cli.terminal;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.Preview.WorkloadPreview;
-import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
-import io.orcastrike.report.internal.text.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,7 +20,7 @@ public final class TextChart {
     List<Double> curve = workload.curve();
     double max = curve.stream().mapToDouble(Double::doubleValue).max().orElse(0);
     List<String> lines = new ArrayList<>();
-    String top = TerminalText.rate(max);
+    String top = Formats.number(max);
     int margin = Math.max(top.length(), 5);
     for (int row = HEIGHT - 1; row >= 0; row--) {
       String label = row == HEIGHT - 1 ? top : "";
@@ -36,7 +35,7 @@ public final class TextChart {
             + "0"
             + capabilities.text(" └", " +")
             + capabilities.text("─", "-").repeat(curve.size()));
-    String end = NumberFormatter.clock(workload.duration());
+    String end = Formats.clock(workload.duration().toSeconds());
     lines.add(" ".repeat(margin + 2) + "00:00" + " ".repeat(curve.size() - 5 - end.length()) + end);
     return lines;
   }

@@ -1,6 +1,7 @@
 package io.orcastrike.cli.terminal;
 
 import io.orcastrike.api.Rate;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.terminal.TextChart.Bar;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
@@ -27,11 +28,11 @@ public final class TrialText {
                 number,
                 new Rate(trial.rate()),
                 trial.outcome().name().toLowerCase(Locale.ROOT),
-                TerminalText.ungrouped(TerminalText.rate(trial.achieved())),
-                TerminalText.percent(trial.errorRate()),
-                TerminalText.ungrouped(TerminalText.millis(trial.p50Micros())),
-                TerminalText.ungrouped(TerminalText.millis(trial.p95Micros())),
-                TerminalText.ungrouped(TerminalText.millis(trial.p99Micros())));
+                Formats.ungrouped(Formats.number(trial.achieved())),
+                Formats.percent(trial.errorRate()),
+                Formats.ungrouped(Formats.millis(trial.p50Micros())),
+                Formats.ungrouped(Formats.millis(trial.p95Micros())),
+                Formats.ungrouped(Formats.millis(trial.p99Micros())));
     return trial.reason().isEmpty()
         ? line
         : line + " reason=\"%s\"".formatted(TerminalText.harmless(trial.reason()));
@@ -50,12 +51,12 @@ public final class TrialText {
       table.row(
           paint(trial.outcome()),
           mark(trial.outcome(), capabilities),
-          TerminalText.rate(trial.rate()),
-          TerminalText.threeDigits(trial.achieved()),
-          TerminalText.percent(trial.errorRate()),
-          TerminalText.millis(trial.p50Micros()),
-          TerminalText.millis(trial.p95Micros()),
-          TerminalText.millis(trial.p99Micros()),
+          Formats.number(trial.rate()),
+          Formats.threeDigits(trial.achieved()),
+          Formats.percent(trial.errorRate()),
+          Formats.millis(trial.p50Micros()),
+          Formats.millis(trial.p95Micros()),
+          Formats.millis(trial.p99Micros()),
           Bar.progress(max == 0 ? 0 : (double) trial.p95Micros() / max, BAR, capabilities)
               .replace('╌', ' ')
               .replace('-', ' '));

@@ -58,8 +58,8 @@ class ReadingsTest {
   void warnsAboutCpuQuota() throws Exception {
     found(new ProcessorsCheck(4, Optional.empty()), Level.OK, "4");
     found(new ProcessorsCheck(4, Optional.of("max 100000")), Level.OK, "4");
-    found(new ProcessorsCheck(2, Optional.of("200000 100000")), Level.OK, "2, CPU quota 2.00");
-    found(new ProcessorsCheck(2, Optional.of("150000 100000")), Level.WARNING, "quota 1.50");
+    found(new ProcessorsCheck(2, Optional.of("200000 100000")), Level.OK, "2, CPU quota 2");
+    found(new ProcessorsCheck(2, Optional.of("150000 100000")), Level.WARNING, "quota 1.5");
     found(new ProcessorsCheck(1, Optional.empty()), Level.WARNING, "1");
   }
 
@@ -113,20 +113,20 @@ class ReadingsTest {
     found(
         new RoundTripCheck(Collections.nCopies(3, Duration.ofMillis(80))),
         Level.WARNING,
-        "median 80.00 ms");
+        "median 80.0 ms");
     found(
         new RoundTripCheck(List.of(Duration.ofMillis(1), Duration.ofMillis(900), Duration.ZERO)),
         Level.WARNING,
-        "max 900.00 ms");
+        "max 900 ms");
   }
 
   @Test
   void reportsClockSkewOnlyBeyondUncertainty() throws Exception {
     Duration second = Duration.ofSeconds(1);
-    found(clock(Duration.ofMillis(-3), Duration.ofMillis(1)), Level.OK, "3.0 ms ahead of");
-    found(clock(Duration.ofMillis(1_500), second), Level.OK, "1500.0 ms behind");
-    found(clock(Duration.ofSeconds(20), second), Level.WARNING, "20000.0 ms");
-    found(clock(Duration.ofSeconds(-40), second), Level.TROUBLE, "40000.0 ms ahead of");
+    found(clock(Duration.ofMillis(-3), Duration.ofMillis(1)), Level.OK, "3.00 ms ahead of");
+    found(clock(Duration.ofMillis(1_500), second), Level.OK, "1,500 ms behind");
+    found(clock(Duration.ofSeconds(20), second), Level.WARNING, "20,000 ms");
+    found(clock(Duration.ofSeconds(-40), second), Level.TROUBLE, "40,000 ms ahead of");
     found(new ClockCheck(Optional.empty()), Level.OK, "unknown");
   }
 

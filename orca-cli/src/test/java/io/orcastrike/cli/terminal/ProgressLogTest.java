@@ -17,7 +17,7 @@ class ProgressLogTest {
   void formatsKeyValueLine() {
     assertThat(line(Examples.progress()))
         .isEqualTo(
-            "t=72s target=2000/s started=1998/s err=0.20% p50=320ms p95=608ms p99=634ms"
+            "t=72s target=2000/s started=1998/s err=0.2% p50=320ms p95=608ms p99=634ms"
                 + " thresholds=1/3 drones=2/2 valid=yes");
   }
 

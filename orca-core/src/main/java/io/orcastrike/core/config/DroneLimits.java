@@ -2,8 +2,7 @@ package io.orcastrike.core.config;
 
 import io.orcastrike.api.NotPermittedException;
 import io.orcastrike.api.Target;
-import java.math.BigDecimal;
-import java.math.MathContext;
+import io.orcastrike.api.internal.Formats;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,28 +68,14 @@ public record DroneLimits(
     return targets.stream().map(TargetPattern::toString).collect(Collectors.joining(", "));
   }
 
-  /** Formats a rate per second for display. */
-  public static String text(double perSecond) {
-    return BigDecimal.valueOf(perSecond)
-            .round(new MathContext(6))
-            .stripTrailingZeros()
-            .toPlainString()
-        + "/s";
-  }
-
-  /** Formats a duration in seconds for display. */
-  public static String text(Duration time) {
-    return BigDecimal.valueOf(time.toMillis(), 3).stripTrailingZeros().toPlainString() + " s";
-  }
-
   /** Describes the limits for the drone's operator. */
   @Override
   public String toString() {
     List<String> parts = new ArrayList<>();
     parts.add(targets.isEmpty() ? "anywhere" : "to " + targetsText());
-    maxRate.ifPresent(rate -> parts.add("at most " + text(rate)));
+    maxRate.ifPresent(rate -> parts.add("at most " + Formats.number(rate, 6) + "/s"));
     maxUsers.ifPresent(users -> parts.add(String.format(Locale.ROOT, "at most %,d users", users)));
-    maxDuration.ifPresent(time -> parts.add("for at most " + text(time)));
+    maxDuration.ifPresent(time -> parts.add("for at most " + Formats.duration(time)));
     return String.join(", ", parts);
   }
 }

@@ -1,6 +1,7 @@
 package io.orcastrike.report.compare;
 
-import static io.orcastrike.report.internal.format.NumberFormatter.threeDigits;
+import static io.orcastrike.api.internal.Formats.percent;
+import static io.orcastrike.api.internal.Formats.threeDigits;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
@@ -79,10 +80,11 @@ final class ChangeSummary {
               .formatted(change.figure(), time(change.before()), time(change.after()));
       case "%" -> "from %s to %s".formatted(percent(change.before()), percent(change.after()));
       case "/s" ->
-          "from %s to %s per second".formatted(digits(change.before()), digits(change.after()));
+          "from %s to %s per second"
+              .formatted(threeDigits(change.before()), threeDigits(change.after()));
       default ->
           "p50 is %s times as long in the last third of the run as in the first"
-              .formatted(digits(change.after()));
+              .formatted(threeDigits(change.after()));
     };
   }
 
@@ -115,14 +117,6 @@ final class ChangeSummary {
   }
 
   private static String time(double millis) {
-    return millis < 1_000 ? digits(millis) + " ms" : digits(millis / 1_000) + " s";
-  }
-
-  private static String percent(double share) {
-    return digits(100 * share) + "%";
-  }
-
-  static String digits(double value) {
-    return threeDigits(value);
+    return millis < 1_000 ? threeDigits(millis) + " ms" : threeDigits(millis / 1_000) + " s";
   }
 }

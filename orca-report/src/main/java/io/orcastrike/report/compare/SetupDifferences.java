@@ -1,5 +1,6 @@
 package io.orcastrike.report.compare;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison.Difference;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.LockedFile;
@@ -109,7 +110,7 @@ final class SetupDifferences {
   }
 
   private static String seconds(RunInfo info) {
-    return info.planned().toNanos() / 1e9 + " s";
+    return Formats.duration(info.planned());
   }
 
   private static String names(RunReport report) {

@@ -1,6 +1,6 @@
 package io.orcastrike.report.compare;
 
-import static io.orcastrike.report.compare.ChangeSummary.digits;
+import static io.orcastrike.api.internal.Formats.threeDigits;
 
 import io.orcastrike.report.compare.OfferedLoad.Range;
 import io.orcastrike.result.CheckResult;
@@ -90,7 +90,8 @@ final class Shortfalls {
         && started.isAbove(second.started(), RunSamples.SURE)) {
       return reasons.add(
           "workload %s started fewer iterations, with different settings: from %s to %s per second"
-              .formatted(workload, digits(started.value()), digits(second.started().value())));
+              .formatted(
+                  workload, threeDigits(started.value()), threeDigits(second.started().value())));
     }
     return false;
   }
@@ -99,7 +100,8 @@ final class Shortfalls {
     return second.isBelow(first)
         && reasons.add(
             "less load in workload %s: from %s to %s %s"
-                .formatted(workload, digits(first.value()), digits(second.value()), unit));
+                .formatted(
+                    workload, threeDigits(first.value()), threeDigits(second.value()), unit));
   }
 
   private void addScenario(SeriesKey scenario) {
@@ -185,8 +187,8 @@ final class Shortfalls {
             .formatted(
                 what,
                 second.of() == 0 ? "no longer reached" : "reached less often",
-                digits(100 * first.value()),
-                digits(100 * second.value())));
+                threeDigits(100 * first.value()),
+                threeDigits(100 * second.value())));
   }
 
   /**

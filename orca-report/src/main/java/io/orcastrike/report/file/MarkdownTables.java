@@ -1,14 +1,14 @@
 package io.orcastrike.report.file;
 
+import static io.orcastrike.api.internal.Formats.millis;
+import static io.orcastrike.api.internal.Formats.percent;
+import static io.orcastrike.api.internal.Formats.threeDigits;
 import static io.orcastrike.report.internal.format.MarkdownFormatter.place;
 import static io.orcastrike.report.internal.format.MarkdownFormatter.plain;
 import static io.orcastrike.report.internal.format.MarkdownFormatter.row;
-import static io.orcastrike.report.internal.format.NumberFormatter.millis;
-import static io.orcastrike.report.internal.format.NumberFormatter.percent;
-import static io.orcastrike.report.internal.format.NumberFormatter.threeDigits;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.LedgerCounts;
-import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.format.ThresholdFormatter;
 import io.orcastrike.report.internal.format.ThresholdList;
@@ -63,7 +63,7 @@ record MarkdownTables(RunReport report) {
   private static String figure(double value, String unit) {
     return switch (unit) {
       case "%" -> percent(value);
-      case "" -> NumberFormatter.rate(value); // a count has no decimals
+      case "" -> Formats.number(value); // a count has no decimals
       default -> threeDigits(value) + " " + unit;
     };
   }

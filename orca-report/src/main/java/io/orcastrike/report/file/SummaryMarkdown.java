@@ -1,11 +1,11 @@
 package io.orcastrike.report.file;
 
+import static io.orcastrike.api.internal.Formats.percent;
 import static io.orcastrike.report.internal.format.MarkdownFormatter.plain;
-import static io.orcastrike.report.internal.format.NumberFormatter.percent;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
-import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Finding;
@@ -19,7 +19,6 @@ import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
@@ -98,7 +97,7 @@ public final class SummaryMarkdown implements ResultSink {
             .filter(each -> each.state() == ThresholdResult.State.PASSED)
             .count();
     String lag =
-        NumberFormatter.millis(
+        Formats.millis(
             report.drones().stream()
                 .map(DroneResult::lag)
                 .mapToLong(each -> each.percentile(99))
@@ -111,11 +110,11 @@ public final class SummaryMarkdown implements ResultSink {
         "**%s** (lag p99 %s ms)".formatted(Validity.of(report), lag),
         "%s iterations, %s failed, %s dropped"
             .formatted(
-                judged,
+                Formats.count(judged),
                 percent(judged == 0 ? 0 : (double) totals.failed() / judged),
-                totals.dropped().total()),
-        String.format(Locale.ROOT, "%.1f s", report.elapsed().toNanos() / 1e9),
-        drones + (drones == 1 ? " drone" : " drones"));
+                Formats.count(totals.dropped().total())),
+        Formats.threeDigits(report.elapsed().toNanos() / 1e9) + " s",
+        Formats.plural(drones, "drone"));
   }
 
   private static String timeBreakdown(RunReport report) {

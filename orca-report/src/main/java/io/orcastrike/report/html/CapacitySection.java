@@ -1,11 +1,11 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.internal.chart.Axis;
 import io.orcastrike.report.internal.chart.ChartColor;
 import io.orcastrike.report.internal.chart.SvgChart;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import java.util.Comparator;
 import java.util.List;
@@ -39,10 +39,10 @@ final class CapacitySection {
     if (capacity.low().isEmpty()) {
       return "No rate passed the thresholds";
     }
-    String kept = NumberFormatter.rate(capacity.low().getAsDouble()) + "/s passed the thresholds";
+    String kept = Formats.number(capacity.low().getAsDouble()) + "/s passed the thresholds";
     return capacity.high().isEmpty()
         ? kept + "; no higher rate is known to fail"
-        : kept + ", " + NumberFormatter.rate(capacity.high().getAsDouble()) + "/s did not";
+        : kept + ", " + Formats.number(capacity.high().getAsDouble()) + "/s did not";
   }
 
   private static HtmlWriter curve(List<Capacity.Trial> trials) {
@@ -89,8 +89,8 @@ final class CapacitySection {
             HtmlTable.Column.text("run"));
     for (Capacity.Trial trial : trials) {
       table.row();
-      table.number(NumberFormatter.rate(trial.rate()), trial.rate());
-      table.number(NumberFormatter.threeDigits(trial.achieved()), trial.achieved());
+      table.number(Formats.number(trial.rate()), trial.rate());
+      table.number(Formats.threeDigits(trial.achieved()), trial.achieved());
       table.millis(trial.p50Micros());
       table.millis(trial.p95Micros());
       table.millis(trial.p99Micros());

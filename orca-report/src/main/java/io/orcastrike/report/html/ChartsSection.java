@@ -1,5 +1,6 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.chart.Chart;
 import io.orcastrike.report.internal.chart.ChartColor;
 import io.orcastrike.report.internal.chart.ChartTimeline;
@@ -8,7 +9,6 @@ import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.chart.PercentileCurve;
 import io.orcastrike.report.internal.chart.StaticCharts;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
@@ -95,8 +95,8 @@ final class ChartsSection {
   private static String errors(RunReport report) {
     return "Failed %s, dropped %s."
         .formatted(
-            NumberFormatter.count(report.totals().failed()),
-            NumberFormatter.count(report.totals().dropped().total()));
+            Formats.count(report.totals().failed()),
+            Formats.count(report.totals().dropped().total()));
   }
 
   private static HtmlWriter curve(List<StepSummary> rows, @Nullable RunReport earlier) {
@@ -155,11 +155,11 @@ final class ChartsSection {
       return;
     }
     html.begin("details", "id", "marks", "open", marks.size() <= 8 ? "open" : "");
-    html.element("summary", "Chart markers: " + NumberFormatter.plural(marks.size(), "event"));
+    html.element("summary", "Chart markers: " + Formats.plural(marks.size(), "event"));
     html.begin("ul");
     for (ChartTimeline.Mark mark : marks.subList(0, Math.min(200, marks.size()))) {
-      String end = mark.isPeriod() ? "–" + NumberFormatter.clock(mark.toSecond()) : "";
-      html.begin("li", "dir", "auto").element("strong", NumberFormatter.clock(mark.second()) + end);
+      String end = mark.isPeriod() ? "–" + Formats.clock(mark.toSecond()) : "";
+      html.begin("li", "dir", "auto").element("strong", Formats.clock(mark.second()) + end);
       html.text(" " + mark.text()).end();
     }
     html.end().end();

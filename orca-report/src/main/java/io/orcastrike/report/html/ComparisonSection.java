@@ -1,8 +1,8 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
@@ -65,7 +65,7 @@ final class ComparisonSection {
       table.cell(change.key().scenario()).cell(change.key().step()).cell(change.figure());
       table.number(figure(change, change.before()), change.before());
       table.number(figure(change, change.after()), change.after());
-      table.number(Double.isFinite(share) ? signed(share) : "–", share);
+      table.number(signed(share), share);
       table.cell(words(change.outcome())).endRow();
     }
     table.end();
@@ -91,13 +91,13 @@ final class ComparisonSection {
   }
 
   private static String signed(double share) {
-    return (share > 0 ? "+" : "") + NumberFormatter.percentNumber(share);
+    return (share > 0 ? "+" : "") + Formats.percentNumber(share);
   }
 
   private static String figure(Comparison.Change change, double value) {
     return change.unit().equals("%")
-        ? NumberFormatter.percent(value)
-        : NumberFormatter.threeDigits(value) + " " + change.unit();
+        ? Formats.percent(value)
+        : Formats.threeDigits(value) + " " + change.unit();
   }
 
   private static StatusStyle tone(Comparison.Outcome outcome) {

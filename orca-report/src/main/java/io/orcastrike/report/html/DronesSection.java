@@ -1,7 +1,7 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.DroneResult;
@@ -26,7 +26,7 @@ final class DronesSection {
     }
     List<String> notes = new ArrayList<>();
     for (DroneLoss loss : report.losses()) {
-      String at = NumberFormatter.clock(loss.second());
+      String at = Formats.clock(loss.second());
       notes.add("%s was lost at %s: %s".formatted(loss.drone(), at, loss.reason()));
     }
     for (DroneResult drone : report.drones()) {

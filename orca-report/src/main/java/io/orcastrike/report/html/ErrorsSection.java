@@ -1,7 +1,7 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.SeriesStats;
@@ -53,8 +53,8 @@ final class ErrorsSection {
           group.response(),
           "other message",
           group.samples().stream().skip(1).toList());
-      table.number(NumberFormatter.clock(group.firstSecond()), (double) group.firstSecond());
-      table.number(NumberFormatter.clock(group.lastSecond()), (double) group.lastSecond());
+      table.number(Formats.clock(group.firstSecond()), (double) group.firstSecond());
+      table.number(Formats.clock(group.lastSecond()), (double) group.lastSecond());
       if (group.examples().isEmpty()) {
         table.cell("");
       } else {

@@ -1,8 +1,8 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.Finding;
@@ -50,8 +50,8 @@ final class HeaderSection {
                 .toString()
                 .replaceAll("[TZ]", " ")
                 .trim(),
-            NumberFormatter.clock(report.elapsed()),
-            NumberFormatter.plural(info.drones().size(), "drone"));
+            Formats.clock(report.elapsed().toSeconds()),
+            Formats.plural(info.drones().size(), "drone"));
   }
 
   private void verdict() {
@@ -91,7 +91,7 @@ final class HeaderSection {
     fact("parameters", pairs(info.parameters()));
     fact("tags", pairs(info.tags()));
     fact("note", info.note().isEmpty() ? List.of() : List.of(info.note()));
-    fact("scale", List.of(NumberFormatter.threeDigits(info.scale())));
+    fact("scale", List.of(Formats.threeDigits(info.scale())));
     fact("seed", List.of(Long.toString(info.seed())));
     fact("drones", info.drones().stream().limit(200).toList());
     fact("versions", List.of("Orca " + info.orcaVersion(), "Java " + info.javaVersion()));

@@ -1,7 +1,7 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import java.util.List;
 
@@ -94,7 +94,7 @@ final class HtmlTable {
       html.element("pre", quoted, "class", "quoted", "dir", "auto");
     }
     if (!others.isEmpty()) {
-      html.begin("details").element("summary", NumberFormatter.plural(others.size(), kind));
+      html.begin("details").element("summary", Formats.plural(others.size(), kind));
       html.begin("ul", "class", "samples");
       others.forEach(other -> html.element("li", other, "dir", "auto"));
       html.end().end();
@@ -112,21 +112,21 @@ final class HtmlTable {
   }
 
   HtmlTable number(String text, double value) {
-    return cell(text, Double.isFinite(value) ? number(value) : "");
+    return Double.isFinite(value) ? cell(text, number(value)) : cell("–");
   }
 
   HtmlTable count(long count) {
-    return number(NumberFormatter.count(count), (double) count);
+    return number(Formats.count(count), (double) count);
   }
 
   /** Adds microseconds as milliseconds. */
   HtmlTable millis(long micros) {
-    return number(NumberFormatter.millis(micros), micros / 1e3);
+    return number(Formats.millis(micros), micros / 1e3);
   }
 
   /** Adds a share as percent. */
   HtmlTable share(double share) {
-    return number(NumberFormatter.percentNumber(share), share);
+    return number(Formats.percentNumber(share), share);
   }
 
   /** Adds a share of failures as percent. A high one stands out. */
@@ -135,7 +135,7 @@ final class HtmlTable {
     String style = StatusStyle.isHighErrorRate(share) ? "high" : "";
     html.element(
         "td",
-        NumberFormatter.percentNumber(share),
+        Formats.percentNumber(share),
         "align",
         "right",
         "data-v",

@@ -2,8 +2,8 @@ package io.orcastrike.report.html;
 
 import static java.util.stream.Collectors.joining;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.LedgerResult;
 import java.util.List;
@@ -89,6 +89,6 @@ final class LedgersSection {
   private static String text(AffectedWrites.ExampleWrite example) {
     return example.second().isEmpty()
         ? example.id()
-        : example.id() + " at " + NumberFormatter.clock(example.second().getAsLong());
+        : example.id() + " at " + Formats.clock(example.second().getAsLong());
   }
 }

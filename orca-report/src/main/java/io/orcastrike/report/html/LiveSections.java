@@ -1,7 +1,7 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.Progress;
@@ -32,7 +32,7 @@ final class LiveSections {
 
   private void write(List<StepSummary> rows) {
     html.begin("header").begin("div", "class", "title").element("h1", info.plan(), "dir", "auto");
-    String drones = NumberFormatter.plural(info.drones().size(), "drone");
+    String drones = Formats.plural(info.drones().size(), "drone");
     html.element("p", "Run %s · %s".formatted(info.runId(), drones), "class", "quiet").end();
     html.begin("div", "class", "answers");
     writeStatus();
@@ -54,17 +54,17 @@ final class LiveSections {
     tone.write(html, 26);
     html.element("strong", state(), "id", "state").end();
     String at =
-        "%s of %s".formatted(NumberFormatter.clock(progress.elapsedOfPlan()), clockOfPlan());
+        "%s of %s".formatted(Formats.clock(progress.elapsedOfPlan().toSeconds()), clockOfPlan());
     html.element("p", at, "id", "elapsed");
     if (isVerifying()) {
       html.element("p", "The load has ended. Orca is verifying what the target has stored.");
     }
     if (broken > 0) {
-      html.element("p", NumberFormatter.plural(broken, "threshold") + " failed");
+      html.element("p", Formats.plural(broken, "threshold") + " failed");
     }
     html.element("p", LoadSection.sums(progress.totals()), "class", "quiet");
     if (progress.steering().factor() != 1) {
-      String factor = NumberFormatter.threeDigits(progress.steering().factor());
+      String factor = Formats.threeDigits(progress.steering().factor());
       html.element(
           "p", "Rate changed to %s times the planned rate".formatted(factor), "id", "steered");
     }
@@ -72,7 +72,7 @@ final class LiveSections {
   }
 
   private String clockOfPlan() {
-    return NumberFormatter.clock(progress.planned());
+    return Formats.clock(progress.planned().toSeconds());
   }
 
   private String state() {
@@ -115,9 +115,9 @@ final class LiveSections {
     }
     return "Worst of %s: lag p99 %s ms, CPU %s, late %s, drones lost %s"
         .formatted(
-            NumberFormatter.plural(progress.drones().size(), "drone"),
-            NumberFormatter.millis(lag),
-            NumberFormatter.percent(cpu),
+            Formats.plural(progress.drones().size(), "drone"),
+            Formats.millis(lag),
+            Formats.percent(cpu),
             late,
             progress.losses().size());
   }

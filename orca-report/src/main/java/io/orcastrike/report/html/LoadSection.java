@@ -1,6 +1,6 @@
 package io.orcastrike.report.html;
 
-import io.orcastrike.report.internal.format.NumberFormatter;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Totals;
@@ -14,11 +14,11 @@ final class LoadSection {
   /** Returns the totals of a run as text. */
   static String sums(Totals totals) {
     List<String> sums = new ArrayList<>();
-    sums.add("planned " + NumberFormatter.count(totals.planned()));
-    sums.add("started " + NumberFormatter.count(totals.started()));
-    sums.add("succeeded " + NumberFormatter.count(totals.succeeded()));
-    sums.add("failed " + NumberFormatter.count(totals.failed()));
-    sums.add("dropped " + NumberFormatter.count(totals.dropped().total()));
+    sums.add("planned " + Formats.count(totals.planned()));
+    sums.add("started " + Formats.count(totals.started()));
+    sums.add("succeeded " + Formats.count(totals.succeeded()));
+    sums.add("failed " + Formats.count(totals.failed()));
+    sums.add("dropped " + Formats.count(totals.dropped().total()));
     addIfAny(sums, "dropped at the in-flight limit", totals.dropped().limit());
     addIfAny(sums, "dropped by generator lag", totals.dropped().generator());
     addIfAny(sums, "dropped by late commands", totals.dropped().late());
@@ -35,15 +35,15 @@ final class LoadSection {
         ? ""
         : "Planned %s/s, started %s/s, throughput %s/s, over %s s of measured load."
             .formatted(
-                NumberFormatter.threeDigits(rates.planned()),
-                NumberFormatter.threeDigits(rates.started()),
-                NumberFormatter.threeDigits(rates.throughput()),
-                NumberFormatter.threeDigits(rates.seconds()));
+                Formats.threeDigits(rates.planned()),
+                Formats.threeDigits(rates.started()),
+                Formats.threeDigits(rates.throughput()),
+                Formats.threeDigits(rates.seconds()));
   }
 
   private static void addIfAny(List<String> to, String name, long count) {
     if (count > 0) {
-      to.add(name + " " + NumberFormatter.count(count));
+      to.add(name + " " + Formats.count(count));
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
@@ -44,7 +44,7 @@ final class SlowestSection {
       table.millis(iteration.responseMicros()).millis(iteration.serviceMicros());
       table.cell(word(iteration.outcome()));
       long second = iteration.beganMicros() / 1_000_000;
-      table.number(NumberFormatter.clock(second), (double) second);
+      table.number(Formats.clock(second), (double) second);
       table.iteration(
           iteration.id(), iteration.number(), RerunSection.command(report.info(), iteration.id()));
       table.count(iteration.user());
@@ -88,9 +88,7 @@ final class SlowestSection {
       List<String> all = new ArrayList<>();
       iteration.steps().forEach(step -> all.add(text(step)));
       if (iteration.moreSteps() > 0) {
-        all.add(
-            "%s, none longer"
-                .formatted(NumberFormatter.plural(iteration.moreSteps(), "more step")));
+        all.add("%s, none longer".formatted(Formats.plural(iteration.moreSteps(), "more step")));
       }
       return new SlowSteps(
           longest.map(step -> brief(step)).orElse(""),
@@ -101,7 +99,7 @@ final class SlowestSection {
     }
 
     private static String brief(SlowIteration.Step step) {
-      return "%s %s ms".formatted(step.name(), NumberFormatter.millis(step.tookMicros()));
+      return "%s %s ms".formatted(step.name(), Formats.millis(step.tookMicros()));
     }
 
     private static String text(SlowIteration.Step step) {
@@ -111,7 +109,7 @@ final class SlowestSection {
               : ", " + step.outcome().name().toLowerCase(Locale.ROOT);
       String trace = step.trace().isEmpty() ? "" : ", trace " + step.trace();
       return "at %s ms: %s%s%s"
-          .formatted(NumberFormatter.millis(step.beganMicros()), brief(step), failed, trace);
+          .formatted(Formats.millis(step.beganMicros()), brief(step), failed, trace);
     }
   }
 }

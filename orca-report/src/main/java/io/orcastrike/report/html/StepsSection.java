@@ -1,7 +1,7 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Rates;
@@ -87,11 +87,11 @@ final class StepsSection {
     table.cell(row.scenario()).cell(row.step()).cell(kind);
     table.count(row.count());
     double rate = rates.perSecond(row.workload(), row.count());
-    table.number(NumberFormatter.threeDigits(rate), rate);
+    table.number(Formats.threeDigits(rate), rate);
     table.errorRate(row.errorRate());
     for (double percent : PERCENTS) {
       double millis = times.isEmpty() ? Double.NaN : times.percentile(percent) / 1e3;
-      table.number(NumberFormatter.threeDigits(millis), millis);
+      table.number(Formats.threeDigits(millis), millis);
     }
     table.endRow();
   }

@@ -1,7 +1,7 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.NumberFormatter;
 import java.util.List;
 
 /** Shows each scenario's time breakdown as a stacked bar. */
@@ -41,7 +41,7 @@ final class TimeBreakdownSection {
       html.begin(
               "rect",
               "x",
-              NumberFormatter.threeDigits(at),
+              Formats.threeDigits(at),
               "width",
               Integer.toString((int) Math.max(1, width - 1)),
               "height",
@@ -68,8 +68,8 @@ final class TimeBreakdownSection {
     return "%s: %s ms, %s"
         .formatted(
             part.name(),
-            NumberFormatter.millis(part.micros()),
-            NumberFormatter.percent(part.micros() / spent.sumMicros()));
+            Formats.millis(part.micros()),
+            Formats.percent(part.micros() / spent.sumMicros()));
   }
 
   private static String description(TimeBreakdown spent) {
@@ -86,13 +86,13 @@ final class TimeBreakdownSection {
     for (TimeBreakdown spent : scenarios.subList(0, Math.min(MAX_SCENARIOS, scenarios.size()))) {
       TimeBreakdown.Part largest = spent.largest();
       html.begin("p").element("strong", spent.scenario(), "dir", "auto", "class", "name");
-      html.text(" %s ms on average, ".formatted(NumberFormatter.millis(spent.meanMicros())));
-      html.text(NumberFormatter.percent(largest.micros() / spent.sumMicros()) + " of it ");
+      html.text(" %s ms on average, ".formatted(Formats.millis(spent.meanMicros())));
+      html.text(Formats.percent(largest.micros() / spent.sumMicros()) + " of it ");
       html.element("bdi", largest.name()).end();
       html.add(TimeBreakdownSection.svg(spent));
     }
     if (scenarios.size() > MAX_SCENARIOS) {
-      String more = NumberFormatter.plural(scenarios.size() - MAX_SCENARIOS, "more scenario");
+      String more = Formats.plural(scenarios.size() - MAX_SCENARIOS, "more scenario");
       html.element("p", more + " with less total time in the table below", "class", "quiet");
     }
     html.end();

@@ -1,7 +1,7 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.RunReport;
@@ -59,10 +59,10 @@ record ValiditySummary(StatusStyle tone, String headline, List<String> remarks) 
     }
     return "Worst of %s: lag p99 %s ms, CPU %s, garbage collection %s, drones lost %s"
         .formatted(
-            NumberFormatter.plural(report.drones().size(), "drone"),
-            NumberFormatter.millis(lag),
-            NumberFormatter.percent(cpu),
-            NumberFormatter.percent(gc),
+            Formats.plural(report.drones().size(), "drone"),
+            Formats.millis(lag),
+            Formats.percent(cpu),
+            Formats.percent(gc),
             report.losses().size());
   }
 }

@@ -2,8 +2,8 @@ package io.orcastrike.report.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.chart.BucketScale;
-import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TimeSeries;
@@ -110,7 +110,7 @@ class ChartsInBrowserTest {
     assertRow(1, response);
     assertRow(2, service);
     assertThat(browser.text("#steps-table tbody tr:nth-child(1) td:nth-child(4)"))
-        .isEqualTo(NumberFormatter.count(response.count() + 23)); // one failed in each second
+        .isEqualTo(Formats.count(response.count() + 23)); // one failed in each second
     browser.click("#whole");
     assertThat(browser.text("#steps-table tbody tr:nth-child(1) td:nth-child(10)"))
         .isEqualTo(exact);
@@ -134,7 +134,7 @@ class ChartsInBrowserTest {
               browser.text(
                   "#steps-table tbody tr:nth-child(%s) td:nth-child(%s)".formatted(row, 7 + i)))
           .as("p" + percents[i])
-          .isEqualTo(NumberFormatter.millis(middle));
+          .isEqualTo(Formats.millis(middle));
     }
   }
 

@@ -3,7 +3,7 @@ package io.orcastrike.report.html;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.data.Percentage.withPercentage;
 
-import io.orcastrike.report.internal.format.NumberFormatter;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.ProgressBuilder;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TimeSeries;
@@ -72,7 +72,7 @@ class DiagnosisInBrowserTest {
         Double.parseDouble(browser.text("#chart-latency .u-series:nth-child(2) .u-value"));
     assertThat(shown).isCloseTo(step.service().max() / 1e3, withPercentage(2));
     assertThat(browser.text("#chart-load .u-series:nth-child(2) .u-value"))
-        .isEqualTo(NumberFormatter.threeDigits((double) step.count()));
+        .isEqualTo(Formats.threeDigits((double) step.count()));
     assertThat(browser.text("#chart-latency .only")).isEqualTo("browse › browse 0");
     assertThat(browser.complaints()).isEmpty();
   }

@@ -2,7 +2,7 @@ package io.orcastrike.report.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.report.internal.format.NumberFormatter;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.ProgressBuilder;
 import io.orcastrike.result.RunReport;
@@ -139,7 +139,7 @@ class LivePageInBrowserTest {
     page.progressed(progress(second));
     browser.await(
         "document.getElementById('elapsed')?.textContent === '%s of 01:00'"
-            .formatted(NumberFormatter.clock(second)));
+            .formatted(Formats.clock(second)));
   }
 
   private static Progress progress(int second) {

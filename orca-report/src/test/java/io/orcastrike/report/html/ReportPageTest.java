@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.TrialBuilder;
-import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.RunReportBuilder;
@@ -63,11 +63,9 @@ class ReportPageTest {
     var response = REPORT.series().get(0).response();
     assertThat(cells.item(0).getTextContent()).isEqualTo("browse");
     assertThat(cells.item(2).getTextContent()).isEqualTo("response");
-    assertThat(cells.item(6).getTextContent())
-        .isEqualTo(NumberFormatter.millis(response.percentile(50)));
-    assertThat(cells.item(9).getTextContent())
-        .isEqualTo(NumberFormatter.millis(response.percentile(99)));
-    assertThat(cells.item(11).getTextContent()).isEqualTo(NumberFormatter.millis(response.max()));
+    assertThat(cells.item(6).getTextContent()).isEqualTo(Formats.millis(response.percentile(50)));
+    assertThat(cells.item(9).getTextContent()).isEqualTo(Formats.millis(response.percentile(99)));
+    assertThat(cells.item(11).getTextContent()).isEqualTo(Formats.millis(response.max()));
   }
 
   @Test

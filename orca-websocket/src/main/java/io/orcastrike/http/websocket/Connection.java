@@ -15,9 +15,9 @@ import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.handler.codec.http.websocketx.extensions.WebSocketExtension;
 import io.orcastrike.api.DroneContext;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.http.internal.socket.Poller;
 import io.orcastrike.http.internal.socket.PollerPool;
-import io.orcastrike.http.internal.wire.ExchangePhase;
 import io.orcastrike.http.internal.wire.Http2Connector;
 import java.io.EOFException;
 import java.io.IOException;
@@ -468,7 +468,7 @@ final class Connection implements Poller.Handler {
   }
 
   private String timeout() {
-    return ExchangePhase.text(settings.timeout());
+    return Formats.duration(settings.timeout());
   }
 
   boolean isReader() {

@@ -1,7 +1,7 @@
 package io.orcastrike.http.websocket;
 
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
-import io.orcastrike.http.internal.wire.ExchangePhase;
+import io.orcastrike.api.internal.Formats;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -35,7 +35,7 @@ final class Heartbeat {
 
   void tick(Connection connection, long now, long lastRead) {
     if (!maxSilence.isZero() && now - lastRead > maxSilence.toNanos()) {
-      String silence = ExchangePhase.text(maxSilence);
+      String silence = Formats.duration(maxSilence);
       connection.lost(new IOException("no %s or message for %s".formatted(awaited, silence)));
     } else if (interval > 0 && now + WebSockets.TICK.toNanos() - lastSent > interval) {
       lastSent = now; // early rather than late

@@ -3,7 +3,7 @@ package io.orcastrike.http.websocket;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.Iteration;
-import io.orcastrike.http.internal.wire.ExchangePhase;
+import io.orcastrike.api.internal.Formats;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -279,7 +279,7 @@ public final class WebSocket implements AutoCloseable {
         }
       } while (System.nanoTime() - deadline < 0);
       throw connection.inbox.timedOut(
-          "wait on %s timed out after %s".formatted(connection.name, ExchangePhase.text(timeout)));
+          "wait on %s timed out after %s".formatted(connection.name, Formats.duration(timeout)));
     }
   }
 }

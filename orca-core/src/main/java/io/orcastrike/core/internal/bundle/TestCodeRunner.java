@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.bundle;
 
+import io.orcastrike.api.internal.Formats;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -90,7 +91,7 @@ public final class TestCodeRunner {
         }
       }
     }
-    return Optional.of(new TimeoutException("did not return within " + within.toSeconds() + " s"));
+    return Optional.of(new TimeoutException("did not return within " + Formats.duration(within)));
   }
 
   /**

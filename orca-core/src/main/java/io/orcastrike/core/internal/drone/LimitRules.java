@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Target;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.config.DroneLimits;
 import io.orcastrike.core.internal.load.RunPlan;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ public final class LimitRules {
             longest ->
                 violations.add(
                     "the plan lasts %s, which exceeds the drone's --max-duration of %s; shorten the plan"
-                        .formatted(DroneLimits.text(plan.duration()), DroneLimits.text(longest))));
+                        .formatted(Formats.duration(plan.duration()), Formats.duration(longest))));
     return violations;
   }
 
@@ -62,7 +63,7 @@ public final class LimitRules {
       if (rate > max * ROUNDING) {
         violations.add(
             "the drone's rate limit is %s, but the plan reaches %s; reduce the scale"
-                .formatted(DroneLimits.text(max), DroneLimits.text(rate)));
+                .formatted(Formats.number(max, 6) + "/s", Formats.number(rate, 6) + "/s"));
       }
     } else if (limits.maxUsers().isPresent() && plan.hasArrivals()) {
       violations.add(

@@ -2,8 +2,8 @@ package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.ResponseDetails;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.spi.Clock;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -60,7 +60,8 @@ final class Polling {
         return result;
       }
       if (left <= 0) {
-        String late = ", only after " + seconds((now - begin) / 1_000_000 * 1_000_000) + " s";
+        String late =
+            ", only after " + Formats.duration(Duration.ofMillis((now - begin) / 1_000_000));
         throw timedOut(isMet ? late : "", attempts, result);
       }
       waiting = true;
@@ -77,16 +78,12 @@ final class Polling {
     return waiting;
   }
 
-  private static String seconds(long nanos) {
-    return BigDecimal.valueOf(nanos, 9).stripTrailingZeros().toPlainString();
-  }
-
   private TimeoutException timedOut(String late, long attempts, @Nullable Object last) {
     return new TimeoutException(
         String.format(
             Locale.ROOT,
-            "condition not met within %s s%s (%,d %s); last result: %s",
-            seconds(timeout),
+            "condition not met within %s%s (%,d %s); last result: %s",
+            Formats.duration(Duration.ofNanos(timeout)),
             late,
             attempts,
             attempts == 1 ? "attempt" : "attempts",

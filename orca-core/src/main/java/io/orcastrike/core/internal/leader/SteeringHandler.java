@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.leader;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
 import io.orcastrike.core.internal.load.LoadChange;
@@ -11,7 +12,6 @@ import io.orcastrike.core.internal.protocol.LeaderStateMachine;
 import io.orcastrike.result.Progress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * Turns steering commands into load changes and tracks their effect on the plan.
@@ -139,7 +139,6 @@ final class SteeringHandler {
   }
 
   private static String clock(long nanos) {
-    long seconds = Math.max(0, nanos) / SECOND;
-    return String.format(Locale.ROOT, "%02d:%02d", seconds / 60, seconds % 60);
+    return Formats.clock(Math.max(0, nanos) / SECOND);
   }
 }

@@ -4,7 +4,8 @@ import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Users;
-import java.math.BigDecimal;
+import io.orcastrike.api.internal.Formats;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
@@ -61,7 +62,6 @@ record TooFewRows(Schedule schedule, ScenarioMix mix, Feeders feeders) {
   }
 
   private static String time(long nanos) {
-    BigDecimal seconds = BigDecimal.valueOf(nanos / 1_000_000, 3);
-    return seconds.stripTrailingZeros().toPlainString() + " s";
+    return Formats.duration(Duration.ofMillis(nanos / 1_000_000));
   }
 }

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.probe;
 
 import static java.util.stream.Collectors.toMap;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.probe.SlowSeconds.Second;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
@@ -11,8 +12,8 @@ import io.orcastrike.result.TargetSeries.Point;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
@@ -76,26 +77,21 @@ record Evidence(
     String description = metric.description();
     return switch (metric.kind()) {
       case WAITING, RUNNING -> threads(slow) + " " + description;
-      case PAUSED -> "the target was " + description + " for " + percent(slow) + " of the time";
-      default -> description + " was at " + percent(slow);
+      case PAUSED ->
+          "the target was " + description + " for " + Formats.percent(slow) + " of the time";
+      default -> description + " was at " + Formats.percent(slow);
     };
   }
 
   private static String threads(double mean) {
-    String number = String.format(Locale.ROOT, mean < 3 ? "%.1f" : "%,.0f", mean).replace(".0", "");
+    String number = Formats.number(mean, mean >= 1 && mean < 3 ? 2 : 1);
     return number + (number.equals("1") ? " thread was" : " threads were");
-  }
-
-  private static String percent(double share) {
-    return Math.round(100 * share) + "%";
   }
 
   /** Returns a round time just below the given one. */
   private static String below(double seconds) {
     BigDecimal round = new BigDecimal(seconds * 0.999, new MathContext(1, RoundingMode.DOWN));
-    return round.intValue() >= 1
-        ? String.format(Locale.ROOT, "%,d s", round.intValue())
-        : round.movePointRight(3).toPlainString() + " ms";
+    return Formats.duration(Duration.ofNanos(round.movePointRight(9).longValue()));
   }
 
   private static List<Second> covered(List<Second> seconds, Map<Integer, Double> values) {

@@ -1,12 +1,12 @@
 package io.orcastrike.core.internal.protocol;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.internal.load.LoadChange;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import io.orcastrike.core.internal.protocol.Message.Phase;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * A drone's protocol state for one run, from the announcement until no data is left to send.
@@ -409,11 +409,8 @@ final class DroneSession {
       if (maxFactor > 0 && change.factor() > maxFactor) {
         // The leader normally enforces the limit; this guards against one that does not.
         lapse(
-            String.format(
-                Locale.ROOT,
-                "it was asked for %s times the planned rate, but its rate limit allows %.3g times",
-                change.factor(),
-                maxFactor));
+            "it was asked for %s times the planned rate, but its rate limit allows %s times"
+                .formatted(change.factor(), Formats.number(maxFactor)));
       }
     }
   }

@@ -1,10 +1,10 @@
 package io.orcastrike.core.internal.protocol;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.ProtocolTiming;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -74,12 +74,8 @@ final class Team {
     for (RegisteredDrone peer : peers) {
       if (!peer.lost && peer.maxFactor > 0 && factor > peer.maxFactor) {
         throw new IllegalArgumentException(
-            String.format(
-                Locale.ROOT,
-                "rate factor must be at most %.3g (rate limit of drone %s), was %s",
-                peer.maxFactor,
-                peer.name,
-                factor));
+            "rate factor must be at most %s (rate limit of drone %s), was %s"
+                .formatted(Formats.number(peer.maxFactor), peer.name, factor));
       }
     }
   }

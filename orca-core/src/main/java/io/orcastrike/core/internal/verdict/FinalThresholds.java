@@ -7,6 +7,7 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Metric.OfLedger.Anomaly;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.ThresholdResult;
@@ -131,9 +132,9 @@ public final class FinalThresholds {
         });
     if (!writes.periods().isEmpty()) {
       text.append(isOne ? ", written between " : ", all written between ")
-          .append(Warnings.clock(writes.periods().getFirst().fromSecond()))
+          .append(Formats.clock(writes.periods().getFirst().fromSecond()))
           .append(" and ")
-          .append(Warnings.clock(writes.periods().getLast().toSecond()));
+          .append(Formats.clock(writes.periods().getLast().toSecond()));
     }
     String more = writes.count() > SHOWN_IDS ? ", …" : "";
     text.append(writes.ids().stream().limit(SHOWN_IDS).collect(joining(", ", ": ", more)));

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
@@ -8,7 +9,6 @@ import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.probe.TargetHistory;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -87,11 +87,10 @@ public record Measurements(
     }
     List<String> parts = new ArrayList<>();
     if (rate > 0) {
-      String format = rate >= 10 || rate == Math.rint(rate) ? "%,.0f/s" : "%.2g/s";
-      parts.add(String.format(Locale.ROOT, format, rate));
+      parts.add(Formats.number(rate, 2) + "/s");
     }
     if (users > 0) {
-      parts.add(String.format(Locale.ROOT, users == 1 ? "%d user" : "%,d users", users));
+      parts.add(Formats.plural(users, "user"));
     }
     return String.join(" and ", parts);
   }

@@ -1,9 +1,9 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Selector;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.result.SeriesKey;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -65,16 +65,15 @@ record SlowdownReader(Slowdowns slowdowns, Function<SeriesKey, OptionalLong> flo
   }
 
   private static String describe(StepHistory.Slowdown worst) {
-    return String.format(
-        Locale.ROOT,
-        "%s slowed to %.1f s; from %s to %s the target served %,.1f/s%s",
-        Selection.name(worst.step().scenario(), worst.step().step()),
-        worst.micros() / 1e6,
-        Warnings.clock(worst.from()),
-        Warnings.clock(worst.to()),
-        worst.served(),
-        worst.started() - worst.served() < 0.1
-            ? ""
-            : String.format(Locale.ROOT, " of %,.1f/s", worst.started()));
+    return "%s slowed to %s s; from %s to %s the target served %s/s%s"
+        .formatted(
+            Selection.name(worst.step().scenario(), worst.step().step()),
+            Formats.number(worst.micros() / 1e6, 2),
+            Formats.clock(worst.from()),
+            Formats.clock(worst.to()),
+            Formats.number(worst.served()),
+            worst.started() - worst.served() < 0.1
+                ? ""
+                : " of " + Formats.number(worst.started()) + "/s");
   }
 }

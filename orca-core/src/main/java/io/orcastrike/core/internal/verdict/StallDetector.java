@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
@@ -85,8 +86,8 @@ final class StallDetector {
                 "workload \"%s\" stalled: nothing finished from %s to %s, while %s waited for a response"
                     .formatted(
                         stall.step.workload(),
-                        Warnings.clock(stall.from),
-                        Warnings.clock(stall.to),
+                        Formats.clock(stall.from),
+                        Formats.clock(stall.to),
                         Selection.name(stall.step.scenario(), stall.step.step())))
         .toList();
   }

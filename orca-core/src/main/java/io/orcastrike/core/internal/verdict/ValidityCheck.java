@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Users;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DelayHistory;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
@@ -94,12 +95,11 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     }
     if (frozen > 0) {
       reasons.add(
-          String.format(
-                  Locale.ROOT,
-                  "%s was frozen or overloaded for %,.1f of %,.1f s",
-                  run.names().get(worst),
-                  frozen * (DelayHistory.Delay.PROBE_MICROS / 1e6),
-                  all * (DelayHistory.Delay.PROBE_MICROS / 1e6))
+          "%s was frozen or overloaded for %s of %s s"
+                  .formatted(
+                      run.names().get(worst),
+                      Formats.number(frozen * (DelayHistory.Delay.PROBE_MICROS / 1e6)),
+                      Formats.number(all * (DelayHistory.Delay.PROBE_MICROS / 1e6)))
               + REMEDY);
     }
     return frozen > 0;
@@ -137,11 +137,10 @@ record ValidityCheck(Measurements run, Duration maxLag) {
                   lost,
                   planned,
                   names.get(worst))
-              + String.format(
-                  Locale.ROOT,
-                  " (CPU up to %.0f%%, GC up to %.0f%%)",
-                  drones.get(worst).worst().cpuShare() * 100,
-                  drones.get(worst).worst().gcShare() * 100)
+              + " (CPU up to %s, GC up to %s)"
+                  .formatted(
+                      Formats.percent(drones.get(worst).worst().cpuShare()),
+                      Formats.percent(drones.get(worst).worst().gcShare()))
               + REMEDY);
     }
   }
@@ -195,9 +194,9 @@ record ValidityCheck(Measurements run, Duration maxLag) {
       reasons.add(
           String.format(
                   Locale.ROOT,
-                  "generator lag took up to %.0f%% of the users' time, so workload \"%s\" generated"
+                  "generator lag took up to %s of the users' time, so workload \"%s\" generated"
                       + " less load than planned",
-                  share * 100,
+                  Formats.percent(share),
                   workload.workload().name())
               + REMEDY);
     }
@@ -233,15 +232,12 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   static List<String> warnings(DroneAggregator sum) {
     List<String> warnings = new ArrayList<>();
     if (sum.worst().cpuShare() > BUSY_CPU) {
-      warnings.add(
-          String.format(Locale.ROOT, "reached %.0f%% CPU usage", sum.worst().cpuShare() * 100));
+      warnings.add("reached %s CPU usage".formatted(Formats.percent(sum.worst().cpuShare())));
     }
     if (sum.worst().gcShare() > BUSY_GC) {
       warnings.add(
-          String.format(
-              Locale.ROOT,
-              "spent up to %.0f%% of its time in garbage collection (Orca's own, not the target's)",
-              sum.worst().gcShare() * 100));
+          "spent up to %s of its time in garbage collection (Orca's own, not the target's)"
+              .formatted(Formats.percent(sum.worst().gcShare())));
     }
     if (sum.namesOverflowed()) {
       warnings.add(

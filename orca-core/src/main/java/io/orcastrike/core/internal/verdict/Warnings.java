@@ -4,6 +4,7 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Workload;
 import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
@@ -37,11 +38,9 @@ final class Warnings {
                     && (key.outcome() == IterationOutcome.SUCCEEDED || failuresCount));
     return waited * 2 > all && all > 0
         ? Optional.of(
-            String.format(
-                Locale.ROOT,
-                "%.0f%% of the time was spent waiting for one of Orca's own connections; raise"
-                    + " sharedConnections or connectionsPerUser",
-                Math.min(100, 100 * waited / all)))
+            Formats.percent(Math.min(1, waited / all))
+                + " of the time was spent waiting for one of Orca's own connections; raise"
+                + " sharedConnections or connectionsPerUser")
         : Optional.empty();
   }
 
@@ -111,13 +110,5 @@ final class Warnings {
       }
     }
     return Optional.empty();
-  }
-
-  /** Formats a time of the run as minutes and seconds. */
-  static String clock(long seconds) {
-    return seconds < 3_600
-        ? String.format(Locale.ROOT, "%02d:%02d", seconds / 60, seconds % 60)
-        : String.format(
-            Locale.ROOT, "%d:%02d:%02d", seconds / 3_600, seconds / 60 % 60, seconds % 60);
   }
 }

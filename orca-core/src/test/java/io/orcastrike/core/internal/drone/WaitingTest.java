@@ -55,7 +55,7 @@ class WaitingTest {
 
     assertThat(snapshot.errors().getFirst().samples())
         .containsExactly(
-            "TimeoutException: condition not met within 0.15 s (3 attempts); last result: state 3");
+            "TimeoutException: condition not met within 150 ms (3 attempts); last result: state 3");
   }
 
   @Test

@@ -79,7 +79,7 @@ class FeedersTest {
         .singleElement()
         .asString()
         .startsWith(
-            "workload \"load\" needs 100 rows of feeder \"rows\": its 99 rows last 0.99 s of 1 s;");
+            "workload \"load\" needs 100 rows of feeder \"rows\": its 99 rows last 990 ms of 1 s;");
     assertThat(mixed(HUNDRED, rows(74).once()).tooFewRows(false))
         .singleElement()
         .asString()

@@ -163,8 +163,8 @@ class DefaultThresholdsTest {
     assertThat(run.result("slowdown").observed().orElseThrow()).isCloseTo(3 / 0.5, within(0.12));
     assertThat(run.result("slowdown").explanation())
         .isEqualTo(
-            "step \"pay\" of \"a\" slowed to 3.0 s; from 00:30 to 00:59 the target served 9.0/s of"
-                + " 10.0/s");
+            "step \"pay\" of \"a\" slowed to 3 s; from 00:30 to 00:59 the target served 8.97/s of"
+                + " 10/s");
     assertThat(run.report().rates().throughput()).isEqualTo(570.0 / 60);
   }
 

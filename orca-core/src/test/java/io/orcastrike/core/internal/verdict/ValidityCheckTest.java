@@ -58,7 +58,7 @@ class ValidityCheckTest {
         .isEqualTo(report.invalid())
         .singleElement()
         .asString()
-        .startsWith("d1 was frozen or overloaded for 3.0 of 10.0 s");
+        .startsWith("d1 was frozen or overloaded for 3 of 10 s");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.orcastrike.http.internal.wire;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.http.internal.socket.Expirable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -81,11 +82,6 @@ public enum ExchangePhase {
           case SENDING, BODY -> "stalled for more than";
         };
     return new HttpTimeoutException(
-        "%s %s %s%s".formatted(at(origin), how, text(limit(timeouts)), detail));
-  }
-
-  /** Formats a duration for messages. */
-  public static String text(Duration time) {
-    return time.toMillis() % 1000 == 0 ? time.toSeconds() + " s" : time.toMillis() + " ms";
+        "%s %s %s%s".formatted(at(origin), how, Formats.duration(limit(timeouts)), detail));
   }
 }

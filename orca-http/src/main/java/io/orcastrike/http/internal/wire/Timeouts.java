@@ -2,6 +2,7 @@ package io.orcastrike.http.internal.wire;
 
 import static java.util.Comparator.naturalOrder;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.http.internal.socket.Expirable;
 import java.time.Duration;
 import java.util.Objects;
@@ -79,14 +80,14 @@ public record Timeouts(
     return wait.isPastLimit()
         ? callTimedOut(activity)
         : new HttpTimeoutException(
-            activity + " timed out after " + ExchangePhase.text(waiting), /* poolWait= */ true);
+            activity + " timed out after " + Formats.duration(waiting), /* poolWait= */ true);
   }
 
   /** Returns the exception for a call that took too long, given what it was doing. */
   HttpTimeoutException callTimedOut(String activity) {
     return new HttpTimeoutException(
         "call timed out after %s: %s"
-            .formatted(ExchangePhase.text(Objects.requireNonNull(call)), activity));
+            .formatted(Formats.duration(Objects.requireNonNull(call)), activity));
   }
 
   private static void check(String name, Duration time) {

@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.capacity;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.TrialBuilder;
@@ -8,7 +9,6 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.Totals;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -40,8 +40,7 @@ public record TrialEvaluator(Set<String> arrivals) {
   public Optional<Trial> of(double rate, RunReport report) {
     double atLimit = shareAtLimit(report);
     boolean isFull = atLimit > MAX_AT_LIMIT;
-    String full =
-        String.format(Locale.ROOT, "%.2g%% of arrivals hit the in-flight limit", atLimit * 100);
+    String full = Formats.percent(atLimit) + " of arrivals hit the in-flight limit";
     return switch (report.verdict()) {
       case PASSED ->
           Optional.of(

@@ -1,6 +1,6 @@
 package io.orcastrike.report.internal.chart;
 
-import io.orcastrike.report.internal.format.NumberFormatter;
+import io.orcastrike.api.internal.Formats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleFunction;
@@ -18,8 +18,7 @@ public record Axis(double min, double max, boolean isLogarithmic, DoubleFunction
 
   /** Returns an axis for the elapsed time of a run. */
   static Axis time(double from, double to) {
-    return new Axis(
-        from, Math.max(from + 1, to), false, second -> NumberFormatter.clock((long) second));
+    return new Axis(from, Math.max(from + 1, to), false, second -> Formats.clock((long) second));
   }
 
   /** Returns an axis from 0 to a little more than the largest value. */
@@ -103,8 +102,6 @@ public record Axis(double min, double max, boolean isLogarithmic, DoubleFunction
   }
 
   private static String plain(double value) {
-    return value >= 1 && value == Math.rint(value)
-        ? NumberFormatter.count((long) value)
-        : Float.toString((float) value).replaceAll("\\.0$", "");
+    return Formats.number(value, 6);
   }
 }

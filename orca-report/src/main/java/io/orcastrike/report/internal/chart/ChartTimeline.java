@@ -1,7 +1,7 @@
 package io.orcastrike.report.internal.chart;
 
 import io.orcastrike.api.Threshold;
-import io.orcastrike.report.internal.format.NumberFormatter;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.ThresholdFormatter;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.Distribution;
@@ -66,11 +66,10 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
               .formatted(
                   ledger.name(),
                   writes.periods().size() > 1 ? "first of " : "",
-                  NumberFormatter.count(writes.count()),
+                  Formats.count(writes.count()),
                   outcome);
       for (AffectedWrites.Period period : writes.periods()) {
-        String text =
-            "%s: %s %s".formatted(ledger.name(), NumberFormatter.count(period.count()), outcome);
+        String text = "%s: %s %s".formatted(ledger.name(), Formats.count(period.count()), outcome);
         marks.add(new Mark(period.fromSecond(), period.toSecond(), ink, text, label));
         label = "";
       }

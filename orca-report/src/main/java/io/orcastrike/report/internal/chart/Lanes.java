@@ -1,7 +1,7 @@
 package io.orcastrike.report.internal.chart;
 
 import io.orcastrike.api.Threshold;
-import io.orcastrike.report.internal.format.NumberFormatter;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TargetMetric;
@@ -87,7 +87,7 @@ public record Lanes(int step, int cells, List<Lane> all, int open, int omitted) 
 
     /** Returns the value of its highest second, with the unit. */
     public String peak() {
-      return NumberFormatter.rate(peak * scale()) + unit();
+      return Formats.number(peak * scale()) + unit();
     }
 
     private double scale() {

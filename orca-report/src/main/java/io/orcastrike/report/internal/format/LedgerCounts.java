@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.format;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.LedgerResult;
 import java.util.ArrayList;
@@ -14,8 +15,8 @@ public record LedgerCounts(LedgerResult ledger) {
   /** Returns the counts. Those that depend on the reader are {@code ?} if it failed. */
   public List<String> cells() {
     return List.of(
-        NumberFormatter.count(ledger.attempted()),
-        NumberFormatter.count(ledger.acknowledged()),
+        Formats.count(ledger.attempted()),
+        Formats.count(ledger.acknowledged()),
         count(ledger.lost()),
         count(ledger.duplicated()),
         count(ledger.unexpected()),
@@ -32,15 +33,15 @@ public record LedgerCounts(LedgerResult ledger) {
       notes.add("the counts are incomplete");
     }
     if (ledger.unreported() > 0) {
-      notes.add(NumberFormatter.count(ledger.unreported()) + " found but unreported");
+      notes.add(Formats.count(ledger.unreported()) + " found but unreported");
     }
     if (ledger.resent() > 0) {
-      notes.add(NumberFormatter.count(ledger.resent()) + " found twice after Orca resent them");
+      notes.add(Formats.count(ledger.resent()) + " found twice after Orca resent them");
     }
     return String.join("; ", notes);
   }
 
   private String count(AffectedWrites writes) {
-    return ledger.failure().isEmpty() ? NumberFormatter.count(writes.count()) : "?";
+    return ledger.failure().isEmpty() ? Formats.count(writes.count()) : "?";
   }
 }

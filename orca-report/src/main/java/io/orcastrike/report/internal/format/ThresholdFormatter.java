@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.format;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.ThresholdResult;
 
 /** Formats a threshold's values in the unit of its bound. */
@@ -21,7 +22,7 @@ public record ThresholdFormatter(ThresholdResult result) {
     if (result.firstBreach().isEmpty()) {
       return "";
     }
-    String time = NumberFormatter.clock(result.firstBreach().getAsLong());
+    String time = Formats.clock(result.firstBreach().getAsLong());
     return result.loadAtBreach().isEmpty()
         ? time
         : "%s (%s)".formatted(time, result.loadAtBreach());

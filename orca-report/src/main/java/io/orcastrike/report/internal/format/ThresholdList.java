@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.format;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.ThresholdResult;
 import java.util.List;
 
@@ -17,7 +18,7 @@ public record ThresholdList(List<ThresholdResult> all) {
 
   /** Returns the line that stands for the folded thresholds. */
   public String foldedText() {
-    return NumberFormatter.plural(folded().size(), "default threshold") + " passed";
+    return Formats.plural(folded().size(), "default threshold") + " passed";
   }
 
   private static boolean isPassedDefault(ThresholdResult threshold) {

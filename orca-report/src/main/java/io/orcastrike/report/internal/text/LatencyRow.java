@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.text;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.Distribution;
@@ -77,11 +78,11 @@ record LatencyRow(StepSummary summary, Rates rates) {
   private void row(TextTable table, String name, String kind, Distribution values, boolean first) {
     long count = summary.count();
     List<String> cells = new ArrayList<>(List.of(name, kind));
-    cells.add(first ? TerminalText.count(count) : "");
-    cells.add(first ? TerminalText.threeDigits(rates.perSecond(summary.workload(), count)) : "");
-    cells.add(first ? TerminalText.percent(summary.errorRate()) : "");
+    cells.add(first ? Formats.count(count) : "");
+    cells.add(first ? Formats.threeDigits(rates.perSecond(summary.workload(), count)) : "");
+    cells.add(first ? Formats.percent(summary.errorRate()) : "");
     for (double percent : PERCENTS) {
-      cells.add(values.isEmpty() ? "-" : TerminalText.millis(values.percentile(percent)));
+      cells.add(values.isEmpty() ? "-" : Formats.millis(values.percentile(percent)));
     }
     table.row(
         first && failsOften() ? TextStyle.BAD : TextStyle.PLAIN, cells.toArray(String[]::new));

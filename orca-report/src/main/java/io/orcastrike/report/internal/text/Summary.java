@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.text;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.ThresholdFormatter;
 import io.orcastrike.report.internal.format.ThresholdList;
 import io.orcastrike.result.Delivery;
@@ -120,10 +121,10 @@ public final class Summary {
     lines.add(
         "  planned %s  started %s  finished %s  dropped %s"
             .formatted(
-                TerminalText.count(totals.planned()),
-                TerminalText.count(totals.started()),
-                TerminalText.count(totals.succeeded() + totals.failed()),
-                TerminalText.count(totals.dropped().total())));
+                Formats.count(totals.planned()),
+                Formats.count(totals.started()),
+                Formats.count(totals.succeeded() + totals.failed()),
+                Formats.count(totals.dropped().total())));
     List<String> rest = new ArrayList<>();
     addCount(rest, "failed", totals.failed());
     addCount(rest, "interrupted", totals.interrupted());
@@ -144,15 +145,15 @@ public final class Summary {
     lines.add(
         "  planned %s/s  started %s/s  throughput %s/s, over %s s of measured load"
             .formatted(
-                TerminalText.rate(rates.planned()),
-                TerminalText.rate(rates.started()),
-                TerminalText.rate(rates.throughput()),
-                TerminalText.threeDigits(rates.seconds())));
+                Formats.number(rates.planned()),
+                Formats.number(rates.started()),
+                Formats.number(rates.throughput()),
+                Formats.threeDigits(rates.seconds())));
   }
 
   private static void addCount(List<String> to, String name, long count) {
     if (count > 0) {
-      to.add(name + " " + TerminalText.count(count));
+      to.add(name + " " + Formats.count(count));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.text;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.DroneResult.State;
@@ -10,7 +11,6 @@ import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** The top of the summary: verdict, validity and where the time went. */
 record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
@@ -24,14 +24,13 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
     int drones = report.info().drones().size();
     List<String> lines = new ArrayList<>();
     lines.add(
-        "%s  %s  run %s  %s s, %s drone%s"
+        "%s  %s  run %s  %s s, %s"
             .formatted(
                 paint(report.verdict()).on(report.verdict().name().replace('_', ' '), capabilities),
                 TerminalText.harmless(report.info().plan()),
                 report.info().runId(),
-                TerminalText.threeDigits(report.elapsed().toNanos() / 1e9),
-                drones,
-                drones == 1 ? "" : "s"));
+                Formats.threeDigits(report.elapsed().toNanos() / 1e9),
+                Formats.plural(drones, "drone")));
     texts(report.reasons(), TextStyle.PLAIN, capabilities)
         .forEach(reason -> lines.addAll(withExplanationBelow(reason)));
     return lines;
@@ -100,14 +99,13 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
             .map(DroneResult::health)
             .reduce(DroneHealth.UNKNOWN, DroneHealth::worst);
     String figures =
-        String.format(
-            Locale.ROOT,
-            "  drones  %s of %s complete  lag p99 %s ms  Orca's cpu max %.0f%%, gc %.1f%%",
-            complete,
-            report.drones().size(),
-            TerminalText.millis(lag),
-            worst.cpuShare() * 100,
-            worst.gcShare() * 100);
+        "  drones  %s of %s complete  lag p99 %s ms  Orca's cpu max %s, gc %s"
+            .formatted(
+                complete,
+                report.drones().size(),
+                Formats.millis(lag),
+                Formats.percent(worst.cpuShare()),
+                Formats.percent(worst.gcShare()));
     Validity validity = Validity.of(report);
     return List.of(
         figures + paint(validity).on(capabilities.text("  → ", "  -> ") + validity, capabilities));
@@ -142,7 +140,7 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
                   separator,
                   TerminalText.brief(share.scenario(), 24),
                   TerminalText.brief(place, 24),
-                  TerminalText.percent(share.share()));
+                  Formats.percent(share.share()));
       if (!line.fits(piece)) {
         break;
       }

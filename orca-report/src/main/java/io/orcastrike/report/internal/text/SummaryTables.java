@@ -1,7 +1,7 @@
 package io.orcastrike.report.internal.text;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.LedgerCounts;
-import io.orcastrike.report.internal.format.NumberFormatter;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.ErrorGroup;
@@ -37,11 +37,9 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
     for (ErrorGroup group : report.errors().stream().limit(MAX_ERRORS).toList()) {
       table.row(
           TextStyle.PLAIN,
-          TerminalText.count(group.count()),
-          TerminalText.percent(group.share(report.series())),
-          NumberFormatter.clock(group.firstSecond())
-              + "-"
-              + NumberFormatter.clock(group.lastSecond()),
+          Formats.count(group.count()),
+          Formats.percent(group.share(report.series())),
+          Formats.clock(group.firstSecond()) + "-" + Formats.clock(group.lastSecond()),
           capabilities.brief(ErrorText.where(group.key()), MAX_COLUMNS / 2),
           group.examples().isEmpty() ? "" : group.examples().getFirst().id());
       ErrorText text = new ErrorText(group, capabilities, MAX_COLUMNS);
@@ -88,8 +86,8 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
           TextStyle.DOUBTFUL,
           capabilities.brief(check.scenario(), MAX_NAME),
           capabilities.brief(check.name(), MAX_NAME),
-          TerminalText.count(check.passed()),
-          TerminalText.count(check.failed()));
+          Formats.count(check.passed()),
+          Formats.count(check.failed()));
     }
     List<String> lines = new ArrayList<>(failed.isEmpty() ? List.of() : table.lines());
     if (failed.size() > MAX_CHECKS) {
@@ -108,7 +106,7 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
       table.row(
           TextStyle.PLAIN,
           capabilities.brief(counter.getKey(), MAX_NAME),
-          TerminalText.count(counter.getValue()));
+          Formats.count(counter.getValue()));
     }
     for (var entry : new TreeMap<>(report.distributions()).entrySet()) {
       var values = entry.getValue();
@@ -117,10 +115,10 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
           capabilities.brief(entry.getKey(), MAX_NAME),
           "p50 %s  p95 %s  p99 %s  max %s"
               .formatted(
-                  TerminalText.count(values.percentile(50)),
-                  TerminalText.count(values.percentile(95)),
-                  TerminalText.count(values.percentile(99)),
-                  TerminalText.count(values.max())));
+                  Formats.count(values.percentile(50)),
+                  Formats.count(values.percentile(95)),
+                  Formats.count(values.percentile(99)),
+                  Formats.count(values.max())));
     }
     return table.lines();
   }
@@ -137,11 +135,11 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
       table.row(
           drone.state() == DroneResult.State.COMPLETE ? TextStyle.PLAIN : TextStyle.BAD,
           capabilities.brief(drone.name(), MAX_NAME),
-          TerminalText.count(drone.totals().started()),
-          TerminalText.millis(drone.lagMicros(99)),
-          TerminalText.millis(drone.lagMicros(100)),
-          TerminalText.percent(drone.health().cpuShare()),
-          TerminalText.percent(drone.health().gcShare()),
+          Formats.count(drone.totals().started()),
+          Formats.millis(drone.lagMicros(99)),
+          Formats.millis(drone.lagMicros(100)),
+          Formats.percent(drone.health().cpuShare()),
+          Formats.percent(drone.health().gcShare()),
           drone.state() == DroneResult.State.COMPLETE ? "" : "incomplete data");
     }
     List<String> lines = new ArrayList<>(table.lines());
@@ -175,7 +173,7 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
         : Optional.of(
             "  started within %s ms of each other (clock accuracy %s ms)"
                 .formatted(
-                    TerminalText.millis(skews.getMax() - skews.getMin()),
-                    TerminalText.millis(2 * bounds.getMax())));
+                    Formats.millis(skews.getMax() - skews.getMin()),
+                    Formats.millis(2 * bounds.getMax())));
   }
 }

@@ -1,62 +1,11 @@
 package io.orcastrike.report.internal.text;
 
-import io.orcastrike.report.internal.format.NumberFormatter;
-import java.math.BigDecimal;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Formats numbers, as in the report, and names for a terminal. */
+/** Makes names and messages safe for a terminal, and fits them to its width. */
 public final class TerminalText {
   private TerminalText() {}
-
-  /** Returns microseconds as milliseconds with three digits, without the unit. */
-  public static String millis(long micros) {
-    return plain(NumberFormatter.millis(micros));
-  }
-
-  /** Formats a factor without trailing zeros. */
-  public static String factor(double value) {
-    return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
-  }
-
-  public static String threeDigits(double value) {
-    return plain(NumberFormatter.threeDigits(value));
-  }
-
-  /** Returns a whole number with a comma between thousands. */
-  public static String count(long value) {
-    return plain(NumberFormatter.count(value));
-  }
-
-  /** Returns a rate, without the unit. */
-  public static String rate(double perSecond) {
-    return plain(NumberFormatter.rate(perSecond));
-  }
-
-  /** Returns a share, 0 to 1, in percent. */
-  public static String percent(double share) {
-    return plain(NumberFormatter.percent(share));
-  }
-
-  /** Formats a duration as parameters take it: 30s, 250ms. */
-  public static String duration(Duration time) {
-    if (time.toNanosPart() == 0) {
-      return time.toSeconds() + "s";
-    }
-    boolean wholeMillis = time.toNanosPart() % 1_000_000 == 0;
-    return wholeMillis ? time.toMillis() + "ms" : time.toString();
-  }
-
-  /** Removes the thousands separators from a formatted number, for {@code key=value} logs. */
-  public static String ungrouped(String number) {
-    return number.replace(",", "");
-  }
-
-  /** Replaces en dashes, which some terminals lack. */
-  private static String plain(String number) {
-    return number.replace('\u2013', '-');
-  }
 
   /** Replaces control characters with "?" and line breaks with spaces. */
   public static String harmless(String text) {

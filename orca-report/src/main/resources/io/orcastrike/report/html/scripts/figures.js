@@ -1,4 +1,4 @@
-// Formats numbers the same way as NumberFormatter in Java.
+// Formats numbers the same way as Formats in Java.
 
 function count(value) {
   return String(Math.round(value)).replace(/\B(?=(\d{3})+$)/g, ',');
@@ -22,7 +22,9 @@ function percentNumber(share) {
   const percent = share * 100;
   if (!isFinite(percent)) return '–';
   if (percent === 0) return '0';
-  return Math.abs(percent) >= 9.95 ? count(percent) : percent.toFixed(2);
+  const size = Math.abs(percent);
+  if (size >= 9.95) return count(percent);
+  return size >= 0.01 ? String(Number(percent.toFixed(2))) : percent.toPrecision(1);
 }
 
 function clock(second) {

@@ -1,0 +1,157 @@
+package io.orcastrike.api.internal;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Formats numbers and times for people, the same way in every locale: {@code 1,910}, {@code 5%},
+ * {@code 23.5 ms}.
+ *
+ * <p>Measurements are rounded and have a comma between thousands; one that is not finite is shown
+ * as {@link #NONE}. Settings are shown in full and without commas, so that they can be typed in
+ * again: see {@link #exact} and {@link #duration}.
+ *
+ * <p>The HTML report repeats the formats of measurements in {@code figures.js}.
+ */
+public final class Formats {
+  /** Stands for a measurement that is missing. */
+  public static final String NONE = "-";
+
+  /** Precise enough to read, but hides floating-point error such as that of 0.07 * 100. */
+  private static final MathContext EXACT = new MathContext(12);
+
+  private static final Pattern DURATION =
+      Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)\\s*(ms|s|m|h)");
+
+  private Formats() {}
+
+  /** Returns a whole number: {@code 1,910}. */
+  public static String count(long value) {
+    return String.format(Locale.ROOT, "%,d", value);
+  }
+
+  /** Returns a count with its noun: {@code 1 drone}, {@code 2 drones}. */
+  public static String plural(long count, String noun) {
+    return count(count) + " " + noun + (count == 1 ? "" : "s");
+  }
+
+  /** Returns up to three significant digits: {@code 0.125}, {@code 58}, {@code 1,910}. */
+  public static String number(double value) {
+    return number(value, 3);
+  }
+
+  /** Returns up to this many significant digits, or all of those before the point. */
+  public static String number(double value, int digits) {
+    if (!Double.isFinite(value)) {
+      return NONE;
+    }
+    BigDecimal rounded = new BigDecimal(value, new MathContext(digits));
+    return rounded.precision() - rounded.scale() >= digits
+        ? String.format(Locale.ROOT, "%,.0f", value)
+        : withDecimals(rounded);
+  }
+
+  /**
+   * Returns a number with its trailing zeros, so that a column lines up: {@code 0.40}, {@code
+   * 58.0}, {@code 1,910}.
+   */
+  public static String threeDigits(double value) {
+    double size = Math.abs(value);
+    if (size >= 0.01 && size < 99.95) {
+      return String.format(Locale.ROOT, size < 9.995 ? "%.2f" : "%.1f", value);
+    }
+    return number(value, 1);
+  }
+
+  /** Returns microseconds as milliseconds, without the unit: {@code 23.5}. */
+  public static String millis(long micros) {
+    return millis((double) micros);
+  }
+
+  /** Returns microseconds as milliseconds, without the unit. */
+  public static String millis(double micros) {
+    return threeDigits(micros / 1e3);
+  }
+
+  /** Returns a share, 0 to 1, in percent: {@code 0.25%}, {@code 5%}, {@code 66%}. */
+  public static String percent(double share) {
+    return Double.isFinite(share) ? percentNumber(share) + "%" : NONE;
+  }
+
+  /** Returns {@link #percent} without the sign. Only a share of zero is shown as 0. */
+  public static String percentNumber(double share) {
+    double percent = share * 100;
+    double size = Math.abs(percent);
+    return size >= 0.01 && size < 9.95
+        ? withDecimals(BigDecimal.valueOf(percent).setScale(2, RoundingMode.HALF_UP))
+        : number(percent, 1);
+  }
+
+  /** Returns a time since the start of a run: {@code 00:41}, {@code 1:02:03}. */
+  public static String clock(long seconds) {
+    String rest = String.format(Locale.ROOT, "%02d:%02d", seconds / 60 % 60, seconds % 60);
+    return seconds < 3_600 ? rest : seconds / 3_600 + ":" + rest;
+  }
+
+  /** Removes the commas from a formatted number, for {@code key=value} logs. */
+  public static String ungrouped(String number) {
+    return number.replace(",", "");
+  }
+
+  /** Returns a setting in full: {@code 0.07}, {@code 1500}. */
+  public static String exact(double value) {
+    return Double.isFinite(value) ? plain(new BigDecimal(value, EXACT)) : Double.toString(value);
+  }
+
+  /** Returns a duration in full: {@code 250 ms}, {@code 1.5 s}, {@code 3600 s}. */
+  public static String duration(Duration time) {
+    BigDecimal seconds =
+        BigDecimal.valueOf(time.getSeconds()).add(BigDecimal.valueOf(time.getNano(), 9));
+    return time.isZero() || seconds.abs().compareTo(BigDecimal.ONE) >= 0
+        ? plain(seconds) + " s"
+        : plain(seconds.movePointRight(3)) + " ms";
+  }
+
+  /** Returns a duration as one word of a command: {@code 250ms}, {@code 30s}. */
+  public static String argument(Duration time) {
+    return duration(time).replace(" ", "");
+  }
+
+  /**
+   * Parses {@code 250ms}, {@code 2 s}, {@code 1.5m}, {@code 1h} or ISO-8601, truncating to
+   * nanoseconds.
+   *
+   * @throws ArithmeticException if it is longer than 292 years
+   * @throws DateTimeParseException if it has none of these forms
+   */
+  public static Duration parseDuration(String text) {
+    Matcher matcher = DURATION.matcher(text);
+    if (!matcher.matches()) {
+      return Duration.parse(text);
+    }
+    long unit =
+        switch (matcher.group(2)) {
+          case "ms" -> 1_000_000L;
+          case "s" -> 1_000_000_000L;
+          case "m" -> 60_000_000_000L;
+          default -> 3_600_000_000_000L;
+        };
+    BigDecimal nanos = new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(unit));
+    return Duration.ofNanos(nanos.toBigInteger().longValueExact());
+  }
+
+  private static String withDecimals(BigDecimal value) {
+    int decimals = Math.max(0, value.stripTrailingZeros().scale());
+    return String.format(Locale.ROOT, "%,." + decimals + "f", value);
+  }
+
+  private static String plain(BigDecimal value) {
+    return value.stripTrailingZeros().toPlainString();
+  }
+}
