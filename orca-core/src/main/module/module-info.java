@@ -5,6 +5,7 @@ module io.orcastrike.core {
   requires HdrHistogram;
   requires com.fasterxml.jackson.databind;
   requires java.management;
+  requires java.net.http;
   requires jdk.management;
   requires org.slf4j;
   requires static io.soabase.recordbuilder.core;
@@ -22,6 +23,12 @@ module io.orcastrike.core {
       io.orcastrike.report;
   exports io.orcastrike.core.internal.debug to
       io.orcastrike.testkit;
+  exports io.orcastrike.core.internal.net to
+      io.orcastrike.elasticsearch,
+      io.orcastrike.maven,
+      io.orcastrike.otlp,
+      io.orcastrike.probes,
+      io.orcastrike.redis;
   exports io.orcastrike.core.internal.protocol to
       io.orcastrike.report, io.orcastrike.testkit;
 

@@ -167,6 +167,7 @@ class ArchitectureTest {
         Module.CORE.classes(),
         "api core result spi",
         "com.sun.management",
+        "javax.net.ssl",
         "javax.tools",
         "org.slf4j",
         "com.fasterxml.jackson",
@@ -190,7 +191,7 @@ class ArchitectureTest {
         "org.jsoup");
     usesOnly(
         Module.ES_SINK.classes(),
-        "elasticsearch result spi",
+        "elasticsearch result spi core.internal.net",
         "javax.net.ssl",
         "org.slf4j",
         "com.fasterxml.jackson",
@@ -199,7 +200,7 @@ class ArchitectureTest {
         "org.apache.http");
     usesOnly(
         Module.REDIS_TRANSPORT.classes(),
-        "redis spi",
+        "redis spi core.internal.net",
         "javax.naming",
         "javax.net.ssl",
         "org.slf4j",
@@ -209,7 +210,7 @@ class ArchitectureTest {
         "io.netty.util.concurrent");
     usesOnly(
         Module.MAVEN_LOADER.classes(),
-        "maven api.internal spi core.loader.TestFiles result.LockedFile",
+        "maven api.internal spi core.internal.net core.loader.TestFiles result.LockedFile",
         "javax.net.ssl",
         "eu.maveniverse",
         "org.eclipse.aether",

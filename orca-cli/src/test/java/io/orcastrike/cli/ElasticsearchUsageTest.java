@@ -100,7 +100,7 @@ public class ElasticsearchUsageTest {
     console = console.again();
     assertThat(console.run("run", "Small.java", "--out", "there")).as(console.err()).isZero();
     ends(3, "delivery failed: " + nobody, replay);
-    assertThat(console.err()).contains("Connection refused", "the local results are intact");
+    assertThat(console.err()).contains("connection refused", "the local results are intact");
   }
 
   @Test

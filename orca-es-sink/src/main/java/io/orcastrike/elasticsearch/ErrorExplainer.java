@@ -1,12 +1,7 @@
 package io.orcastrike.elasticsearch;
 
 import co.elastic.clients.elasticsearch._types.ErrorCause;
-import java.net.ConnectException;
-import java.net.SocketException;
-import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
-import java.util.concurrent.TimeoutException;
-import javax.net.ssl.SSLException;
+import io.orcastrike.core.internal.net.ConnectionError;
 import org.apache.http.ConnectionClosedException;
 import org.jspecify.annotations.Nullable;
 
@@ -39,25 +34,26 @@ final class ErrorExplainer {
 
   private static String ofNetwork(Exception thrown) {
     for (@Nullable Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-      if (cause instanceof SSLException) {
-        return "has an untrusted certificate or does not use TLS (%s): specify the CA certificate file, or check the address"
-            .formatted(clip(String.valueOf(cause.getMessage())));
-      }
-      if (cause instanceof UnknownHostException) {
-        return "cannot be resolved (unknown host): check the address";
-      }
-      if (cause instanceof ConnectException) {
-        return "cannot be reached (%s): %s".formatted(clip(cause.getMessage() + ""), WILL_RETRY);
-      }
-      if (cause instanceof SocketException || cause instanceof ConnectionClosedException) {
-        return "closed the connection (%s): %s"
-            .formatted(clip(cause.getMessage() + ""), WILL_RETRY);
-      }
-      if (cause instanceof SocketTimeoutException || cause instanceof TimeoutException) {
-        return "timed out: " + WILL_RETRY;
+      if (cause instanceof ConnectionClosedException) {
+        return closed(String.valueOf(cause.getMessage()));
       }
     }
-    return "";
+    return ConnectionError.of(thrown).map(ErrorExplainer::ofConnection).orElse("");
+  }
+
+  private static String ofConnection(ConnectionError error) {
+    String unreachable = "cannot be reached (%s): ".formatted(clip(error.text()));
+    return switch (error.kind()) {
+      case UNKNOWN_HOST -> unreachable + "check the address";
+      case TLS -> unreachable + "specify the CA certificate file, or check that it uses TLS";
+      case CANNOT_CONNECT, CONNECT_TIMEOUT -> unreachable + WILL_RETRY;
+      case READ_TIMEOUT -> "timed out: " + WILL_RETRY;
+      case BROKEN -> closed(error.text());
+    };
+  }
+
+  private static String closed(String reason) {
+    return "closed the connection (%s): %s".formatted(clip(reason), WILL_RETRY);
   }
 
   private static String ofHttpStatus(int status, String message) {

@@ -159,7 +159,7 @@ class CredentialsTest {
       ElasticsearchAddress stranger = ElasticsearchAddress.at(server.url());
       assertThatThrownBy(() -> ElasticsearchSink.to(stranger).build().check())
           .isInstanceOf(IOException.class)
-          .hasMessageContaining("has an untrusted certificate")
+          .hasMessageContainingAll("TLS failed", "specify the CA certificate file")
           .hasMessageContaining("specify the CA certificate file");
       deliver(stranger.trusting(own.pem()));
       assertThat(server.documents()).isNotEmpty();

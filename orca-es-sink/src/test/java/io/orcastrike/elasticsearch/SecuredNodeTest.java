@@ -180,7 +180,7 @@ class SecuredNodeTest {
     for (ElasticsearchAddress wrong : List.of(strange, strange.trusting(other))) {
       assertThatThrownBy(() -> sink(wrong, "wrong", () -> {}).check())
           .isInstanceOf(IOException.class)
-          .hasMessageContaining("has an untrusted certificate");
+          .hasMessageContainingAll("TLS failed", "specify the CA certificate file");
     }
   }
 

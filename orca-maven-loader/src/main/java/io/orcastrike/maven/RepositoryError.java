@@ -1,9 +1,7 @@
 package io.orcastrike.maven;
 
-import java.net.ConnectException;
-import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
-import javax.net.ssl.SSLException;
+import io.orcastrike.core.internal.net.ConnectionError;
+import java.util.Optional;
 import org.apache.http.client.HttpResponseException;
 import org.apache.http.conn.ConnectTimeoutException;
 import org.eclipse.aether.repository.RemoteRepository;
@@ -56,6 +54,10 @@ record RepositoryError(RemoteRepository repository, Kind kind, String text) {
         return known;
       }
     }
+    Optional<ConnectionError> connection = ConnectionError.of(thrown);
+    if (connection.isPresent()) {
+      return ofConnection(repository, connection.get());
+    }
     return thrown instanceof ArtifactNotFoundException
             || thrown instanceof MetadataNotFoundException
         ? new RepositoryError(repository, Kind.MISSING, "not found")
@@ -69,19 +71,20 @@ record RepositoryError(RemoteRepository repository, Kind kind, String text) {
       case HttpResponseException e -> status(repository, e.getStatusCode());
       case ConnectTimeoutException e ->
           new RepositoryError(repository, Kind.UNREACHABLE, "connect timed out");
-      case SocketTimeoutException e ->
-          new RepositoryError(repository, Kind.SILENT, "read timed out");
-      case ConnectException e ->
-          new RepositoryError(repository, Kind.UNREACHABLE, "connection refused");
-      case UnknownHostException e ->
-          new RepositoryError(repository, Kind.UNREACHABLE, "unknown host");
-      case SSLException e ->
-          new RepositoryError(
-              repository, Kind.UNREACHABLE, "TLS error: " + withoutUser("" + e.getMessage()));
       case RepositoryOfflineException e ->
           new RepositoryError(repository, Kind.OFFLINE, "skipped (offline)");
       default -> null;
     };
+  }
+
+  private static RepositoryError ofConnection(RemoteRepository repository, ConnectionError error) {
+    Kind kind =
+        switch (error.kind()) {
+          case UNKNOWN_HOST, CONNECT_TIMEOUT, TLS, CANNOT_CONNECT -> Kind.UNREACHABLE;
+          case READ_TIMEOUT -> Kind.SILENT;
+          case BROKEN -> Kind.OTHER;
+        };
+    return new RepositoryError(repository, kind, withoutUser(error.text()));
   }
 
   private static RepositoryError status(RemoteRepository repository, int status) {

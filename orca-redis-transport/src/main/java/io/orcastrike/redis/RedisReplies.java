@@ -2,19 +2,18 @@ package io.orcastrike.redis;
 
 import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisException;
+import io.orcastrike.core.internal.net.ConnectionError;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.net.ConnectException;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
-import javax.net.ssl.SSLException;
 
 /** Waits for Redis replies and explains failures in plain words. */
 final class RedisReplies {
@@ -100,19 +99,29 @@ final class RedisReplies {
         return place + " is too old: Redis 6 or newer is required (" + text + ")";
       } else if (isConnectionClosed(text)) {
         return place + " closed the connection; does it require TLS (rediss://)?";
-      } else if (c instanceof SSLException) {
-        return "TLS handshake with %s failed (%s); check that it uses TLS and that its certificate is trusted"
-            .formatted(place, text);
-      } else if (c instanceof UnknownHostException) {
-        return place + " cannot be reached: unknown host";
-      } else if (c instanceof ConnectException) {
-        return "%s cannot be reached (%s); is it running?".formatted(place, text);
-      } else if (isTimeout(c)) {
-        return "%s timed out; check the address and whether it uses TLS (rediss://)"
-            .formatted(place);
+      } else if (c instanceof RedisCommandTimeoutException) {
+        return timedOut();
+      }
+      Optional<ConnectionError> connection = ConnectionError.of(c);
+      if (connection.isPresent()) {
+        return reason(connection.get());
       }
     }
     return place + " failed: " + causes.getLast().getMessage();
+  }
+
+  private String reason(ConnectionError error) {
+    String unreachable = "%s cannot be reached (%s)".formatted(place, error.text());
+    return switch (error.kind()) {
+      case UNKNOWN_HOST, BROKEN -> unreachable;
+      case CANNOT_CONNECT, CONNECT_TIMEOUT -> unreachable + "; is it running?";
+      case TLS -> unreachable + "; check that it uses TLS and that its certificate is trusted";
+      case READ_TIMEOUT -> timedOut();
+    };
+  }
+
+  private String timedOut() {
+    return place + " timed out; check the address and whether it uses TLS (rediss://)";
   }
 
   /**
@@ -123,9 +132,5 @@ final class RedisReplies {
     return text.contains("closed prematurely")
         || text.contains("Connection reset")
         || text.contains("RedisHandshakeHandler not registered");
-  }
-
-  private static boolean isTimeout(Throwable cause) {
-    return cause instanceof TimeoutException || cause instanceof RedisCommandTimeoutException;
   }
 }

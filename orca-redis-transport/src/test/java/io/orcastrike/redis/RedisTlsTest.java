@@ -120,7 +120,7 @@ class RedisTlsTest {
   private static void assertRefused(RedisAddress address) {
     assertThatThrownBy(() -> RedisTransport.connect(address, Messages.QUICK))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("TLS handshake with")
+        .hasMessageContaining("cannot be reached (TLS failed")
         .hasMessageContaining("its certificate is trusted");
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.cli.doctor;
 
+import io.orcastrike.core.internal.net.ConnectionError;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -32,10 +33,12 @@ record RepositoryCheck(String id, URI url) implements Check {
       int status = client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
       return List.of(found(check, status));
     } catch (IOException e) {
+      String reason =
+          ConnectionError.of(e).map(ConnectionError::text).orElse(e.getClass().getSimpleName());
       return List.of(
           Finding.trouble(
               check,
-              "%s cannot be reached (%s)".formatted(url, e.getClass().getSimpleName()),
+              "%s cannot be reached (%s)".formatted(url, reason),
               "check the URL and the network, or configure a mirror in settings.xml"));
     }
   }

@@ -1,17 +1,16 @@
 package io.orcastrike.elasticsearch.kibana;
 
+import io.orcastrike.core.internal.net.ConnectionError;
+import io.orcastrike.core.internal.net.ConnectionError.Kind;
 import io.orcastrike.spi.ErrorMessage;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
-import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
@@ -20,8 +19,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import javax.net.ssl.SSLException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A single request to Kibana. The timeout also covers the response body, whose size is limited.
@@ -73,28 +70,28 @@ final class KibanaRequest implements AutoCloseable {
     String remedy = "opening " + where + " in a browser on this machine";
     String detail = ImportResponse.quoted(String.valueOf(e.getMessage()));
     String text =
-        switch (e) {
-          case HttpConnectTimeoutException late ->
+        switch (ConnectionError.of(e).map(ConnectionError::kind).orElse(Kind.BROKEN)) {
+          case CONNECT_TIMEOUT ->
               ErrorMessage.of(
                   "timed out connecting to Kibana",
                   where,
                   "a firewall, or a wrong address",
                   remedy);
-          case ConnectException unknown when isUnresolved(unknown) ->
+          case UNKNOWN_HOST ->
               ErrorMessage.of("unknown Kibana host", where, "a typo in the host name", remedy);
-          case ConnectException refused ->
+          case CANNOT_CONNECT ->
               ErrorMessage.of(
                   "Kibana refused the connection",
                   where,
                   "Kibana is not running, or uses another port (the default is 5601)",
                   remedy);
-          case SSLException untrusted ->
+          case TLS ->
               ErrorMessage.of(
                   "TLS connection to Kibana failed: " + detail,
                   where,
                   "the certificate is not trusted, or Kibana uses plain HTTP",
                   "trusting its CA certificate");
-          default ->
+          case READ_TIMEOUT, BROKEN ->
               ErrorMessage.of(
                   "the import was aborted: " + detail,
                   where,
@@ -102,11 +99,6 @@ final class KibanaRequest implements AutoCloseable {
                   "again; objects already imported will be replaced");
         };
     return new IOException(text, e);
-  }
-
-  private static boolean isUnresolved(@Nullable Throwable thrown) {
-    return thrown != null
-        && (thrown instanceof UnresolvedAddressException || isUnresolved(thrown.getCause()));
   }
 
   @Override

@@ -2,10 +2,10 @@ package io.orcastrike.probes.internal.prometheus;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.orcastrike.core.internal.net.ConnectionError;
 import io.orcastrike.spi.Probe.Recorder;
 import java.net.ConnectException;
 import java.net.http.HttpClient;
-import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,7 +18,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** Scrapes one page during one run, with one request at a time. */
@@ -29,6 +28,8 @@ public final class Scraper implements AutoCloseable {
   /** More than a recorder keeps. */
   private static final int MAX_SEEN = 1_000;
 
+  private static final String CHECK_TARGET =
+      "check that the target is up, and the URL's scheme and port";
   private static final String NO_ANSWER =
       "no answer in time; if the target is saturated, serve its metrics on a port of their own"
           + " (management.server.port in Spring Boot)";
@@ -221,22 +222,22 @@ public final class Scraper implements AutoCloseable {
   }
 
   private static String explain(Throwable error) {
-    for (Throwable cause = error; cause != null; cause = cause.getCause()) {
-      if (cause instanceof UnresolvedAddressException) {
-        return "unknown host; check that the leader can resolve it";
-      }
-      if (cause instanceof SSLException) {
-        return "TLS failed (%s); check that the port uses TLS, and trust a private CA with --metrics-certificates (in code: trusting)"
-            .formatted(cause.getMessage());
-      }
+    if (error instanceof Endpoint.UnusableAnswerException) {
+      return String.valueOf(error.getMessage());
     }
-    return switch (error) {
-      case Endpoint.UnusableAnswerException answer -> String.valueOf(answer.getMessage());
-      case ConnectException refused ->
-          "cannot connect; check that the leader can reach this host and port";
-      default ->
-          "the request failed (%s); check that the target is up, and the URL's scheme and port"
-              .formatted(error);
+    return ConnectionError.of(error)
+        .map(connection -> connection.text() + "; " + remedy(connection.kind()))
+        .orElseGet(() -> "the request failed (%s); %s".formatted(error, CHECK_TARGET));
+  }
+
+  private static String remedy(ConnectionError.Kind kind) {
+    return switch (kind) {
+      case UNKNOWN_HOST -> "check that the leader can resolve it";
+      case CANNOT_CONNECT, CONNECT_TIMEOUT -> "check that the leader can reach this host and port";
+      case TLS ->
+          "check that the port uses TLS, and trust a private CA with --metrics-certificates (in"
+              + " code: trusting)";
+      case READ_TIMEOUT, BROKEN -> CHECK_TARGET;
     };
   }
 }
