@@ -1,6 +1,5 @@
 package io.orcastrike.http;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.http.HttpSettings.Tracing;
@@ -20,7 +19,6 @@ import io.orcastrike.http.internal.wire.WireResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -109,11 +107,10 @@ final class RedirectingExchange {
     }
   }
 
-  private boolean mayContain(WireRequest request, String id) {
-    String head = new String(request.head(), ISO_8859_1);
-    boolean isEncoded = head.toLowerCase(Locale.ROOT).contains("\ncontent-encoding:");
-    return head.contains(id)
-        || (request.body() instanceof CallBody body && (isEncoded || body.mayContain(id)));
+  private static boolean mayContain(WireRequest request, String id) {
+    return request.headContains(id)
+        || (request.body() instanceof CallBody body
+            && (request.hasField("Content-Encoding") || body.mayContain(id)));
   }
 
   private void requireAllowed(RedirectStep hop) throws IOException {

@@ -59,6 +59,17 @@ class ResentWriteTest {
     return stored.size();
   }
 
+  private void answerOnlyEverySecondRequest(String path) {
+    AtomicInteger requests = new AtomicInteger();
+    target.on(
+        path,
+        exchange -> {
+          if (requests.incrementAndGet() % 2 == 0) {
+            Target.answer(exchange, 200, "done");
+          }
+        });
+  }
+
   private void putTwoOrders(Iteration it) throws Exception {
     for (int i = 0; i < 2; i++) {
       it.write(ORDERS, id -> http.user(it).step("order").rawQuery(id).put("/orders"));
@@ -135,7 +146,6 @@ class ResentWriteTest {
 
   @Test
   void failsForDuplicateOfPostWhoseRedirectWasResent() throws Exception {
-    AtomicInteger reads = new AtomicInteger();
     target.on(
         "/orders",
         exchange -> {
@@ -144,13 +154,7 @@ class ResentWriteTest {
           exchange.getResponseHeaders().set("Location", "/receipt");
           Target.answer(exchange, 303, "stored");
         });
-    target.on(
-        "/receipt",
-        exchange -> {
-          if (reads.incrementAndGet() % 2 == 0) {
-            Target.answer(exchange, 200, "thanks");
-          }
-        });
+    answerOnlyEverySecondRequest("/receipt");
     RunReport report =
         run(it -> it.write(ORDERS, id -> http.user(it).step("order").rawQuery(id).post("/orders")));
 
@@ -160,7 +164,6 @@ class ResentWriteTest {
 
   @Test
   void failsForDuplicateOfPostBesideResentPutWithoutTheId() throws Exception {
-    AtomicInteger puts = new AtomicInteger();
     target.on(
         "/orders",
         exchange -> {
@@ -168,13 +171,7 @@ class ResentWriteTest {
           store(exchange);
           Target.answer(exchange, 200, "stored");
         });
-    target.on(
-        "/cart",
-        exchange -> {
-          if (puts.incrementAndGet() % 2 == 0) {
-            Target.answer(exchange, 200, "emptied");
-          }
-        });
+    answerOnlyEverySecondRequest("/cart");
     RunReport report =
         run(
             it ->

@@ -82,6 +82,25 @@ public final class WireRequest {
     return fields;
   }
 
+  /** Tells whether the request has a header, whatever the case of its name. */
+  public boolean hasField(String name) {
+    return field(name) != null;
+  }
+
+  /** Tells whether the target or a header contains a text. */
+  public boolean headContains(String text) {
+    return target.contains(text) || fields.stream().anyMatch(each -> each.contains(text));
+  }
+
+  private @Nullable String field(String name) {
+    for (int i = 0; i < fields.size(); i += 2) {
+      if (fields.get(i).equalsIgnoreCase(name)) {
+        return fields.get(i + 1);
+      }
+    }
+    return null;
+  }
+
   /** Tells whether the request is idempotent and can be resent. */
   public boolean isRepeatable() {
     return switch (method) {
@@ -135,12 +154,8 @@ public final class WireRequest {
   }
 
   private String authority(Origin origin) {
-    for (int i = 0; i < fields.size(); i += 2) {
-      if (fields.get(i).equalsIgnoreCase("Host")) {
-        return fields.get(i + 1).trim();
-      }
-    }
-    return origin.authority();
+    String host = field("Host");
+    return host == null ? origin.authority() : host.trim();
   }
 
   private static boolean isAllowedInHttp2(String name, String value) {
