@@ -1,6 +1,5 @@
 package io.orcastrike.http;
 
-
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.http.HttpSettings.Tracing;
 import io.orcastrike.http.internal.cookie.CookieJar;

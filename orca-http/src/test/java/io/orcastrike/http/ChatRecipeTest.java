@@ -12,11 +12,8 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.FakeIteration;
-import io.orcastrike.testkit.FreePort;
 import io.orcastrike.testkit.OrcaAssertions;
 import io.orcastrike.testkit.RunReportAssert;
-import java.io.IOException;
-import java.net.Socket;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -34,50 +31,22 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("machine")
 @Timeout(120)
 class ChatRecipeTest {
-  private static final String NGINX =
-      """
-      daemon off;
-      master_process off;
-      pid nginx.pid;
-      error_log stderr;
-      events {}
-      http {
-        access_log off;
-        client_body_temp_path body;
-        proxy_temp_path proxy;
-        fastcgi_temp_path fastcgi;
-        uwsgi_temp_path uwsgi;
-        scgi_temp_path scgi;
-        gzip on;
-        gzip_types text/event-stream;
-        proxy_http_version 1.1;
-        server {
-          listen 127.0.0.1:%s;
-          location / { proxy_pass %s; }
-        }
-      }
-      """;
-
   @TempDir static Path folder;
   private static Process node;
-  private static Process nginx;
+  private static RunningServer nginx;
   private static URLClassLoader loader;
   private static String direct;
-  private static String proxied;
 
   @BeforeAll
   @Timeout(120)
   static void start() throws Exception {
     node = new ProcessBuilder("node", "src/test/resources/sse/model.js").start();
     direct = "http://127.0.0.1:" + node.inputReader().readLine();
-    int port = FreePort.find();
-    proxied = "http://127.0.0.1:" + port;
-    Files.writeString(folder.resolve("nginx.conf"), NGINX.formatted(port, direct));
     nginx =
-        new ProcessBuilder("nginx", "-p", folder.toString(), "-c", "nginx.conf")
-            .redirectErrorStream(true)
-            .redirectOutput(folder.resolve("nginx.log").toFile())
-            .start();
+        RunningServer.nginx(
+            folder,
+            "gzip on; gzip_types text/event-stream; proxy_http_version 1.1;",
+            "location / { proxy_pass %s; }".formatted(direct));
     String page = Files.readString(Path.of("../docs/sse.md"));
     String recipe = page.substring(page.lastIndexOf("```java") + 7, page.lastIndexOf("```"));
     Path source = Files.writeString(folder.resolve("ChatTest.java"), recipe);
@@ -86,19 +55,15 @@ class ChatRecipeTest {
                 .run(null, null, null, "-proc:none", source.toString()))
         .isZero();
     loader = new URLClassLoader(new URL[] {folder.toUri().toURL()});
-    while (!isListening(port)) {
-      assertThat(nginx.isAlive()).as(Files.readString(folder.resolve("nginx.log"))).isTrue();
-    }
   }
 
   @AfterAll
   static void stop() throws Exception {
-    for (Process each : new Process[] {node, nginx}) {
-      if (each != null) {
-        each.destroy();
-        assertThat(each.waitFor(10, TimeUnit.SECONDS)).isTrue();
-      }
+    if (nginx != null) {
+      nginx.close();
     }
+    node.destroy();
+    assertThat(node.waitFor(10, TimeUnit.SECONDS)).isTrue();
     loader.close();
   }
 
@@ -135,7 +100,7 @@ class ChatRecipeTest {
 
   @Test
   void failsAStreamThatIsCutOff() throws Exception {
-    for (String url : new String[] {direct, proxied}) {
+    for (String url : new String[] {direct, nginx.url()}) {
       try (Http http = Http.to(url).connectionsPerUser(1).open();
           FakeIteration it = new FakeIteration()) {
         EventStream stream =
@@ -160,7 +125,7 @@ class ChatRecipeTest {
   private static RunReport run(String model) throws Exception {
     try (Run run =
         Orca.test(ChatRecipeTest::recipe)
-            .parameter("target", proxied)
+            .parameter("target", nginx.url())
             .parameter("model", model)
             .parameter("duration", "1s")
             .start()) {
@@ -181,14 +146,6 @@ class ChatRecipeTest {
     try (Http http = Http.to(direct).sharedConnections(1).open();
         FakeIteration it = new FakeIteration()) {
       return http.user(it).get("/totals");
-    }
-  }
-
-  private static boolean isListening(int port) {
-    try (Socket socket = new Socket("127.0.0.1", port)) {
-      return socket.isConnected();
-    } catch (IOException e) {
-      return false;
     }
   }
 }
