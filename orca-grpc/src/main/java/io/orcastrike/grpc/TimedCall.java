@@ -66,7 +66,8 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
     this.recorder = recorder;
     this.calls = calls;
     Executor own = options.getExecutor();
-    // gRPC has no public way to tell. An unrecognized stub is timed like an asynchronous one.
+    // gRPC has no public way to tell, so a test pins the name. A stub of a version that changes it
+    // is timed like an asynchronous one.
     this.blocking = own != null && own.getClass().getName().endsWith("ThreadlessExecutor");
     this.executor = context.fixedContextExecutor(own == null ? Thread::startVirtualThread : own);
     this.origin = isBlockingUnary() ? null : new Throwable();

@@ -17,10 +17,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grpc.CallOptions;
 import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
 import io.grpc.Context;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.grpc.StatusException;
@@ -237,6 +242,32 @@ class GrpcClientTest {
     it.close();
     assertThat(it.steps()).filteredOn("t.Echo/Down"::equals).hasSize(3);
     assertThat(it.failedSteps()).isEmpty();
+  }
+
+  /** Pins the names of gRPC's own executors, by which {@link TimedCall} knows a blocking stub. */
+  @Test
+  void recognizesBlockingStubs() throws Exception {
+    GrpcChannel channel = channel(builder());
+    List<Boolean> blocking = new ArrayList<>();
+    Channel watched =
+        ClientInterceptors.intercept(
+            channel,
+            new ClientInterceptor() {
+              @Override
+              public <Q, R> ClientCall<Q, R> interceptCall(
+                  MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+                ClientCall<Q, R> call = next.newCall(method, options);
+                blocking.add(((TimedCall<Q, R>) call).isBlocking());
+                return call;
+              }
+            });
+
+    call(watched, "a OK");
+    blockingV2ServerStreamingCall(watched, DOWN, DEFAULT, "a").read();
+    futureUnaryCall(watched.newCall(UNARY, DEFAULT), "a OK").get();
+    channel.cancelStreams();
+
+    assertThat(blocking).containsExactly(true, true, false);
   }
 
   @Test
