@@ -1,7 +1,8 @@
 package io.orcastrike.core.internal.drone;
 
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Iterator;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -15,7 +16,7 @@ final class EventLoops {
   /** Bounds the wait for a loop that was closed after it had accepted the task. */
   private static final long MAX_WAIT_SECONDS = 1;
 
-  private final List<Executor> loops = new CopyOnWriteArrayList<>();
+  private final Queue<Executor> loops = new ConcurrentLinkedQueue<>();
 
   void add(Executor loop) {
     loops.add(loop);
@@ -25,12 +26,12 @@ final class EventLoops {
   void roundTrip() throws InterruptedException {
     Semaphore done = new Semaphore(0);
     int accepted = 0;
-    for (Executor loop : List.copyOf(loops)) {
+    for (Iterator<Executor> each = loops.iterator(); each.hasNext(); ) {
       try {
-        loop.execute(done::release);
+        each.next().execute(done::release);
         accepted++;
       } catch (RuntimeException e) { // closed
-        loops.remove(loop);
+        each.remove();
       }
     }
     boolean unused = done.tryAcquire(accepted, MAX_WAIT_SECONDS, TimeUnit.SECONDS);
