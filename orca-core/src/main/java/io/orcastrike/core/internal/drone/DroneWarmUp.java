@@ -59,10 +59,10 @@ public final class DroneWarmUp {
    *
    * @param limit the real time after which a warm-up is abandoned
    */
-  public DroneWarmUp(Clock clock, JvmWarmUp mode, Duration limit) {
-    this.limit = limit;
+  DroneWarmUp(Clock clock, JvmWarmUp mode, Duration limit) {
     this.clock = clock;
     this.mode = mode;
+    this.limit = limit;
   }
 
   /** Returns a no-op warm-up, for iterations whose timings are not evaluated. */
