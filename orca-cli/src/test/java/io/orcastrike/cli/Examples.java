@@ -12,6 +12,7 @@ import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IntervalBuilder;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.Progress.DroneStatus;
 import io.orcastrike.result.ProgressBuilder;
@@ -193,7 +194,7 @@ public final class Examples {
 
   public static RunReport report() {
     return RunReport.builder(INFO, Verdict.FAILED)
-        .reasons(List.of("threshold p99.9 < 200 ms failed"))
+        .reasons(List.of(Notice.of(Notice.Kind.THRESHOLD, "threshold p99.9 < 200 ms failed")))
         .elapsed(Duration.ofMillis(72_100))
         .complete(true)
         .totals(TOTALS)
@@ -217,7 +218,7 @@ public final class Examples {
                     .health(new DroneHealth(0.61, 0.003, 100))
                     .build()))
         .timeline(progress().recent())
-        .warnings(List.of("the clock of d1 was stepped"))
+        .warnings(List.of(Notice.of(Notice.Kind.DRONE, "the clock of d1 was stepped")))
         .build();
   }
 }

@@ -33,7 +33,7 @@ class SwarmRefusalTest {
       SwarmResult result =
           swarm.leadRefused(
               3, "1 of 3 drones joined (willing); wary refused: this drone may not run ");
-      assertThat(result.json().path("reasons").path(0).asText())
+      assertThat(result.json().path("reasons").path(0).path("text").asText())
           .endsWith("it may run nothing: see --allow");
       wary.awaitText("drone wary cannot join the run: this drone may not run ");
       assertThat(swarm.target().arrivals()).isEmpty();

@@ -40,13 +40,13 @@ import java.util.TreeMap;
  * @param findings what coincided with slow responses, the most important first; at most three
  * @param steering commands that changed the run, or were refused, in order
  * @param deliveries the outcomes of delivering the results to external systems
- * @param warnings what a reader should know, in plain words
+ * @param warnings what a reader should know, whatever the verdict
  */
 @RecordBuilder
 public record RunReport(
     RunInfo info,
     Verdict verdict,
-    List<String> reasons,
+    List<Notice> reasons,
     List<String> invalid,
     Duration elapsed,
     boolean complete,
@@ -69,7 +69,7 @@ public record RunReport(
     List<Finding> findings,
     List<SteeringEvent> steering,
     List<Delivery> deliveries,
-    List<String> warnings) {
+    List<Notice> warnings) {
 
   /** Copies the collections. */
   public RunReport {
@@ -100,7 +100,7 @@ public record RunReport(
   }
 
   /** Returns the warnings that are not already among the reasons. */
-  public List<String> otherWarnings() {
+  public List<Notice> otherWarnings() {
     return warnings.stream().filter(warning -> !reasons.contains(warning)).toList();
   }
 
@@ -127,7 +127,7 @@ public record RunReport(
   }
 
   /** Returns the same report with these warnings instead of its own. */
-  public RunReport withWarnings(List<String> others) {
+  public RunReport withWarnings(List<Notice> others) {
     return RunReportBuilder.builder(this).warnings(others).build();
   }
 
@@ -137,7 +137,7 @@ public record RunReport(
   }
 
   /** Returns the same report with another verdict. */
-  public RunReport withVerdict(Verdict other, List<String> itsReasons) {
+  public RunReport withVerdict(Verdict other, List<Notice> itsReasons) {
     return RunReportBuilder.builder(this).verdict(other).reasons(itsReasons).build();
   }
 

@@ -9,6 +9,7 @@ import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.time.Duration;
@@ -109,7 +110,9 @@ class DrainedDroneTest {
     assertThat(drone.await()).isFalse();
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(report.reasons()).containsExactly("drone a was lost: it was stopped");
+    assertThat(report.reasons())
+        .map(Notice::toString)
+        .containsExactly("drone a was lost: it was stopped");
     assertThat(report.totals().balanced()).isTrue();
   }
 }

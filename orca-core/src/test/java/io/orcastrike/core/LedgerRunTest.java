@@ -17,6 +17,7 @@ import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.LedgerResult;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
@@ -138,7 +139,7 @@ class LedgerRunTest {
     assertThat(orders.resent()).isEqualTo(6);
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(report.reasons()).hasSize(3);
-    assertThat(report.reasons().getFirst())
+    assertThat(report.reasons().getFirst().toString())
         .startsWith(
             "threshold failed: lost(orders) was 6 (default limit 0); 6 acknowledged writes are"
                 + " missing, all written between 00:0");
@@ -174,7 +175,7 @@ class LedgerRunTest {
             .await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
-    assertThat(report.reasons().getFirst())
+    assertThat(report.reasons().getFirst().toString())
         .contains("was 60 (limit 59)")
         .endsWith("check that it reads where they are stored");
   }
@@ -208,6 +209,7 @@ class LedgerRunTest {
     assertThat(report.ledgers().getFirst().lost().count()).isZero();
     assertThat(report.thresholds().getLast().observedText()).isEqualTo("unknown");
     assertThat(report.reasons())
+        .map(Notice::toString)
         .singleElement()
         .asString()
         .contains("the reader failed: IOException: connection reset");
@@ -227,6 +229,7 @@ class LedgerRunTest {
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(report.ledgers().getFirst().lost().count()).isZero();
     assertThat(report.reasons())
+        .map(Notice::toString)
         .containsExactly(
             "threshold has no data: lost(orders) (default limit 0); no write was acknowledged");
   }
@@ -285,6 +288,7 @@ class LedgerRunTest {
     assertThat(script.calls()).endsWith("cleanup", "read", "check t1", "tearDown");
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(report.reasons())
+        .map(Notice::toString)
         .singleElement()
         .asString()
         .startsWith(
@@ -304,7 +308,7 @@ class LedgerRunTest {
                     }));
 
     assertThat(report.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
-    assertThat(report.reasons().getFirst()).contains("IOException: no database");
+    assertThat(report.reasons().getFirst().toString()).contains("IOException: no database");
   }
 
   @Test

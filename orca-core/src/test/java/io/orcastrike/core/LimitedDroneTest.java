@@ -18,6 +18,7 @@ import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.config.TargetPattern;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Transport;
@@ -115,6 +116,7 @@ class LimitedDroneTest {
     RunReport report = Orca.test(loader, loader.name()).on(hasty).scale(3).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons())
+        .map(Notice::toString)
         .containsExactly(
             "0 of 1 drones joined; d1 refused: the drone allows only *.test.example, but the plan"
                 + " targets shop.example:443; add the target to the drone to allow it; the drone's"
@@ -151,6 +153,7 @@ class LimitedDroneTest {
       assertThat(tooFast.accepted()).as("%s", tooFast).isTrue();
       assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
       assertThat(report.reasons())
+          .map(Notice::toString)
           .containsExactly(
               "drone d2 was lost: it was asked for 3.0 times the planned rate, but its rate limit"
                   + " allows 2 times");

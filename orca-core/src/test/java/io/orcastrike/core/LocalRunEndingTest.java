@@ -5,6 +5,7 @@ import static io.orcastrike.api.Metric.errorRate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Plan;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ class LocalRunEndingTest {
     finish.countDown();
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);
-    assertThat(report.reasons()).startsWith("Ctrl-C");
+    assertThat(report.reasons()).map(Notice::toString).startsWith("Ctrl-C");
     assertThat(report.complete()).isTrue();
     assertThat(report.totals().started()).isGreaterThanOrEqualTo(4);
     assertThat(report.totals().succeeded()).isEqualTo(report.totals().started());
@@ -93,7 +94,7 @@ class LocalRunEndingTest {
     run.abort(Verdict.INTERRUPTED, "at last");
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(report.reasons()).startsWith("by hand");
+    assertThat(report.reasons()).map(Notice::toString).startsWith("by hand");
     assertThat(report.totals().interrupted()).isEqualTo(1);
     run.abort(Verdict.INTERRUPTED, "too late");
     assertThat(run.await()).isEqualTo(report);
@@ -129,7 +130,9 @@ class LocalRunEndingTest {
                         .build());
     RunReport report = script.run().drones(2).start().await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.FAILED);
-    assertThat(report.reasons().getFirst()).startsWith("threshold").endsWith("ended the run early");
+    assertThat(report.reasons().getFirst().toString())
+        .startsWith("threshold")
+        .endsWith("ended the run early");
     assertThat(report.complete()).isTrue();
     assertThat(report.totals().balanced()).isTrue();
     assertThat(report.elapsed()).isLessThan(Duration.ofSeconds(20));
@@ -153,6 +156,7 @@ class LocalRunEndingTest {
     free.set(true);
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons())
+        .map(Notice::toString)
         .contains("1 iterations of workload \"load\" did not stop when interrupted");
     assertThat(report.totals().failed()).isEqualTo(1);
     assertThat(report.totals().balanced()).isTrue();

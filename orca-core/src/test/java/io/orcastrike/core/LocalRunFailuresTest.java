@@ -5,6 +5,7 @@ import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.Rate.perSecond;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
@@ -36,6 +37,7 @@ class LocalRunFailuresTest {
     RunReport report = script.run().drones(2).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
     assertThat(report.reasons())
+        .map(Notice::toString)
         .singleElement()
         .asString()
         .isEqualTo("setUp failed: IllegalStateException: no target");
@@ -54,7 +56,7 @@ class LocalRunFailuresTest {
                 });
     RunReport report = script.run().drones(3).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
-    assertThat(report.reasons().getFirst())
+    assertThat(report.reasons().getFirst().toString())
         .contains("0 of 3 drones joined")
         .contains("refused: prepare failed: NoClassDefFoundError: com/example/Client");
     // The first refusal ends the run, so the others may not have come to it.
@@ -76,7 +78,7 @@ class LocalRunFailuresTest {
                 });
     RunReport report = script.run().drones(3).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
-    assertThat(report.reasons().getFirst())
+    assertThat(report.reasons().getFirst().toString())
         .contains("drone-2 refused: prepare failed: IllegalStateException: no disk");
     assertThat(script.calls("cleanup")).isEqualTo(script.calls("prepare"));
     Threads.assertGone("orca-");
@@ -92,7 +94,9 @@ class LocalRunFailuresTest {
                 });
     RunReport report = script.run().start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
-    assertThat(report.reasons().getFirst()).contains("no target, nowhere").hasSizeLessThan(5_000);
+    assertThat(report.reasons().getFirst().toString())
+        .contains("no target, nowhere")
+        .hasSizeLessThan(5_000);
   }
 
   @Test
@@ -109,7 +113,7 @@ class LocalRunFailuresTest {
                 });
     RunReport report = script.run().start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
-    assertThat(report.reasons().getFirst()).contains("secret \"x\" is not set");
+    assertThat(report.reasons().getFirst().toString()).contains("secret \"x\" is not set");
   }
 
   @Test
@@ -127,6 +131,7 @@ class LocalRunFailuresTest {
     RunReport report = script.run().drones(2).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(report.warnings())
+        .map(Notice::toString)
         .hasSize(3)
         .anySatisfy(text -> assertThat(text).startsWith("tearDown failed: AssertionError: target"))
         .anySatisfy(
@@ -150,7 +155,7 @@ class LocalRunFailuresTest {
       RunReport report =
           script.run().secrets(name -> Optional.of("sesame")).drones(2).start().await();
       assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
-      assertThat(report.reasons().getFirst()).contains("setUp returned a secret");
+      assertThat(report.reasons().getFirst().toString()).contains("setUp returned a secret");
       assertThat(report.toString()).doesNotContain("sesame");
       assertThat(script.calls()).containsExactly("setUp", "tearDown");
     }
@@ -162,10 +167,10 @@ class LocalRunFailuresTest {
     values.put("url", null);
     RunReport report = new Script().setUp(parameters -> values).run().start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
-    assertThat(report.reasons().getFirst()).contains("setUp", "null", "url");
+    assertThat(report.reasons().getFirst().toString()).contains("setUp", "null", "url");
     RunReport nothing = new Script().setUp(parameters -> null).run().start().await();
     assertThat(nothing.verdict()).isEqualTo(Verdict.NOT_PREPARED);
-    assertThat(nothing.reasons().getFirst()).contains("setUp returned null");
+    assertThat(nothing.reasons().getFirst().toString()).contains("setUp returned null");
   }
 
   @Test
@@ -173,14 +178,14 @@ class LocalRunFailuresTest {
     Script script = new Script().setUp(parameters -> Map.of("x", "y".repeat(40_000)));
     RunReport report = script.run().start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
-    assertThat(report.reasons().getFirst()).contains("at most 32,768", "40,001");
+    assertThat(report.reasons().getFirst().toString()).contains("at most 32,768", "40,001");
   }
 
   @Test
   void failsFastWhenRunCannotBeAnnounced() throws Exception {
     RunReport report = new Script().run().parameter("body", "x".repeat(300_000)).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.USAGE);
-    assertThat(report.reasons().getFirst()).contains("261,120");
+    assertThat(report.reasons().getFirst().toString()).contains("261,120");
   }
 
   @Test
@@ -240,6 +245,7 @@ class LocalRunFailuresTest {
     RunReport report = script.run().clock(new BreakingClock()).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons())
+        .map(Notice::toString)
         .singleElement()
         .asString()
         .containsPattern("drone drone-1 [^;]*: IllegalStateException: the clock broke");

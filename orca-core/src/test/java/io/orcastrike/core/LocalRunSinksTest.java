@@ -3,6 +3,7 @@ package io.orcastrike.core;
 import static io.orcastrike.api.LoadProfile.iterations;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -106,6 +107,7 @@ class LocalRunSinksTest {
     assertThat(failing.calls).startsWith("started").endsWith("ended", "closed");
     assertThat(other.calls).startsWith("started").endsWith("ended", "closed");
     assertThat(report.warnings())
+        .map(Notice::toString)
         .allMatch(text -> text.startsWith("sink failing failed on "))
         .anyMatch(text -> text.endsWith("disk full at started"))
         .anyMatch(text -> text.endsWith("disk full at progressed"))
@@ -127,7 +129,11 @@ class LocalRunSinksTest {
           }
         };
     RunReport report = load().run().sink(broken).start().await();
-    assertThat(report.warnings()).singleElement().asString().contains("com/example/Chart");
+    assertThat(report.warnings())
+        .map(Notice::toString)
+        .singleElement()
+        .asString()
+        .contains("com/example/Chart");
     assertThat(broken.calls).endsWith("ended", "closed");
   }
 

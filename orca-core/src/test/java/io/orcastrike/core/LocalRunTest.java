@@ -14,6 +14,7 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.Totals;
@@ -139,6 +140,7 @@ class LocalRunTest {
     RunReport report =
         script.run().parameter("asked in prepare", "1").parameter("raet", "2").start().await();
     assertThat(report.warnings())
+        .map(Notice::toString)
         .containsExactly("parameter \"raet\" is not used; the test reads only [asked in prepare]");
   }
 
@@ -194,7 +196,9 @@ class LocalRunTest {
     assertThat(report.errors().getFirst().samples()).isNotEmpty();
     assertThat(report.errors().getFirst().message()).contains("denied for ");
     assertThat(report.drones().getFirst().results()).containsKey("session");
-    assertThat(report.warnings()).anyMatch(warning -> warning.contains("still open"));
+    assertThat(report.warnings())
+        .map(Notice::toString)
+        .anyMatch(warning -> warning.contains("still open"));
     assertThat(report.toString()).doesNotContain("sesame").doesNotContain("-open-");
   }
 
@@ -221,6 +225,7 @@ class LocalRunTest {
     RunReport report = script.run().drones(2).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons())
+        .map(Notice::toString)
         .singleElement()
         .asString()
         .contains("0 of 2 drones joined", " refused: its plan differs", "first at: load load");

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SteeringEvent;
@@ -123,7 +124,7 @@ class SteeredRunTest {
     refused(run, new SteeringCommand.Stop(), "already stopping");
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(report.reasons()).contains("stopped by a test");
+    assertThat(report.reasons()).map(Notice::toString).contains("stopped by a test");
     refused(run, new SteeringCommand.Abort(), "the run has ended");
   }
 

@@ -12,6 +12,7 @@ import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestLoader;
@@ -92,7 +93,7 @@ class SwarmRunTest {
     Swarm hasty = swarm.timing(swarm.timing().withQuorumWithin(Duration.ofSeconds(3)));
     RunReport report = lead(2).on(hasty).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
-    assertThat(report.reasons()).containsExactly("1 of 2 drones joined (a)");
+    assertThat(report.reasons()).map(Notice::toString).containsExactly("1 of 2 drones joined (a)");
     assertThat(lead(1).start().await().verdict()).isEqualTo(Verdict.PASSED);
   }
 
@@ -107,6 +108,7 @@ class SwarmRunTest {
     RunReport report = lead(1).on(hasty).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons())
+        .map(Notice::toString)
         .containsExactly(
             "0 of 1 drones joined; strict refused: this drone may not run " + loader.name());
   }
@@ -116,7 +118,7 @@ class SwarmRunTest {
     drone("a");
     Swarm hasty = swarm.timing(swarm.timing().withQuorumWithin(Duration.ofMillis(500)));
     RunReport report = lead(1).on(hasty.namespace("others")).start().await();
-    assertThat(report.reasons()).containsExactly("0 of 1 drones joined");
+    assertThat(report.reasons()).map(Notice::toString).containsExactly("0 of 1 drones joined");
   }
 
   @Test
@@ -131,6 +133,7 @@ class SwarmRunTest {
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons())
+        .map(Notice::toString)
         .singleElement()
         .asString()
         .isEqualTo("drone a was lost: it was stopped");
@@ -152,7 +155,9 @@ class SwarmRunTest {
     stopped.close();
     RunReport report = run.await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.INCONCLUSIVE);
-    assertThat(report.warnings()).contains("drone a was lost: it was stopped");
+    assertThat(report.warnings())
+        .map(Notice::toString)
+        .contains("drone a was lost: it was stopped");
     assertThat(numbers).doesNotHaveDuplicates();
     assertThat(report.totals().started())
         .isBetween((long) numbers.size(), numbers.size() + report.totals().interrupted());

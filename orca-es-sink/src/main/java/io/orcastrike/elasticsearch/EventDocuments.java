@@ -127,7 +127,10 @@ final class EventDocuments {
             .formatted(
                 run.info().runId(),
                 report.verdict(),
-                report.reasons().stream().limit(1).map(" "::concat).reduce("", String::concat));
+                report.reasons().stream()
+                    .limit(1)
+                    .map(reason -> " " + reason)
+                    .reduce("", String::concat));
     Instant at = run.info().startedAt().plus(report.elapsed());
     DocumentBuilder body =
         begin("run-ended", "info", message, at)

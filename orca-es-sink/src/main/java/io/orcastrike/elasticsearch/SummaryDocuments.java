@@ -7,6 +7,7 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Finding;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
@@ -54,7 +55,9 @@ final class SummaryDocuments {
     DocumentBuilder body =
         begin(Datasets.SUMMARY_OF_RUN)
             .put(Fields.EXIT_CODE, report.verdict().exitCode())
-            .put(Fields.REASONS, String.join("; ", report.reasons()))
+            .put(
+                Fields.REASONS,
+                String.join("; ", report.reasons().stream().map(Notice::toString).toList()))
             .put(Fields.COMPLETE, report.complete())
             .put(Fields.DURATION_S, report.elapsed().toNanos() / 1e9)
             .put(Fields.SEED, Long.toString(report.info().seed()))

@@ -10,6 +10,7 @@ import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.HtmlReportSink;
 import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
@@ -173,7 +174,10 @@ public final class OrcaRunner {
     String text =
         lines(
             "capacity search %s: %s".formatted(result.verdict(), result.capacity().conclusion()),
-            result.failed().map(RunReport::reasons).orElse(List.of()));
+            result.failed().stream()
+                .flatMap(report -> report.reasons().stream())
+                .map(Notice::toString)
+                .toList());
     if (result.verdict() != Verdict.PASSED) {
       throw new AssertionError(text);
     }

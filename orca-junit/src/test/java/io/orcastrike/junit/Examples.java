@@ -18,6 +18,7 @@ import io.orcastrike.api.Rate;
 import io.orcastrike.core.Orca;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.capacity.Capacity;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import java.io.IOException;
@@ -117,6 +118,7 @@ final class Examples {
     @OrcaTest(value = Shop.class, metrics = "http://127.0.0.1:1/metrics", jvm = "127.0.0.1:1")
     void passesWithWarning(RunReport report) {
       Assertions.assertThat(report.warnings())
+          .map(Notice::toString)
           .anyMatch(warning -> warning.startsWith("http://127.0.0.1:1/metrics: no metrics"))
           .anyMatch(warning -> warning.contains("jmxremote.port=1"));
     }

@@ -10,6 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The {@code result.json} that a run is about to write. An exit code alone proves nothing: a test
@@ -49,7 +50,9 @@ final class ResultFile {
           result
               .path("reasons")
               .valueStream()
+              .flatMap(reason -> Stream.of(reason.path("text"), reason.path("explanation")))
               .map(JsonNode::asText)
+              .filter(text -> !text.isEmpty())
               .collect(Collectors.joining("; "));
       return Optional.of(
           "Load test %s: %s.%s".formatted(verdict.replace('_', ' '), reasons, report));

@@ -54,7 +54,7 @@ class ResultFileTest {
     write("new", "NOT_PREPARED", false);
     assertThat(result.failure(4))
         .contains(
-            "Load test NOT PREPARED: first; second. Report: " + folder.resolve("report.html"));
+            "Load test NOT PREPARED: first; why; second. Report: " + folder.resolve("report.html"));
   }
 
   @Test
@@ -68,7 +68,8 @@ class ResultFileTest {
     Files.writeString(
         folder.resolve("result.json"),
         """
-        {"info": {"runId": "%s"}, "verdict": "%s", "complete": %s, "reasons": ["first", "second"]}
+        {"info": {"runId": "%s"}, "verdict": "%s", "complete": %s,
+         "reasons": [{"text": "first", "explanation": "why"}, {"text": "second", "explanation": ""}]}
         """
             .formatted(runId, verdict, complete));
   }

@@ -28,7 +28,7 @@ final class ReportDescription {
     StringBuilder text = new StringBuilder();
     text.append("run %s of plan \"%s\": ".formatted(report.info().runId(), report.info().plan()));
     text.append(report.verdict());
-    report.reasons().stream().limit(MAX_LINES).forEach(r -> line(text, "because", r));
+    report.reasons().stream().limit(MAX_LINES).forEach(r -> line(text, "because", r.toString()));
     line(text, "totals", totals(report.totals()));
     report.thresholds().forEach(threshold -> line(text, "threshold", threshold(threshold)));
     List<String> times = ReportTimes.of(report);
@@ -40,7 +40,7 @@ final class ReportDescription {
     if (report.errors().size() > MAX_ERRORS) {
       line(text, "error", "and %s more kinds".formatted(report.errors().size() - MAX_ERRORS));
     }
-    report.warnings().stream().limit(MAX_LINES).forEach(w -> line(text, "warning", w));
+    report.warnings().stream().limit(MAX_LINES).forEach(w -> line(text, "warning", w.toString()));
     return text.toString();
   }
 

@@ -1,6 +1,7 @@
 package io.orcastrike.testkit;
 
 import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
@@ -190,8 +191,8 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
         .as(() -> "%s in %s".formatted(what, ReportDescription.of(actual)));
   }
 
-  private RunReportAssert contains(List<String> lines, String what, String text) {
-    boolean found = lines.stream().anyMatch(line -> line.contains(text));
+  private RunReportAssert contains(List<Notice> notices, String what, String text) {
+    boolean found = notices.stream().anyMatch(notice -> notice.toString().contains(text));
     return rule(found, "a %s that contains \"%s\"".formatted(what, text));
   }
 

@@ -14,6 +14,8 @@ import io.orcastrike.result.Interval;
 import io.orcastrike.result.IntervalBuilder;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.LockedFile;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.ProgressBuilder;
 import io.orcastrike.result.Rates;
@@ -57,13 +59,15 @@ public final class SampleReports {
   /** Returns a run with a failed threshold and some failed iterations. */
   public static RunReport failed() {
     return new Canned("shop", 2, 3, 3, SECONDS)
-        .report(Verdict.FAILED, List.of("threshold p95(scenario-0) < 5 ms failed"));
+        .report(
+            Verdict.FAILED,
+            List.of(Notice.of(Kind.THRESHOLD, "threshold p95(scenario-0) < 5 ms failed")));
   }
 
   /** Returns a run whose load never started, so nothing was measured. */
   public static RunReport neverBegan() {
     Canned canned = new Canned("shop", 0, 0, 0, 0);
-    return canned.report(Verdict.NO_QUORUM, List.of("0 of 3 drones joined"));
+    return canned.report(Verdict.NO_QUORUM, List.of(Notice.of(Kind.RUN, "0 of 3 drones joined")));
   }
 
   /** Returns a run whose every name and text is {@link #HOSTILE}. */
@@ -73,7 +77,8 @@ public final class SampleReports {
 
   /** Returns a run in which a threshold failed and whose every name and text is the same. */
   public static RunReport named(String name) {
-    return new Canned(name, 2, 2, 2, SECONDS).report(Verdict.FAILED, List.of(name));
+    return new Canned(name, 2, 2, 2, SECONDS)
+        .report(Verdict.FAILED, List.of(Notice.of(Kind.THRESHOLD, name)));
   }
 
   /** Returns a run as large as they get: 200 series, 200 drones, 600 intervals, 100 errors. */
@@ -130,7 +135,7 @@ public final class SampleReports {
           totals.succeeded() / time);
     }
 
-    RunReport report(Verdict verdict, List<String> reasons) {
+    RunReport report(Verdict verdict, List<Notice> reasons) {
       boolean began = drones > 0;
       return RunReport.builder(info(), verdict)
           .reasons(reasons)
@@ -155,7 +160,7 @@ public final class SampleReports {
           .timeSeries(
               IntStream.range(0, scenarios).boxed().flatMap(i -> timeSeries(i).stream()).toList())
           .steering(began ? List.of(new SteeringEvent(3, "rate 1.5", name, true, name)) : List.of())
-          .warnings(began ? List.of(name) : List.of())
+          .warnings(began ? List.of(Notice.of(Kind.TEST, name)) : List.of())
           .build();
     }
 

@@ -5,6 +5,7 @@ import io.orcastrike.report.internal.format.ThresholdFormatter;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.report.internal.text.ThresholdMark;
 import io.orcastrike.result.Delivery;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
@@ -41,12 +42,17 @@ public final class GitHubAnnotations {
             : report.thresholds().stream().filter(each -> each.state() != State.PASSED).toList();
     if (report.verdict() != Verdict.PASSED
         && (report.verdict() != Verdict.FAILED || broken.isEmpty())) {
-      all.add(command("error", title(report, plan), String.join("\n", report.reasons())));
+      all.add(
+          command(
+              "error",
+              title(report, plan),
+              String.join("\n", report.reasons().stream().map(Notice::toString).toList())));
     }
     broken.forEach(each -> all.add(command("error", title(report, plan), text(each))));
     report
         .warnings()
-        .forEach(warning -> all.add(command("warning", "Orca: %s".formatted(plan), warning)));
+        .forEach(
+            warning -> all.add(command("warning", "Orca: %s".formatted(plan), warning.toString())));
     report.deliveries().stream()
         .filter(delivery -> !delivery.complete())
         .forEach(

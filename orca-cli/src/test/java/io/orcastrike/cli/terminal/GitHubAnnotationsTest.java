@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.Examples;
 import io.orcastrike.result.Delivery;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.SampleReports;
@@ -25,7 +27,11 @@ class GitHubAnnotationsTest {
   @Test
   void showsReasonInsteadOfMetricsForInvalidRun() {
     RunReport report =
-        Examples.report().withVerdict(Verdict.INVALID, List.of("d1 was late", "d2 was late"));
+        Examples.report()
+            .withVerdict(
+                Verdict.INVALID,
+                List.of(
+                    Notice.of(Kind.DRONE, "d1 was late"), Notice.of(Kind.DRONE, "d2 was late")));
     assertThat(GitHubAnnotations.annotations(report))
         .first()
         .isEqualTo("::error title=Orca%3A shop%3A INVALID::d1 was late%0Ad2 was late");
@@ -53,7 +59,10 @@ class GitHubAnnotationsTest {
   void showsAtMostTenWorstFirst() {
     RunReport report =
         Examples.report()
-            .withWarnings(IntStream.range(0, 40).mapToObj(i -> "warning " + i).toList());
+            .withWarnings(
+                IntStream.range(0, 40)
+                    .mapToObj(i -> Notice.of(Kind.TEST, "warning " + i))
+                    .toList());
     List<String> lines = GitHubAnnotations.annotations(report);
     assertThat(lines).hasSize(10);
     assertThat(lines.get(0)).startsWith("::error");
@@ -64,7 +73,8 @@ class GitHubAnnotationsTest {
   void escapesWorkflowCommandsInNames() {
     RunReport report =
         SampleReports.named("a,title=b::c%\r\n::stop-commands::x\n##[add-mask]y")
-            .withVerdict(Verdict.FAILED, List.of("::error::z\n::stop-commands::x"));
+            .withVerdict(
+                Verdict.FAILED, List.of(Notice.of(Kind.TEST, "::error::z\n::stop-commands::x")));
     assertThat(GitHubAnnotations.annotations(report))
         .isNotEmpty()
         .allMatch(line -> line.startsWith("::error title=") || line.startsWith("::warning title="))

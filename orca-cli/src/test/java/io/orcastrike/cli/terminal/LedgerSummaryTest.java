@@ -6,6 +6,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.LedgerResultBuilder;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.ThresholdResult;
@@ -35,7 +36,7 @@ class LedgerSummaryTest {
         .gap("");
   }
 
-  private static RunReport report(int limit, State state, String... reasons) {
+  private static RunReport report(int limit, State state, Notice... reasons) {
     ThresholdResult lost =
         ThresholdResult.builder(Threshold.parse("lost(orders) <= " + limit), Origin.PLAN, state)
             .observed(OptionalDouble.of(2))
@@ -67,7 +68,8 @@ class LedgerSummaryTest {
 
   @Test
   void explainsAFailureOnceAndWrapsItOnlyOnATerminal() {
-    TextSummary summary = TextSummary.of(report(0, State.FAILED, REASON + "; " + MISSING));
+    Notice reason = new Notice(Notice.Kind.THRESHOLD, "lost(orders) <= 0", REASON, MISSING);
+    TextSummary summary = TextSummary.of(report(0, State.FAILED, reason));
 
     assertThat(summary.text()).contains(REASON + "; " + MISSING).containsOnlyOnce("are missing");
     assertThat(summary.truncate(true).text().lines())

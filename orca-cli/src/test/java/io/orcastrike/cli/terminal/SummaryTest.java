@@ -7,6 +7,7 @@ import io.orcastrike.cli.Examples;
 import io.orcastrike.report.internal.text.Summary;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.result.Delivery;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.ThresholdResult;
@@ -117,7 +118,9 @@ class SummaryTest {
     RunReport warned = Examples.report().withDeliveries(List.of(delivery));
     assertThat(text(warned, UNICODE)).containsOnlyOnce("9 of 10 arrived");
     RunReport decided =
-        warned.withVerdict(Verdict.NOT_COMPLETED, List.of("es is missing data: 9 of 10 arrived"));
+        warned.withVerdict(
+            Verdict.NOT_COMPLETED,
+            List.of(new Notice(Notice.Kind.SINK, "es", "es is missing data: 9 of 10 arrived", "")));
     assertThat(text(decided, UNICODE))
         .containsOnlyOnce("9 of 10 arrived")
         .contains("es  is missing data: see the verdict");

@@ -1,6 +1,7 @@
 package io.orcastrike.report.file;
 
 import io.orcastrike.report.internal.file.AtomicFile;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
@@ -130,7 +131,9 @@ public final class JUnitXml implements ResultSink {
   }
 
   private static String reasons(RunReport report) {
-    return report.verdict() + ": " + String.join("; ", report.reasons());
+    return report.verdict()
+        + ": "
+        + String.join("; ", report.reasons().stream().map(Notice::toString).toList());
   }
 
   private static String element(String name, String type, String message) {

@@ -9,6 +9,7 @@ import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Finding;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.TimeShare;
@@ -52,14 +53,14 @@ public final class SummaryMarkdown implements ResultSink {
     StringBuilder document = new StringBuilder();
     document.append("## %s %s\n\n".formatted(mark(report.verdict()), title(report)));
     document.append(facts(report)).append("\n");
-    addTexts(document, "", report.reasons());
+    addTexts(document, "", report.reasons().stream().map(Notice::toString).toList());
     addTexts(document, "In the target", report.findings().stream().map(Finding::text).toList());
     document.append(tables.thresholds());
     document.append(tables.ledgers());
     document.append(timeBreakdown(report));
     document.append(tables.slowest());
     document.append(tables.errors());
-    addTexts(document, "Warnings", report.otherWarnings());
+    addTexts(document, "Warnings", report.otherWarnings().stream().map(Notice::toString).toList());
     addTexts(
         document, "Sinks", report.deliveries().stream().map(SummaryMarkdown::delivery).toList());
     document.append("\n<details><summary>Load and all series</summary>\n");

@@ -6,6 +6,7 @@ import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.format.StepSummary;
 import io.orcastrike.result.Finding;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -61,7 +62,7 @@ final class HeaderSection {
     tone.write(html, 26);
     html.element("strong", report.verdict().name().replace('_', ' ')).end();
     html.element("p", words(report.verdict()));
-    TextList.write(html, report.reasons());
+    TextList.write(html, report.reasons().stream().map(Notice::toString).toList());
     html.end();
   }
 

@@ -4,6 +4,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Validity;
 import java.util.List;
@@ -28,7 +29,8 @@ record ValiditySummary(StatusStyle tone, String headline, List<String> remarks) 
         };
     String text = validity.toString();
     String headline = text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
-    return new ValiditySummary(tone, headline, report.otherWarnings());
+    return new ValiditySummary(
+        tone, headline, report.otherWarnings().stream().map(Notice::toString).toList());
   }
 
   /** Writes the summary, with the drones' health. */

@@ -9,6 +9,7 @@ import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.DroneResultBuilder;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.LockedFile;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -286,7 +287,10 @@ public final class SimulatedRun {
               new SeriesStats(key, key.isIteration() ? service : Distribution.EMPTY, service, 0));
         });
     return RunReport.builder(info(), verdict)
-        .reasons(verdict == Verdict.PASSED ? List.of() : List.of("so it came"))
+        .reasons(
+            verdict == Verdict.PASSED
+                ? List.of()
+                : List.of(Notice.of(Notice.Kind.RUN, "so it came")))
         .elapsed(Duration.ofSeconds(seconds))
         .complete(complete)
         .workloads(Map.of("shoppers", Totals.ZERO))

@@ -18,6 +18,7 @@ import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.LedgerResultBuilder;
 import io.orcastrike.result.LockedFile;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -73,7 +74,7 @@ final class RandomReports {
   private RunReport report(Verdict verdict, boolean full) {
     List<DroneResult> drones = list(full ? max : random.nextInt(max + 1), this::drone);
     return RunReport.builder(info(drones.stream().map(DroneResult::name).toList()), verdict)
-        .reasons(list(this::text))
+        .reasons(list(this::notice))
         .invalid(list(this::text))
         .elapsed(Duration.ofNanos(random.nextLong(1L << 52)))
         .complete(random.nextBoolean())
@@ -94,7 +95,7 @@ final class RandomReports {
         .steering(
             list(() -> new SteeringEvent(whole(), text(), text(), random.nextBoolean(), text())))
         .deliveries(list(() -> new Delivery(text(), random.nextBoolean(), text())))
-        .warnings(list(this::text))
+        .warnings(list(this::notice))
         .ledgers(list(this::ledger))
         .build();
   }
@@ -218,6 +219,10 @@ final class RandomReports {
         .loadAtBreach(text())
         .explanation(text())
         .build();
+  }
+
+  private Notice notice() {
+    return new Notice(any(Notice.Kind.values()), text(), text(), text());
   }
 
   private <T> T any(T[] values) {

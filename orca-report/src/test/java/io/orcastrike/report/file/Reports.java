@@ -8,6 +8,8 @@ import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.SeriesKey;
@@ -48,7 +50,10 @@ final class Reports {
             .notReached(1)
             .build();
     return RunReportBuilder.builder(SampleReports.failed())
-        .reasons(List.of("p95(pay) < 5 ms was 9 ms", HOSTILE))
+        .reasons(
+            List.of(
+                Notice.of(Kind.THRESHOLD, "p95(pay) < 5 ms was 9 ms"),
+                Notice.of(Kind.RUN, HOSTILE)))
         .totals(totals)
         .workloads(Map.of("shoppers", totals))
         .series(
@@ -89,7 +94,7 @@ final class Reports {
                     List.of(HOSTILE),
                     HOSTILE)))
         .deliveries(List.of(new Delivery("elsewhere", false, HOSTILE)))
-        .warnings(List.of("nothing to worry about"))
+        .warnings(List.of(Notice.of(Kind.TEST, "nothing to worry about")))
         .build();
   }
 

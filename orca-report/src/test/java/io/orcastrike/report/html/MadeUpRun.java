@@ -10,6 +10,7 @@ import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IntervalBuilder;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfoBuilder;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.RunReportBuilder;
@@ -114,7 +115,8 @@ public final class MadeUpRun {
     RunReport sample = SampleReports.named(any);
     return RunReportBuilder.builder(sample)
         .info(RunInfoBuilder.builder(sample.info()).planned(Duration.ofSeconds(seconds)).build())
-        .reasons(List.of("threshold p99(" + any + ") < 100 ms failed"))
+        .reasons(
+            List.of(Notice.of(Notice.Kind.THRESHOLD, "threshold p99(" + any + ") < 100 ms failed")))
         .elapsed(Duration.ofMillis(seconds * 1_000L + 7))
         .totals(totals)
         .workloads(Map.of("load", totals))

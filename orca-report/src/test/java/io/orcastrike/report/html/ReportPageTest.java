@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.TrialBuilder;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.RunReportBuilder;
@@ -145,7 +146,9 @@ class ReportPageTest {
 
   @Test
   void showsLoadDespiteInternalError() throws Exception {
-    RunReport broken = SampleReports.passed().withVerdict(Verdict.INTERNAL_ERROR, List.of("a bug"));
+    RunReport broken =
+        SampleReports.passed()
+            .withVerdict(Verdict.INTERNAL_ERROR, List.of(Notice.of(Notice.Kind.RUN, "a bug")));
     assertThat(body(broken).getDocumentElement().getTextContent())
         .contains("a bug")
         .doesNotContain("No load");

@@ -19,6 +19,7 @@ import io.orcastrike.core.internal.protocol.LeaderStateMachine;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.loader.InlineBundle;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -132,10 +133,10 @@ public final class Leader {
       verify(() -> true);
     } finally {
       control.refuseCommands();
-      test.tearDown().ifPresent(reports::warn);
+      test.tearDown().ifPresent(text -> reports.warn(Notice.Kind.TEST, text));
     }
-    probes.warnings().forEach(reports::warn);
-    sinks.warnings().forEach(reports::warn);
+    probes.warnings().forEach(text -> reports.warn(Notice.Kind.PROBE, text));
+    sinks.warnings().forEach(text -> reports.warn(Notice.Kind.SINK, text));
     return sinks.end(reports.build(load));
   }
 

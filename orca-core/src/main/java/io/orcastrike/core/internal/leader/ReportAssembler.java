@@ -15,6 +15,8 @@ import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.DroneResultBuilder;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.RunReportBuilder;
@@ -52,7 +54,7 @@ final class ReportAssembler {
   private final TestLifecycle test;
   private final RunSettings settings;
   private final Instant createdAt;
-  private final List<String> warnings = new ArrayList<>();
+  private final List<Notice> warnings = new ArrayList<>();
   private final List<SteeringEvent> steering = new ArrayList<>();
   private @Nullable StopReason ending;
   private @Nullable StopReason failure;
@@ -103,8 +105,8 @@ final class ReportAssembler {
     return ending != null;
   }
 
-  void warn(String warning) {
-    warnings.add(warning);
+  void warn(Kind kind, String text) {
+    warnings.add(Notice.of(kind, text));
   }
 
   /** Records a steering command, accepted or not. */
@@ -146,7 +148,7 @@ final class ReportAssembler {
   private RunReport withoutLoad() {
     StopReason cause = Objects.requireNonNull(ending != null ? ending : failure);
     return RunReport.builder(info(Optional.empty()), cause.verdict())
-        .reasons(List.of(cause.reason()))
+        .reasons(List.of(cause.notice()))
         .steering(steering)
         .warnings(warnings)
         .build();
@@ -225,7 +227,7 @@ final class ReportAssembler {
           .results(last.results());
       its.addAll(last.warnings());
     }
-    its.forEach(warning -> warnings.add(member.name() + ": " + warning));
+    its.forEach(warning -> warn(Kind.DRONE, member.name() + ": " + warning));
     return drone.warnings(its).build();
   }
 
@@ -272,7 +274,8 @@ final class ReportAssembler {
     List<SteeringEvent> accepted = steering.stream().filter(SteeringEvent::accepted).toList();
     if (!accepted.isEmpty()) {
       SteeringEvent first = accepted.getFirst();
-      warnings.add(
+      warn(
+          Kind.STEERING,
           "the load was changed during the run and differs from the plan: %s commands, the first at %s s (%s, by %s)"
               .formatted(accepted.size(), first.second(), first.command(), first.by()));
     }
@@ -287,7 +290,8 @@ final class ReportAssembler {
     lasts.forEach(last -> asked.addAll(last.asked()));
     for (String given : new TreeSet<>(settings.parameters().keySet())) {
       if (!asked.contains(given)) {
-        warnings.add(
+        warn(
+            Kind.TEST,
             "parameter \"%s\" is not used; the test reads only %s".formatted(given, asked));
       }
     }

@@ -21,6 +21,7 @@ import io.orcastrike.result.DroneResultBuilder;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.GeneratorDelay;
 import io.orcastrike.result.Interval;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.ProgressBuilder;
 import io.orcastrike.result.RunInfo;
@@ -188,11 +189,16 @@ public final class RunResults {
     Evaluation evaluation = evaluator.evaluate(run, end);
     PlanOrder order = PlanOrder.of(run.plan().plan());
     List<SeriesStats> series = order.series(aggregation.series());
-    List<String> warnings = new ArrayList<>(evaluation.warnings());
+    List<Notice> warnings = new ArrayList<>(evaluation.warnings());
     if (aggregation.namesOverflowed()) {
-      warnings.add("more than 200 step names; the rest are grouped under \"(other)\"");
+      warnings.add(
+          Notice.of(
+              Notice.Kind.TEST,
+              "more than 200 step names; the rest are grouped under \"(other)\""));
     }
-    warnings.addAll(GeneratorDelay.of(drones).warnings(series, maxLag));
+    for (String text : GeneratorDelay.of(drones).warnings(series, maxLag)) {
+      warnings.add(Notice.of(Notice.Kind.DRONE, text));
+    }
     return RunReport.builder(info, evaluation.verdict())
         .reasons(evaluation.reasons())
         .invalid(evaluation.invalid())

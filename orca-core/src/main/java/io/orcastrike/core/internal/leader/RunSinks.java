@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.result.Delivery;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -115,7 +116,7 @@ public final class RunSinks {
   RunReport end(RunReport report) throws InterruptedException {
     RunReport ended = deliver(report);
     others.forEach(feed -> feed.ended(ended));
-    List<String> warnings = new ArrayList<>(ended.warnings());
+    List<Notice> warnings = new ArrayList<>(ended.warnings());
     for (SinkRunner feed : others) {
       addNew(warnings, feed.join(maxEnding));
     }
@@ -124,8 +125,8 @@ public final class RunSinks {
 
   private RunReport deliver(RunReport report) throws InterruptedException {
     records.forEach(feed -> feed.calls().ended(report));
-    List<String> warnings = new ArrayList<>(report.warnings());
-    List<String> reasons = new ArrayList<>(report.reasons());
+    List<Notice> warnings = new ArrayList<>(report.warnings());
+    List<Notice> reasons = new ArrayList<>(report.reasons());
     List<Delivery> deliveries = new ArrayList<>();
     boolean isShort = false;
     boolean hasStarted = !report.info().drones().isEmpty();
@@ -137,7 +138,8 @@ public final class RunSinks {
       // Otherwise the gap is only listed under deliveries and does not affect the verdict.
       if (!delivery.complete() && feed.isRequired() && JUDGED.contains(report.verdict())) {
         isShort = true;
-        reasons.add("%s is missing data: %s".formatted(delivery.sink(), delivery.text()));
+        String text = "%s is missing data: %s".formatted(delivery.sink(), delivery.text());
+        reasons.add(new Notice(Notice.Kind.SINK, delivery.sink(), text, ""));
       }
     }
     RunReport delivered = report.withDeliveries(deliveries).withWarnings(warnings);
@@ -148,7 +150,10 @@ public final class RunSinks {
     return one.compareTo(other) < 0 ? one : other;
   }
 
-  private static void addNew(List<String> warnings, List<String> more) {
-    more.stream().filter(warning -> !warnings.contains(warning)).forEach(warnings::add);
+  private static void addNew(List<Notice> warnings, List<String> more) {
+    more.stream()
+        .map(text -> Notice.of(Notice.Kind.SINK, text))
+        .filter(warning -> !warnings.contains(warning))
+        .forEach(warnings::add);
   }
 }

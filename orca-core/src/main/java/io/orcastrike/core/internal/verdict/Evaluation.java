@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import java.util.List;
@@ -12,10 +13,10 @@ import java.util.List;
  */
 public record Evaluation(
     Verdict verdict,
-    List<String> reasons,
+    List<Notice> reasons,
     List<String> invalid,
     List<ThresholdResult> thresholds,
-    List<String> warnings) {
+    List<Notice> warnings) {
   /** Tells whether a threshold on time or throughput failed. */
   public boolean failedOnSpeed() {
     return thresholds.stream()

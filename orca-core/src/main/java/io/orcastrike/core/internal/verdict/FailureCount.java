@@ -7,6 +7,7 @@ import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import java.util.ArrayList;
@@ -88,9 +89,9 @@ record FailureCount(String name, Optional<Threshold> byDefault, long failed, lon
   }
 
   /** Returns a warning if it failed more often than not, and no threshold says so. */
-  Optional<String> warning() {
+  Optional<Notice> warning() {
     return failed * 2 > all && byDefault.isPresent() && !fails()
-        ? Optional.of(text())
+        ? Optional.of(Notice.of(Notice.Kind.TARGET, text()))
         : Optional.empty();
   }
 

@@ -9,6 +9,7 @@ import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.Unfinished;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
@@ -231,15 +232,17 @@ public final class RunEvaluator {
     boolean mostFailed = (failed - ValidityCheck.unresolved(run.drones())) * 2 > measured.started();
     VerdictRules rules = new VerdictRules(end, outOfTime, ended, mostFailed, invalid, results);
 
-    List<String> reasons = new ArrayList<>();
-    List<String> warnings = new ArrayList<>(stalls.warnings(run));
+    Optional<Notice> poolWait = Warnings.poolWait(run);
+    List<Notice> warnings = new ArrayList<>();
+    stalls.warnings(run).forEach(text -> warnings.add(Notice.of(Notice.Kind.TARGET, text)));
     if (end.isRegular() && invalid.isEmpty()) {
       warnings.addAll(Warnings.interrupted(run));
     }
-    Warnings.poolWait(run).ifPresent(reasons::add);
-    reasons.addAll(rules.reasons());
+    // The warnings so far belong beside the verdict.
+    List<Notice> reasons = new ArrayList<>(rules.reasons());
     reasons.addAll(warnings);
-    Warnings.poolWait(run).ifPresent(warnings::addFirst);
+    poolWait.ifPresent(reasons::addFirst);
+    poolWait.ifPresent(warnings::addFirst);
     FailureCount.of(run).forEach(count -> count.warning().ifPresent(warnings::add));
     Warnings.oneDroneFails(run).ifPresent(warnings::add);
     if (end.isRegular() && end.complete()) {

@@ -2,6 +2,8 @@ package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Iterations;
 import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
@@ -69,29 +71,34 @@ record VerdictRules(
     return any(State.INCONCLUSIVE) || !end.lost().isEmpty() ? Verdict.INCONCLUSIVE : Verdict.PASSED;
   }
 
-  List<String> reasons() {
-    List<String> reasons = new ArrayList<>();
-    end.ending().ifPresent(ending -> reasons.add(ending.reason()));
+  List<Notice> reasons() {
+    List<Notice> reasons = new ArrayList<>();
+    end.ending().ifPresent(ending -> reasons.add(ending.notice()));
     reasons.addAll(notCompleted());
     if (mostFailed && !invalid.isEmpty()) {
       reasons.add(
-          String.format(
-              Locale.ROOT,
-              "%,d of %,d iterations failed, too many to attribute to the drones",
-              end.totals().failed(),
-              end.totals().started()));
+          Notice.of(
+              Kind.TARGET,
+              String.format(
+                  Locale.ROOT,
+                  "%,d of %,d iterations failed, too many to attribute to the drones",
+                  end.totals().failed(),
+                  end.totals().started())));
     }
-    reasons.addAll(invalid);
+    invalid.forEach(text -> reasons.add(Notice.of(Kind.DRONE, text)));
     if (end.failure().isEmpty() && !end.lost().isEmpty()) {
       reasons.add(
-          String.format(
-              Locale.ROOT,
-              "the run continued without %s: %,d iterations were not delivered",
-              String.join(", ", end.lost()),
-              end.totals().undelivered()));
+          Notice.of(
+              Kind.RUN,
+              String.format(
+                  Locale.ROOT,
+                  "the run continued without %s: %,d iterations were not delivered",
+                  String.join(", ", end.lost()),
+                  end.totals().undelivered())));
     }
     if (measured == 0 && reasons.isEmpty()) {
-      reasons.add("nothing was measured: no iteration ended after the warm-up");
+      reasons.add(
+          Notice.of(Kind.TEST, "nothing was measured: no iteration ended after the warm-up"));
     }
     for (ThresholdResult threshold : measured == 0 ? end.finalThresholds() : thresholds) {
       switch (threshold.state()) {
@@ -107,13 +114,15 @@ record VerdictRules(
       }
     }
     if (measured > 0 && invalid.isEmpty() && any(State.UNDECIDED)) {
-      reasons.add("for a conclusive result, give the drones more CPU or reduce the load");
+      reasons.add(
+          Notice.of(
+              Kind.DRONE, "for a conclusive result, give the drones more CPU or reduce the load"));
     }
     return reasons;
   }
 
   /** Returns a reason such as {@code threshold failed: errorRate was 66% (default limit 5%)}. */
-  private static String explain(ThresholdResult threshold, String outcome) {
+  private static Notice explain(ThresholdResult threshold, String outcome) {
     StringBuilder text = new StringBuilder("threshold " + outcome + ": " + threshold.metric());
     if (threshold.observed().isPresent()) {
       double observed = threshold.observed().getAsDouble();
@@ -126,29 +135,29 @@ record VerdictRules(
         .append(threshold.comparison().isMinimum() ? "minimum " : "limit ")
         .append(threshold.limit())
         .append(')');
-    if (!threshold.explanation().isEmpty()) {
-      text.append("; ").append(threshold.explanation());
-    }
-    return text.toString();
+    return new Notice(
+        Kind.THRESHOLD, threshold.expression(), text.toString(), threshold.explanation());
   }
 
-  private List<String> notCompleted() {
-    List<String> reasons = new ArrayList<>();
-    end.failure().ifPresent(reasons::add);
-    reasons.addAll(outOfTime);
+  private List<Notice> notCompleted() {
+    List<Notice> reasons = new ArrayList<>();
+    end.failure().ifPresent(text -> reasons.add(Notice.of(Kind.RUN, text)));
+    outOfTime.forEach(text -> reasons.add(Notice.of(Kind.RUN, text)));
     end.endless()
         .forEach(
             (workload, count) ->
                 reasons.add(
-                    String.format(
-                        Locale.ROOT,
-                        "%,d iterations of workload \"%s\" did not stop when interrupted",
-                        count,
-                        workload)));
+                    Notice.of(
+                        Kind.TEST,
+                        String.format(
+                            Locale.ROOT,
+                            "%,d iterations of workload \"%s\" did not stop when interrupted",
+                            count,
+                            workload))));
     if (end.failure().isEmpty() && end.lost().isEmpty() && !end.complete()) {
-      reasons.add("data from a drone is missing");
+      reasons.add(Notice.of(Kind.RUN, "data from a drone is missing"));
     } else if (end.failure().isEmpty() && end.endless().isEmpty() && !isAccountedFor()) {
-      reasons.add("the counts do not balance: " + end.totals());
+      reasons.add(Notice.of(Kind.RUN, "the counts do not balance: " + end.totals()));
     }
     return reasons;
   }

@@ -7,6 +7,8 @@ import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.Totals;
 import java.util.ArrayList;
@@ -25,7 +27,7 @@ final class Warnings {
   private Warnings() {}
 
   /** Returns a warning if most of the steps' time was spent in the client's own pool. */
-  static Optional<String> poolWait(Measurements run) {
+  static Optional<Notice> poolWait(Measurements run) {
     double waited =
         micros(run, key -> key.step().endsWith(Iteration.PART + ClientIteration.POOL_WAIT));
     // A step that was cut off did not report its wait.
@@ -38,9 +40,11 @@ final class Warnings {
                     && (key.outcome() == IterationOutcome.SUCCEEDED || failuresCount));
     return waited * 2 > all && all > 0
         ? Optional.of(
-            Formats.percent(Math.min(1, waited / all))
-                + " of the time was spent waiting for one of Orca's own connections; raise"
-                + " sharedConnections or connectionsPerUser")
+            Notice.of(
+                Kind.TEST,
+                Formats.percent(Math.min(1, waited / all))
+                    + " of the time was spent waiting for one of Orca's own connections; raise"
+                    + " sharedConnections or connectionsPerUser"))
         : Optional.empty();
   }
 
@@ -50,38 +54,42 @@ final class Warnings {
   }
 
   /** Returns a warning for each workload in which most iterations did not finish. */
-  static List<String> interrupted(Measurements run) {
-    List<String> warnings = new ArrayList<>();
+  static List<Notice> interrupted(Measurements run) {
+    List<Notice> warnings = new ArrayList<>();
     for (Workload workload : run.plan().plan().workloads()) {
       Totals totals = run.whole().totals(workload.name()::equals, false);
       if (totals.interrupted() * 2 > totals.ended()) {
         warnings.add(
-            String.format(
-                Locale.ROOT,
-                "%,d of %,d iterations of workload \"%s\" were interrupted at the end and not"
-                    + " measured; raise grace(...) to let them finish",
-                totals.interrupted(),
-                totals.ended(),
-                workload.name()));
+            Notice.of(
+                Kind.TEST,
+                String.format(
+                    Locale.ROOT,
+                    "%,d of %,d iterations of workload \"%s\" were interrupted at the end and not"
+                        + " measured; raise grace(...) to let them finish",
+                    totals.interrupted(),
+                    totals.ended(),
+                    workload.name())));
       }
     }
     return warnings;
   }
 
   /** Returns a warning for each scenario that did not run after the warm-up. */
-  static List<String> neverRan(Measurements run) {
-    List<String> warnings = new ArrayList<>();
+  static List<Notice> neverRan(Measurements run) {
+    List<Notice> warnings = new ArrayList<>();
     for (Workload workload : run.plan().plan().workloads()) {
       for (Scenario scenario : workload.scenarios()) {
         Predicate<SeriesKey> its =
             key -> key.workload().equals(workload.name()) && key.scenario().equals(scenario.name());
         if (run.whole().count(its.and(key -> !key.warmUp())) == 0) {
           warnings.add(
-              "scenario \"%s\" of workload \"%s\" never ran%s; raise its weight or the load"
-                  .formatted(
-                      scenario.name(),
-                      workload.name(),
-                      run.whole().count(its) == 0 ? "" : " after the warm-up"));
+              Notice.of(
+                  Kind.TEST,
+                  "scenario \"%s\" of workload \"%s\" never ran%s; raise its weight or the load"
+                      .formatted(
+                          scenario.name(),
+                          workload.name(),
+                          run.whole().count(its) == 0 ? "" : " after the warm-up")));
         }
       }
     }
@@ -89,7 +97,7 @@ final class Warnings {
   }
 
   /** Returns a warning if one drone has nearly all the errors. */
-  static Optional<String> oneDroneFails(Measurements run) {
+  static Optional<Notice> oneDroneFails(Measurements run) {
     Totals all = run.whole().totals(workload -> true, false);
     for (int i = 0; i < run.drones().size(); i++) {
       Totals its = run.drones().get(i).sums().totals(workload -> true, false);
@@ -101,12 +109,14 @@ final class Warnings {
           && othersEnded * its.failed() / its.ended()
               >= Math.max(MIN_ITERATIONS, OUTLIER * othersFailed)) {
         return Optional.of(
-            String.format(
-                Locale.ROOT,
-                "%,d of %,d failed iterations ran on %s; check its network and configuration",
-                its.failed(),
-                all.failed(),
-                run.names().get(i)));
+            Notice.of(
+                Kind.DRONE,
+                String.format(
+                    Locale.ROOT,
+                    "%,d of %,d failed iterations ran on %s; check its network and configuration",
+                    its.failed(),
+                    all.failed(),
+                    run.names().get(i))));
       }
     }
     return Optional.empty();

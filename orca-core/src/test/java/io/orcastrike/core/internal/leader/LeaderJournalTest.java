@@ -258,7 +258,7 @@ class LeaderJournalTest {
     load = Duration.ofHours(1);
     RunReport report = lead();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(report.reasons().getFirst())
+    assertThat(report.reasons().getFirst().toString())
         .contains("the run was stopped", "writing to /runs/1 failed: no space left on device");
     assertThat(report.complete()).isTrue();
     assertThat(report.losses()).isEmpty();

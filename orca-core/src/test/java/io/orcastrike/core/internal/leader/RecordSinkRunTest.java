@@ -15,6 +15,7 @@ import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.DroneInterval;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SwarmInterval;
@@ -140,7 +141,9 @@ class RecordSinkRunTest {
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
     assertThat(report.verdict().exitCode()).isEqualTo(4);
-    assertThat(report.reasons()).containsExactly("cannot reach required sink: elsewhere: no route");
+    assertThat(report.reasons())
+        .map(Notice::toString)
+        .containsExactly("cannot reach required sink: elsewhere: no route");
     assertThat(script.calls).doesNotContain("setUp", "prepare");
     assertThat(sink.order()).containsExactly("ended", "closed");
     assertThat(temporary(run.id())).isEmpty();
@@ -153,7 +156,9 @@ class RecordSinkRunTest {
     RunReport report = script.run().sink(sink).start().await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(report.reasons()).isEmpty();
-    assertThat(report.warnings()).containsExactly("cannot reach sink: elsewhere: no route");
+    assertThat(report.warnings())
+        .map(Notice::toString)
+        .containsExactly("cannot reach sink: elsewhere: no route");
     assertThat(report.deliveries())
         .containsExactly(
             new Delivery(
@@ -169,6 +174,7 @@ class RecordSinkRunTest {
     RunReport report = script.run().sink(sink).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons())
+        .map(Notice::toString)
         .singleElement()
         .asString()
         .isEqualTo(

@@ -10,6 +10,7 @@ import io.orcastrike.core.internal.protocol.JournalReader;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IntervalBuilder;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -92,7 +93,7 @@ class RunSinksTest {
     return IntStream.range(0, count).mapToObj(RunSinksTest::interval).toArray(SwarmInterval[]::new);
   }
 
-  private static RunReport report(Verdict verdict, List<String> reasons) {
+  private static RunReport report(Verdict verdict, List<Notice> reasons) {
     RunInfo info =
         RunInfo.builder("run", "plan")
             .test("test")
@@ -161,7 +162,9 @@ class RunSinksTest {
     assertThat(report.deliveries()).extracting(Delivery::complete).containsExactly(false, true);
     String text = "1 intervals have arrived; some results were not delivered";
     assertThat(report.deliveries().getFirst().text()).isEqualTo(text);
-    assertThat(report.warnings()).containsExactly("sink elsewhere did not finish within 0 s");
+    assertThat(report.warnings())
+        .map(Notice::toString)
+        .containsExactly("sink elsewhere did not finish within 0 s");
   }
 
   /**
@@ -215,7 +218,9 @@ class RunSinksTest {
     RunReport report = feeds.end(PASSED);
     assertThat(failing.order()).containsExactly("started", "recorded", "ended", "closed");
     assertThat(failing.intervals).containsExactly(intervals(4));
-    assertThat(report.warnings()).containsExactly("sink elsewhere failed on record: too large");
+    assertThat(report.warnings())
+        .map(Notice::toString)
+        .containsExactly("sink elsewhere failed on record: too large");
     assertThat(report.deliveries()).extracting(Delivery::complete).containsExactly(false);
   }
 
@@ -227,16 +232,18 @@ class RunSinksTest {
     RunReport report = feeds(PATIENT).end(PASSED);
     String text = "elsewhere is missing data: 0 intervals have arrived";
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(report.reasons()).containsExactly(text);
+    assertThat(report.reasons())
+        .containsExactly(new Notice(Notice.Kind.SINK, "elsewhere", text, ""));
     assertThat(report.warnings()).isEmpty();
 
-    RunReport stopped = report(Verdict.INTERRUPTED, List.of("by hand"));
+    RunReport stopped =
+        report(Verdict.INTERRUPTED, List.of(Notice.of(Notice.Kind.STEERING, "by hand")));
     NotedRecordSink again = noted(new NotedRecordSink());
     again.required = true;
     again.complete = false;
     RunReport ended = new RunSinks(List.of(again), Optional.of(folder), PATIENT).end(stopped);
     assertThat(ended.verdict()).isEqualTo(Verdict.INTERRUPTED);
-    assertThat(ended.reasons()).containsExactly("by hand");
+    assertThat(ended.reasons()).map(Notice::toString).containsExactly("by hand");
     assertThat(ended.warnings()).as("told where deliveries are, and once").isEmpty();
     assertThat(ended.deliveries()).extracting(Delivery::complete).containsExactly(false);
   }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.Script;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.ThresholdResult;
@@ -62,7 +63,7 @@ class RunProbesTest {
     assertThat(report.thresholds().subList(0, 4))
         .extracting(ThresholdResult::state)
         .containsExactly(State.FAILED, State.PASSED, State.FAILED, State.NO_DATA);
-    assertThat(report.reasons().getFirst())
+    assertThat(report.reasons().getFirst().toString())
         .contains("was 5")
         .contains("pending{pool=\"b\"} of shop");
   }
@@ -78,7 +79,7 @@ class RunProbesTest {
                 }));
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
-    assertThat(report.warnings()).contains("shop: connection refused");
+    assertThat(report.warnings()).map(Notice::toString).contains("shop: connection refused");
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
@@ -77,6 +78,7 @@ class DefaultThresholdsTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(report.reasons())
+        .map(Notice::toString)
         .containsExactly("threshold failed: dropped(other) was 50% (default limit 5%)");
   }
 
@@ -91,6 +93,7 @@ class DefaultThresholdsTest {
   void failsFewTimeoutsThatConsumeMuchUserTime() {
     assertThat(timeouts(3).verdict()).isEqualTo(Verdict.PASSED);
     assertThat(timeouts(5).report().reasons())
+        .map(Notice::toString)
         .containsExactly("threshold failed: failedTime(load) was 25% (default limit 20%)");
     assertThat(timeouts(5, Metric.failedTime("load").below(0.3)).verdict())
         .isEqualTo(Verdict.PASSED);
@@ -107,6 +110,7 @@ class DefaultThresholdsTest {
     assertThat(payments(0, 2).verdict()).isEqualTo(Verdict.PASSED);
     assertThat(payments(0, 3).verdict()).isEqualTo(Verdict.FAILED);
     assertThat(payments(1, 99).report().reasons())
+        .map(Notice::toString)
         .containsExactly(
             "threshold failed: errorRate(a, step pay) was 99% (default limit 98%); step \"pay\" of"
                 + " \"a\" failed 99 of 100 times");
@@ -117,6 +121,7 @@ class DefaultThresholdsTest {
     assertThat(payments(5, 5).report().warnings()).isEmpty();
     assertThat(payments(4, 6).verdict()).isEqualTo(Verdict.PASSED);
     assertThat(payments(4, 6).report().warnings())
+        .map(Notice::toString)
         .containsExactly("step \"pay\" of \"a\" failed 6 of 10 times");
   }
 
@@ -129,6 +134,7 @@ class DefaultThresholdsTest {
   void failsAlwaysFailingCheckAfterThreeFailures() {
     assertThat(checks(2).verdict()).isEqualTo(Verdict.PASSED);
     assertThat(checks(3).report().reasons())
+        .map(Notice::toString)
         .containsExactly(
             "threshold failed: checkRate(ok) was 0% (default minimum 2%); check \"ok\" of \"a\""
                 + " failed 3 of 3 times");

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import java.util.OptionalLong;
@@ -42,6 +43,7 @@ class ThresholdsTest {
     assertThat(ScriptedRun.of(rate).second(s -> s.succeeded(101, 1)).state())
         .isEqualTo(State.PASSED);
     assertThat(ScriptedRun.of(rate).second(GOOD).report().reasons())
+        .map(Notice::toString)
         .containsExactly(
             "threshold failed: throughput was 100/s, equal to the limit (minimum 100/s)");
   }

@@ -9,6 +9,7 @@ import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Totals;
@@ -41,6 +42,7 @@ class UnfinishedIterationsTest {
     assertCounts(run, 25, 0);
     assertThat(run.verdict()).isEqualTo(Verdict.FAILED);
     assertThat(run.report().reasons())
+        .map(Notice::toString)
         .contains(
             "threshold failed: errorRate(a) was 20% (default limit 5%); most often in step \"pay\""
                 + " of \"a\": no response within the grace period");
@@ -124,6 +126,7 @@ class UnfinishedIterationsTest {
     assertThat(most.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(most.reasons())
         .isEqualTo(most.warnings())
+        .map(Notice::toString)
         .containsExactly(
             "101 of 201 iterations of workload \"load\" were interrupted at the end and not"
                 + " measured; raise grace(...) to let them finish");
@@ -144,6 +147,7 @@ class UnfinishedIterationsTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons())
+        .map(Notice::toString)
         .containsExactly(
             "only 40 of 100 iterations of workload \"load\" started within its maximum duration");
     assertThat(run.report(end -> end.workloads(totals).isTrial(true)).verdict())

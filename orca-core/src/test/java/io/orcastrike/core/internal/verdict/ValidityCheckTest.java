@@ -11,6 +11,7 @@ import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.Verdict;
@@ -55,6 +56,7 @@ class ValidityCheckTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.INVALID);
     assertThat(report.reasons())
+        .map(Notice::toString)
         .isEqualTo(report.invalid())
         .singleElement()
         .asString()

@@ -3,6 +3,8 @@ package io.orcastrike.core.internal.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Threshold;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
@@ -93,6 +95,7 @@ class VerdictRulesTest {
     thresholds = finalThresholds;
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
     assertThat(judgement().reasons())
+        .map(Notice::toString)
         .contains("north was late")
         .anyMatch(reason -> reason.startsWith("threshold failed: lost(orders) was 2"));
   }
@@ -108,7 +111,7 @@ class VerdictRulesTest {
             Verdict.NOT_COMPLETED)) {
       ends(verdict);
       assertThat(judgement().verdict()).isEqualTo(verdict);
-      assertThat(judgement().reasons()).startsWith("why it ended");
+      assertThat(judgement().reasons()).map(Notice::toString).startsWith("why it ended");
     }
   }
 
@@ -117,6 +120,7 @@ class VerdictRulesTest {
     everythingIsWrong();
     assertThat(judgement().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(judgement().reasons())
+        .map(Notice::toString)
         .startsWith("drone north was lost")
         .contains("3 iterations of workload \"shoppers\" did not stop when interrupted");
   }
@@ -132,7 +136,9 @@ class VerdictRulesTest {
   void reportsNotCompletedForMissingData() {
     complete = false;
     assertThat(judgement().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(judgement().reasons()).containsExactly("data from a drone is missing");
+    assertThat(judgement().reasons())
+        .map(Notice::toString)
+        .containsExactly("data from a drone is missing");
   }
 
   @Test
@@ -147,7 +153,11 @@ class VerdictRulesTest {
             .notReached(1)
             .build();
     assertThat(judgement().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(judgement().reasons()).singleElement().asString().contains("do not balance");
+    assertThat(judgement().reasons())
+        .map(Notice::toString)
+        .singleElement()
+        .asString()
+        .contains("do not balance");
   }
 
   @Test
@@ -162,7 +172,11 @@ class VerdictRulesTest {
             .undelivered(1)
             .build();
     assertThat(judgement().verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(judgement().reasons()).singleElement().asString().contains("do not balance");
+    assertThat(judgement().reasons())
+        .map(Notice::toString)
+        .singleElement()
+        .asString()
+        .contains("do not balance");
   }
 
   @Test
@@ -172,7 +186,7 @@ class VerdictRulesTest {
     assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
     ends(Verdict.FAILED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
-    assertThat(judgement().reasons()).contains("north was late");
+    assertThat(judgement().reasons()).map(Notice::toString).contains("north was late");
   }
 
   /** A deviation from measuring.md: missing samples do not excuse what failed for certain. */
@@ -189,6 +203,7 @@ class VerdictRulesTest {
     thresholds(State.PASSED, State.INCONCLUSIVE);
     assertThat(judgement().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(judgement().reasons())
+        .map(Notice::toString)
         .containsExactly("threshold inconclusive: p95 (limit 5 ms); because");
   }
 
@@ -197,6 +212,7 @@ class VerdictRulesTest {
     thresholds(State.UNDECIDED, State.PASSED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
     assertThat(judgement().reasons())
+        .map(Notice::toString)
         .containsExactly(
             "threshold undecided: p95 (limit 5 ms); because",
             "for a conclusive result, give the drones more CPU or reduce the load");
@@ -218,6 +234,7 @@ class VerdictRulesTest {
     measured = 0;
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
     assertThat(judgement().reasons())
+        .map(Notice::toString)
         .containsExactly("nothing was measured: no iteration ended after the warm-up");
   }
 
@@ -226,6 +243,7 @@ class VerdictRulesTest {
     thresholds(State.NO_DATA);
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
     assertThat(judgement().reasons())
+        .map(Notice::toString)
         .containsExactly("threshold has no data: p95 (limit 5 ms); because");
   }
 
@@ -233,5 +251,21 @@ class VerdictRulesTest {
   void failsAfterThresholdAbortEvenIfWindowWasDiscarded() {
     ends(Verdict.FAILED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
+  }
+
+  @Test
+  void givesEachReasonItsKind() {
+    ends(Verdict.INTERRUPTED);
+    complete = false;
+    invalid = List.of("north was late");
+    thresholds(State.FAILED);
+
+    assertThat(judgement().reasons())
+        .containsExactly(
+            Notice.of(Kind.STEERING, "why it ended"),
+            Notice.of(Kind.RUN, "data from a drone is missing"),
+            Notice.of(Kind.DRONE, "north was late"),
+            new Notice(
+                Kind.THRESHOLD, "p95 < 5 ms", "threshold failed: p95 (limit 5 ms)", "because"));
   }
 }

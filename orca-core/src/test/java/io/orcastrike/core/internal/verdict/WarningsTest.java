@@ -7,6 +7,7 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Users;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.Verdict;
@@ -32,6 +33,7 @@ class WarningsTest {
     assertThat(poolWait(40).warnings()).isEmpty();
     assertThat(poolWait(80).reasons())
         .isEqualTo(poolWait(80).warnings())
+        .map(Notice::toString)
         .containsExactly(
             "80% of the time was spent waiting for one of Orca's own connections; raise"
                 + " sharedConnections or connectionsPerUser");
@@ -43,6 +45,7 @@ class WarningsTest {
     ScriptedRun run = ScriptedRun.of().second(s -> s.iterations(10, 0, 5).series(warm, 1, 5));
 
     assertThat(run.report().warnings())
+        .map(Notice::toString)
         .containsExactly(
             "scenario \"b\" of workload \"load\" never ran after the warm-up; raise its weight or"
                 + " the load",
@@ -52,10 +55,13 @@ class WarningsTest {
 
   private static List<String> failures(int first, int second) {
     return new ScriptedRun(ScriptedRun.plan(USERS), 2)
-        .add(0, Slices.second(0).iterations(100 - first, first, 5))
-        .add(1, Slices.second(0).iterations(100 - second, second, 5))
-        .report()
-        .warnings();
+            .add(0, Slices.second(0).iterations(100 - first, first, 5))
+            .add(1, Slices.second(0).iterations(100 - second, second, 5))
+            .report()
+            .warnings()
+            .stream()
+            .map(Notice::toString)
+            .toList();
   }
 
   @Test
@@ -85,6 +91,7 @@ class WarningsTest {
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(report.reasons())
         .isEqualTo(report.warnings())
+        .map(Notice::toString)
         .containsExactly(
             "workload \"load\" stalled: nothing finished from 00:10 to 00:16, while step \"get\" of"
                 + " \"a\" waited for a response");
@@ -92,7 +99,7 @@ class WarningsTest {
 
   @Test
   void failsAStallThatTakesAThirdOfTheLoad() {
-    assertThat(stall(100, 11, 0).reasons().getFirst()).contains("failedTime");
+    assertThat(stall(100, 11, 0).reasons().getFirst().toString()).contains("failedTime");
   }
 
   @Test

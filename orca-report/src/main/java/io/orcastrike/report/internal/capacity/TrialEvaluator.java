@@ -99,6 +99,6 @@ public record TrialEvaluator(Set<String> arrivals) {
   }
 
   private static String reason(RunReport report) {
-    return report.reasons().isEmpty() ? "" : report.reasons().get(0);
+    return report.reasons().isEmpty() ? "" : report.reasons().get(0).toString();
   }
 }

@@ -4,6 +4,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.ThresholdFormatter;
 import io.orcastrike.report.internal.format.ThresholdList;
 import io.orcastrike.result.Delivery;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
@@ -187,7 +188,8 @@ public final class Summary {
   }
 
   private void addWarnings(List<String> others) {
-    List<String> all = new ArrayList<>(report.otherWarnings());
+    List<String> all =
+        new ArrayList<>(report.otherWarnings().stream().map(Notice::toString).toList());
     all.addAll(others);
     if (all.isEmpty()) {
       return;
@@ -200,7 +202,10 @@ public final class Summary {
     if (!report.deliveries().isEmpty()) {
       title("sinks");
       for (Delivery delivery : report.deliveries()) {
-        boolean isReason = report.reasons().stream().anyMatch(r -> r.endsWith(delivery.text()));
+        boolean isReason =
+            !delivery.complete()
+                && report.reasons().stream()
+                    .anyMatch(reason -> reason.isAbout(Notice.Kind.SINK, delivery.sink()));
         TextStyle paint = delivery.complete() ? TextStyle.PLAIN : TextStyle.DOUBTFUL;
         String text = isReason ? "is missing data: see the verdict" : delivery.text();
         lines.add(

@@ -4,6 +4,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.DroneResult.State;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.TimeShare;
@@ -31,25 +32,23 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
                 report.info().runId(),
                 Formats.threeDigits(report.elapsed().toNanos() / 1e9),
                 Formats.plural(drones, "drone")));
-    texts(report.reasons(), TextStyle.PLAIN, capabilities)
-        .forEach(reason -> lines.addAll(withExplanationBelow(reason)));
+    report.reasons().stream().limit(MAX_TEXTS).forEach(reason -> lines.addAll(lines(reason)));
+    lines.addAll(more(report.reasons().size()));
     return lines;
   }
 
   /** Moves a long explanation to lines of its own, so that a terminal does not break an id. */
-  private List<String> withExplanationBelow(String reason) {
-    if (capabilities.terminal() && TerminalText.columns(reason) > NARROW_COLUMNS) {
-      for (ThresholdResult threshold : report.thresholds()) {
-        String end = "; " + TerminalText.harmless(threshold.explanation());
-        if (reason.endsWith(end)) {
-          List<String> lines = new ArrayList<>();
-          lines.add(reason.substring(0, reason.length() - end.length()));
-          wrapped(threshold.explanation()).forEach(line -> lines.add("    " + line));
-          return lines;
-        }
-      }
+  private List<String> lines(Notice reason) {
+    String whole = "  " + TerminalText.harmless(reason.toString());
+    if (reason.explanation().isEmpty()
+        || !capabilities.terminal()
+        || TerminalText.columns(whole) <= NARROW_COLUMNS) {
+      return List.of(whole);
     }
-    return List.of(reason);
+    List<String> lines = new ArrayList<>();
+    lines.add("  " + TerminalText.harmless(reason.text()));
+    wrapped(reason.explanation()).forEach(line -> lines.add("    " + line));
+    return lines;
   }
 
   /** Returns the whole of an explanation; on a terminal, in lines that leave room to indent. */
@@ -64,7 +63,7 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
     return threshold.explanation().isEmpty()
         || report.reasons().stream()
             .limit(MAX_TEXTS)
-            .anyMatch(reason -> reason.endsWith(threshold.explanation()));
+            .anyMatch(reason -> reason.isAbout(Notice.Kind.THRESHOLD, threshold.expression()));
   }
 
   /** What coincided with slow responses in the target. */
@@ -80,10 +79,14 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
     texts.stream()
         .limit(MAX_TEXTS)
         .forEach(text -> lines.add("  " + paint.on(TerminalText.harmless(text), capabilities)));
-    if (texts.size() > MAX_TEXTS) {
-      lines.add("  and %s more in result.json".formatted(texts.size() - MAX_TEXTS));
-    }
+    lines.addAll(more(texts.size()));
     return lines;
+  }
+
+  private static List<String> more(int texts) {
+    return texts > MAX_TEXTS
+        ? List.of("  and %s more in result.json".formatted(texts - MAX_TEXTS))
+        : List.of();
   }
 
   /** How well the load was generated. */

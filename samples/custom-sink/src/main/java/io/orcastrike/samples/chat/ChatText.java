@@ -1,5 +1,6 @@
 package io.orcastrike.samples.chat;
 
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
@@ -23,7 +24,7 @@ final class ChatText {
     lines.add(
         "%s %s: %s"
             .formatted(mark(report.verdict()), plain(report.info().plan()), report.verdict()));
-    add(lines, "", report.reasons());
+    add(lines, "", report.reasons().stream().map(Notice::toString).toList());
     add(lines, "failed: ", failedThresholds(report));
     lines.add(facts(report.totals()));
     SeriesStats.slowest(report.series(), 1).forEach(series -> lines.add(slowest(series)));

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
 import io.orcastrike.junit.LoadTestRunner;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,7 @@ class ChatRunTest {
 
       assertThat(report).isComplete();
       assertThat(report.warnings())
+          .map(Notice::toString)
           .singleElement()
           .asString()
           .contains("sink chat", "127.0.0.1", "410")

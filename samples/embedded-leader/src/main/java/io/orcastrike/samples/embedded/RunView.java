@@ -1,6 +1,7 @@
 package io.orcastrike.samples.embedded;
 
 import io.orcastrike.core.Run;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesStats;
@@ -101,7 +102,7 @@ record RunView(
   private static RunView ended(RunReport report) {
     return builder(report.info().runId(), "ENDED")
         .verdict(report.verdict().name())
-        .reasons(report.reasons())
+        .reasons(report.reasons().stream().map(Notice::toString).toList())
         .elapsedSeconds(seconds(report.elapsed()))
         .plannedSeconds(seconds(report.info().planned()))
         .totals(report.totals())

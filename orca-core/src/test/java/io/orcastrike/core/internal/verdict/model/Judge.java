@@ -4,6 +4,7 @@ import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
@@ -65,9 +66,10 @@ public final class Judge {
         .or(
             () ->
                 checkText(
-                    String.join("\n", report.reasons())
+                    String.join("\n", report.reasons().stream().map(Notice::toString).toList())
                         + "\n"
-                        + String.join("\n", report.warnings())));
+                        + String.join(
+                            "\n", report.warnings().stream().map(Notice::toString).toList())));
   }
 
   private static Optional<String> checkVerdict(ModelRun run, RunReport report) {
@@ -84,7 +86,8 @@ public final class Judge {
       return Optional.of("the verdict must be one of " + right);
     }
     boolean isNamed =
-        report.reasons().stream().anyMatch(reason -> reason.contains(run.fault().culprit()));
+        report.reasons().stream()
+            .anyMatch(reason -> reason.toString().contains(run.fault().culprit()));
     return problemIf(
         run.family() == ModelRun.Family.BROKEN && !isNamed,
         "no reason names " + run.fault().culprit());

@@ -1,0 +1,51 @@
+package io.orcastrike.result;
+
+/**
+ * A reason for a verdict, or a warning. Its wording is for people and may change; a program should
+ * use the kind.
+ *
+ * <p>Immutable.
+ *
+ * @param kind what it is about
+ * @param subject the expression of a threshold that did not pass, or the name of a required sink
+ *     that is missing data; otherwise empty
+ * @param text what happened
+ * @param explanation details that follow the text; may be empty
+ */
+public record Notice(Kind kind, String subject, String text, String explanation) {
+  /** What a notice is about. Later versions may add kinds. */
+  public enum Kind {
+    /** A threshold did not pass. */
+    THRESHOLD,
+    /** The system under test stalled or failed. */
+    TARGET,
+    /** The test, its plan or its parameters need attention. */
+    TEST,
+    /** The drones were late or overloaded, or one of them had a problem. */
+    DRONE,
+    /** The run could not start or finish, or it lost a drone or data. */
+    RUN,
+    /** A command or a signal changed or stopped the run. */
+    STEERING,
+    /** A probe had a problem. */
+    PROBE,
+    /** A sink failed or is missing data. */
+    SINK
+  }
+
+  /** Returns a notice without a subject or an explanation. */
+  public static Notice of(Kind kind, String text) {
+    return new Notice(kind, "", text, "");
+  }
+
+  /** Tells whether it has this kind and subject. */
+  public boolean isAbout(Kind kind, String subject) {
+    return this.kind == kind && this.subject.equals(subject);
+  }
+
+  /** Returns the text, followed by the explanation if there is one. */
+  @Override
+  public String toString() {
+    return explanation.isEmpty() ? text : text + "; " + explanation;
+  }
+}
