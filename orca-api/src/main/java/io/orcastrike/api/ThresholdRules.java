@@ -25,46 +25,49 @@ final class ThresholdRules {
   }
 
   private void check() {
+    checkMetric();
+    switch (threshold.metric().kind().unit()) {
+      case MILLISECONDS -> checkNotNegative("a duration");
+      case PER_SECOND -> checkNotNegative("a rate");
+      case SHARE -> checkShare();
+      case NONE -> {}
+    }
+    if (!threshold.metric().kind().hasWindows()) {
+      checkWholeRun();
+    }
+    double bound = threshold.bound();
+    mistakes.rule(Double.isFinite(bound), "limit must be finite, was " + bound);
+    threshold.over().ifPresent(window -> checkTime("window", window, 1));
+    checkTime("holdingFor", threshold.holdingFor(), 0);
+  }
+
+  /** Checks what the metric refers to, and the limits that do not follow from its unit. */
+  private void checkMetric() {
     switch (threshold.metric()) {
       case Metric.Latency latency -> {
         checkStatistic(latency.statistic());
         checkSelector(latency.of());
-        checkNotNegative("a duration");
       }
-      case Metric.ErrorRate errorRate -> {
-        checkSelector(errorRate.of());
-        checkShare();
-      }
-      case Metric.Throughput throughput -> {
-        checkSelector(throughput.of());
-        checkNotNegative("a rate");
-      }
-      case Metric.CheckRate checkRate -> {
-        mistakes.checkName("check", checkRate.check());
-        checkShare();
-      }
+      case Metric.ErrorRate errorRate -> checkSelector(errorRate.of());
+      case Metric.Throughput throughput -> checkSelector(throughput.of());
+      case Metric.CheckRate checkRate -> mistakes.checkName("check", checkRate.check());
       case Metric.Distribution distribution -> {
         checkStatistic(distribution.statistic());
         mistakes.checkName("distribution", distribution.name());
       }
       case Metric.Counter counter -> mistakes.checkName("counter", counter.name());
-      case Metric.OfTarget target -> mistakes.checkName("metric", target.name());
       case Metric.OfLedger of -> {
         mistakes.rule(
             plan.ledgers().contains(of.ledger()),
             "unknown ledger \"%s\"; the plan verifies %s".formatted(of.ledger(), plan.ledgers()));
         checkNotNegative("a count");
       }
-      case Metric.Dropped dropped -> {
-        dropped.workload().ifPresent(this::checkWorkload);
-        checkShare();
-      }
+      case Metric.Dropped dropped -> dropped.workload().ifPresent(this::checkWorkload);
       case Metric.FailedTime failedTime -> {
         checkWorkload(failedTime.workload());
         mistakes.rule(
             !hasArrivals(workload -> workload.name().equals(failedTime.workload())),
             "failedTime needs a workload with users; use errorRate for an arrival rate");
-        checkShare();
       }
       case Metric.Slowdown slowdown -> {
         checkSelector(slowdown.of());
@@ -74,14 +77,8 @@ final class ThresholdRules {
             "slowdown needs a scenario with an arrival rate; use a percentile for users");
         checkBound(threshold.bound() > 1, "slowdown limit must be > 1");
       }
+      default -> threshold.metric().subject().ifPresent(name -> mistakes.checkName("metric", name));
     }
-    if (!threshold.metric().kind().hasWindows()) {
-      checkWholeRun();
-    }
-    double bound = threshold.bound();
-    mistakes.rule(Double.isFinite(bound), "limit must be finite, was " + bound);
-    threshold.over().ifPresent(window -> checkTime("window", window, 1));
-    checkTime("holdingFor", threshold.holdingFor(), 0);
   }
 
   private boolean hasArrivals(Predicate<Workload> selected) {

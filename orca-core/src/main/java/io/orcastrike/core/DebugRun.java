@@ -7,9 +7,9 @@ import io.orcastrike.core.internal.drone.DroneSettings;
 import io.orcastrike.core.internal.drone.DroneTestContext;
 import io.orcastrike.core.internal.drone.DroneWarmUp;
 import io.orcastrike.core.internal.drone.Preparation;
+import io.orcastrike.core.internal.leader.RunResults;
 import io.orcastrike.core.internal.leader.TestLifecycle;
 import io.orcastrike.core.internal.leader.Verifier;
-import io.orcastrike.core.internal.ledger.WriteHistory;
 import io.orcastrike.core.internal.ledger.WriteRecorder;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.protocol.Message;
@@ -176,12 +176,12 @@ public record DebugRun(
 
   private static List<ThresholdResult> verify(
       TestLifecycle leader, String runId, WriteRecorder writes) throws InterruptedException {
-    WriteHistory history =
-        new WriteHistory(leader.plan().plan().ledgers(), 1, Runtime.getRuntime().maxMemory());
-    history.add(0, writes.cut(true));
-    return new Verifier(leader, runId, history, drone -> true)
-        .verify(Clock.system(), () -> false)
-        .thresholds();
+    RunResults results =
+        new RunResults(
+            leader::plan, List.of("debug"), Duration.ZERO, (cut, drone) -> {}, second -> {});
+    results.writes().add(0, writes.cut(true));
+    Verifier verifier = new Verifier(leader, runId, results.writes(), drone -> true);
+    return results.finalThresholds(verifier.verify(Clock.system(), () -> false));
   }
 
   private static DroneTestContext prepare(Orca.Builder asked, Message.Announcement announce)

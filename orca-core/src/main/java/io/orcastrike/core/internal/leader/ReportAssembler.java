@@ -12,6 +12,7 @@ import io.orcastrike.core.internal.verdict.RunEnd;
 import io.orcastrike.core.internal.verdict.RunEndBuilder;
 import io.orcastrike.core.internal.verdict.RunEvaluator;
 import io.orcastrike.core.internal.verdict.StopReason;
+import io.orcastrike.core.internal.verdict.Verified;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.DroneResultBuilder;
@@ -58,7 +59,7 @@ final class ReportAssembler {
   private final List<SteeringEvent> steering = new ArrayList<>();
   private @Nullable StopReason ending;
   private @Nullable StopReason failure;
-  private Verifier.Outcome verified = new Verifier.Outcome(List.of(), List.of());
+  private Verified verified = Verified.NOTHING;
 
   /** Creates the assembler of a run, which counts as started now unless its load starts. */
   ReportAssembler(String runId, TestLifecycle test, Instant now) {
@@ -114,7 +115,7 @@ final class ReportAssembler {
     steering.add(command);
   }
 
-  void verified(Verifier.Outcome outcome) {
+  void verified(Verified outcome) {
     verified = outcome;
   }
 
@@ -192,7 +193,7 @@ final class ReportAssembler {
             .workloads(workloads)
             .endless(endless(lasts.values()))
             .isTrial(settings.overrides().steady().isPresent())
-            .finalThresholds(verified.thresholds())
+            .verified(verified)
             .build();
     RunReport report = results.report(info(Optional.of(load)), end, stoppedMicros, drones);
     warnings.addAll(report.warnings());
@@ -266,7 +267,10 @@ final class ReportAssembler {
     warnings.addAll(
         0,
         load.lost().stream()
-            .map(loss -> "drone %s was lost: %s".formatted(loss.drone(), loss.reason()))
+            .map(
+                loss ->
+                    Notice.of(
+                        Kind.RUN, "drone %s was lost: %s".formatted(loss.drone(), loss.reason())))
             .toList());
   }
 

@@ -15,6 +15,7 @@ import io.orcastrike.core.internal.verdict.Evaluation;
 import io.orcastrike.core.internal.verdict.Measurements;
 import io.orcastrike.core.internal.verdict.RunEnd;
 import io.orcastrike.core.internal.verdict.RunEvaluator;
+import io.orcastrike.core.internal.verdict.Verified;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.DroneResultBuilder;
@@ -27,6 +28,7 @@ import io.orcastrike.result.ProgressBuilder;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.ThresholdResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -159,12 +161,17 @@ public final class RunResults {
         .recent(aggregation.lastIntervals(SHOWN_SECONDS))
         .targetSeries(target.series(target.seconds() - SHOWN_SECONDS, metric -> true))
         .oldestRunning(Duration.ofNanos(oldestMicros * 1_000))
-        .thresholds(evaluator.thresholds(run, 0))
+        .thresholds(evaluator.thresholds(run))
         .errors(aggregation.errorGroups())
         .drones(drones)
         .losses(losses)
         .invalid(evaluator.invalid(run))
         .build();
+  }
+
+  /** Evaluates only the thresholds of ledgers and final checks, for iterations outside of a run. */
+  public List<ThresholdResult> finalThresholds(Verified verified) {
+    return evaluator.finalThresholds(measurements(Map.of()), verified);
   }
 
   /** Begins a drone's result with what was measured of the drone itself. */

@@ -10,6 +10,7 @@ import io.orcastrike.core.internal.protocol.LeaderStateMachine;
 import io.orcastrike.core.internal.protocol.Loss;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.TeamMember;
+import io.orcastrike.core.internal.verdict.Verified;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.Progress;
 import io.orcastrike.spi.Clock;
@@ -135,8 +136,7 @@ final class RunningLoad {
    *
    * @param stopped once true, no more test code runs, and what is left is inconclusive
    */
-  Verifier.Outcome verify(String runId, Clock clock, BooleanSupplier stopped)
-      throws InterruptedException {
+  Verified verify(String runId, Clock clock, BooleanSupplier stopped) throws InterruptedException {
     return new Verifier(test, runId, results.writes(), machine::isContiguous)
         .verify(clock, stopped);
   }

@@ -6,9 +6,8 @@ import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.ledger.LedgerReading;
 import io.orcastrike.core.internal.ledger.WriteHistory;
 import io.orcastrike.core.internal.ledger.WriteIds;
-import io.orcastrike.core.internal.verdict.FinalThresholds;
+import io.orcastrike.core.internal.verdict.Verified;
 import io.orcastrike.result.LedgerResult;
-import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
@@ -36,9 +35,6 @@ public final class Verifier {
   private final WriteHistory history;
   private final IntPredicate isComplete;
 
-  /** The results of the ledgers, and the thresholds of both ledgers and final checks. */
-  public record Outcome(List<LedgerResult> ledgers, List<ThresholdResult> thresholds) {}
-
   /**
    * Creates the verifier of a run.
    *
@@ -63,17 +59,16 @@ public final class Verifier {
    *
    * @param stopped once true, no more test code runs, and what is left is inconclusive
    */
-  public Outcome verify(Clock clock, BooleanSupplier stopped) throws InterruptedException {
+  public Verified verify(Clock clock, BooleanSupplier stopped) throws InterruptedException {
     List<LedgerResult> ledgers = new ArrayList<>();
-    List<ThresholdResult> thresholds = new ArrayList<>();
+    List<Verified.FinalCheck> checks = new ArrayList<>();
     for (Plan.Verification each : plan.verifications()) {
       ledgers.add(read(each, clock, stopped));
-      thresholds.addAll(FinalThresholds.of(plan, each.ledger(), ledgers.getLast()));
     }
     for (Plan.FinalCheck each : plan.finalChecks()) {
-      thresholds.add(check(each, stopped));
+      checks.add(check(each, stopped));
     }
-    return new Outcome(ledgers, thresholds);
+    return new Verified(ledgers, checks);
   }
 
   /** A write is lost only if a call that began at the deadline or later does not find it. */
@@ -107,21 +102,21 @@ public final class Verifier {
     return history.reading(ledger.ledger().name(), ids, isComplete, test.mask());
   }
 
-  private ThresholdResult check(Plan.FinalCheck check, BooleanSupplier stopped)
+  private Verified.FinalCheck check(Plan.FinalCheck check, BooleanSupplier stopped)
       throws InterruptedException {
     if (stopped.getAsBoolean()) {
-      return FinalThresholds.of(check, State.INCONCLUSIVE, NOT_RUN);
+      return new Verified.FinalCheck(check.name(), State.INCONCLUSIVE, NOT_RUN);
     }
     Throwable thrown =
         call("orca-final-check", MAX_FINAL_CHECK, stopped, () -> check.body().check(run))
             .orElse(null);
     return switch (thrown) {
-      case null -> FinalThresholds.of(check, State.PASSED, "");
+      case null -> new Verified.FinalCheck(check.name(), State.PASSED, "");
       case AssertionError violation ->
-          FinalThresholds.of(check, State.FAILED, test.text(violation));
+          new Verified.FinalCheck(check.name(), State.FAILED, test.text(violation));
       default ->
-          FinalThresholds.of(
-              check, State.INCONCLUSIVE, "the check did not finish: " + test.text(thrown));
+          new Verified.FinalCheck(
+              check.name(), State.INCONCLUSIVE, "the check did not finish: " + test.text(thrown));
     };
   }
 

@@ -25,4 +25,9 @@ record CheckRateReader(String check) implements MetricReader {
             new MetricReading(
                 passed / sample.total, passed / all, (passed + missing) / all, sample.count));
   }
+
+  @Override
+  public boolean failsAtOnce(double bound) {
+    return bound == 1;
+  }
 }

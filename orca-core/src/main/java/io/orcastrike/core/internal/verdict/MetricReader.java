@@ -30,6 +30,21 @@ interface MetricReader {
    */
   Optional<MetricReading> read(Sample sample, long missing);
 
+  /** Tells whether the metric is a count, or a count per second, so that a window must be full. */
+  default boolean isTotal() {
+    return false;
+  }
+
+  /** Tells whether the metric is a count that keeps growing during the run. */
+  default boolean isCumulative() {
+    return false;
+  }
+
+  /** Tells whether a single event beyond this bound fails the whole run. */
+  default boolean failsAtOnce(double bound) {
+    return bound == 0;
+  }
+
   /** Returns the sample of the whole run, given the sum of its seconds. */
   default Sample whole(Sample seconds, Measurements run) {
     return seconds;

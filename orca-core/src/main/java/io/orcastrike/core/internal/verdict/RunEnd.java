@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Totals;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -18,7 +17,7 @@ import java.util.Optional;
  * @param endless iterations that did not end although interrupted, by workload
  * @param isTrial whether a capacity search chose the duration, so that fixed iterations need not
  *     finish
- * @param finalThresholds the results of the ledgers and final checks
+ * @param verified what was found after the load
  */
 @RecordBuilder
 public record RunEnd(
@@ -29,7 +28,7 @@ public record RunEnd(
     Map<String, Totals> workloads,
     Map<String, Long> endless,
     boolean isTrial,
-    List<ThresholdResult> finalThresholds) {
+    Verified verified) {
   /** Returns the counts of all workloads together. */
   public Totals totals() {
     return workloads.values().stream().reduce(Totals.ZERO, Totals::plus);

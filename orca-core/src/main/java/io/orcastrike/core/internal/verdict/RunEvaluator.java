@@ -17,12 +17,9 @@ import io.orcastrike.result.Totals;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.stream.Stream;
 
 /**
  * Evaluates a run. It receives each second once, and keeps only what its thresholds need, so that a
@@ -36,16 +33,12 @@ public final class RunEvaluator {
   private final Slowdowns slowdowns = new Slowdowns();
   private final UnfinishedRule unfinished = new UnfinishedRule();
   private final StallDetector stalls = new StallDetector();
-  private final List<Threshold> planned;
-  private final List<ThresholdTracker> thresholds;
-  private final List<ThresholdTracker> defaults;
-
-  /** By step or check, the end of the first second in which its default failed. */
-  private final Map<String, OptionalLong> firstFailures = new HashMap<>();
+  private final List<ThresholdEvaluator> evaluators;
 
   /** Tells whether most iterations failed. That fails even a run whose load was not as planned. */
   private final ThresholdTracker mostSucceed =
-      tracker(Metric.errorRate().atMost(0.5), Origin.DEFAULT);
+      new ThresholdTracker(
+          Metric.errorRate().atMost(0.5), Origin.DEFAULT, new ErrorRateReader(Selector.ALL));
 
   /**
    * Creates the evaluator for a plan.
@@ -53,50 +46,8 @@ public final class RunEvaluator {
    * @param maxLag delays of the drones up to this are ignored
    */
   public RunEvaluator(Plan plan, Duration maxLag) {
-    DefaultThresholds rules = new DefaultThresholds(plan);
     this.maxLag = maxLag;
-    this.planned =
-        plan.thresholds().stream()
-            .filter(each -> !(each.metric() instanceof Metric.OfLedger))
-            .toList();
-    this.thresholds =
-        planned.stream()
-            .filter(each -> !(each.metric() instanceof Metric.OfTarget))
-            .map(each -> tracker(each, Origin.PLAN))
-            .toList();
-    this.defaults =
-        rules.all().stream()
-            .map(
-                threshold ->
-                    threshold.metric() instanceof Metric.Slowdown
-                        ? new ThresholdTracker(
-                            threshold,
-                            Origin.DEFAULT,
-                            new SlowdownReader(slowdowns, rules::slowdownFloorMicros))
-                        : tracker(threshold, Origin.DEFAULT))
-            .toList();
-  }
-
-  private ThresholdTracker tracker(Threshold threshold, Origin origin) {
-    MetricReader reader =
-        switch (threshold.metric()) {
-          case Metric.Latency latency -> new StatisticReader(threshold, latency.statistic());
-          case Metric.Distribution values -> new StatisticReader(threshold, values.statistic());
-          case Metric.ErrorRate errorRate -> new ErrorRateReader(errorRate.of());
-          case Metric.CheckRate checkRate -> new CheckRateReader(checkRate.check());
-          case Metric.Dropped dropped -> new DroppedReader(dropped.workload());
-          case Metric.FailedTime failedTime -> new FailedTimeReader(failedTime.workload(), stalls);
-          case Metric.Slowdown slowdown -> SlowdownReader.of(slowdowns, slowdown.of());
-          case Metric.Throughput throughput -> new TotalReader(threshold, slowdowns);
-          case Metric.Counter counter -> new TotalReader(threshold, slowdowns);
-          case Metric.OfTarget target -> throw notTracked(threshold);
-          case Metric.OfLedger ledger -> throw notTracked(threshold);
-        };
-    return new ThresholdTracker(threshold, origin, reader);
-  }
-
-  private static IllegalArgumentException notTracked(Threshold threshold) {
-    return new IllegalArgumentException("not evaluated second by second: " + threshold);
+    this.evaluators = new ThresholdEvaluators(plan, slowdowns, stalls).all();
   }
 
   /** Returns how many of the iterations that were cut off in a second failed. */
@@ -115,70 +66,35 @@ public final class RunEvaluator {
     slowdowns.add(plan, lag);
     stalls.add(lag);
     mostSucceed.add(plan, lag);
-    thresholds.forEach(tracker -> tracker.add(plan, lag));
-    defaults.forEach(tracker -> tracker.add(plan, lag));
-    FailureCount.of(plan, second.counts()).stream()
-        .filter(FailureCount::fails)
-        .forEach(count -> firstFailures.putIfAbsent(count.name(), OptionalLong.of(second.end())));
+    evaluators.forEach(each -> each.add(plan, lag));
   }
 
   /** Returns the first threshold that demands the run to end now. */
   public Optional<Threshold> abortDemanded() {
-    return thresholds.stream()
-        .filter(ThresholdTracker::demandsAbort)
-        .map(ThresholdTracker::threshold)
-        .findFirst();
+    return evaluators.stream().flatMap(each -> each.abortDemanded().stream()).findFirst();
   }
 
-  /**
-   * Returns the results of the plan's thresholds, followed by those of the defaults.
-   *
-   * @param missing iterations that may have ended without being reported
-   */
-  public List<ThresholdResult> thresholds(Measurements run, long missing) {
-    List<ThresholdResult> results = new ArrayList<>();
-    Iterator<ThresholdTracker> trackers = thresholds.iterator();
-    for (Threshold each : planned) {
-      results.add(
-          each.metric() instanceof Metric.OfTarget target
-              ? new TargetThreshold(each, target).result(run)
-              : trackers.next().result(run, missing));
-    }
-    Stream.concat(
-            defaults.stream().flatMap(tracker -> defaultResult(tracker, run, missing).stream()),
-            FailureCount.of(run).stream().flatMap(count -> failure(count).stream()))
-        .forEach(results::add);
-    results.replaceAll(result -> withLoad(result, run));
-    return results;
+  /** Returns the results of the thresholds while the load runs. */
+  public List<ThresholdResult> thresholds(Measurements run) {
+    return thresholds(run, 0, Verified.NOTHING);
   }
 
-  private Optional<ThresholdResult> failure(FailureCount count) {
-    return count.failure(firstFailures.getOrDefault(count.name(), OptionalLong.empty()));
+  /** Returns the results of the thresholds of ledgers and final checks only. */
+  public List<ThresholdResult> finalThresholds(Measurements run, Verified verified) {
+    return thresholds(run, 0, verified).stream().filter(Verified::decides).toList();
+  }
+
+  private List<ThresholdResult> thresholds(Measurements run, long missing, Verified verified) {
+    return evaluators.stream()
+        .flatMap(each -> each.results(run, missing, verified).stream())
+        .map(result -> withLoad(result, run))
+        .toList();
   }
 
   private static ThresholdResult withLoad(ThresholdResult result, Measurements run) {
     return result.firstBreach().isEmpty()
         ? result
         : result.withLoadAtBreach(run.loadAt(result.firstBreach().getAsLong()));
-  }
-
-  /** Returns the result of a default, if it applies to this run and is worth showing. */
-  private static Optional<ThresholdResult> defaultResult(
-      ThresholdTracker tracker, Measurements run, long missing) {
-    ThresholdResult result = tracker.result(run, missing);
-    boolean isLeftOut =
-        switch (result.state()) {
-          case NO_DATA -> true; // a rare scenario may have none
-          case PASSED -> false;
-          case FAILED, UNDECIDED, INCONCLUSIVE ->
-              tracker
-                  .reading(run)
-                  .filter(
-                      reading ->
-                          DefaultThresholds.isChance(tracker.threshold(), reading, run.plan()))
-                  .isPresent();
-        };
-    return isLeftOut ? Optional.empty() : Optional.of(result);
   }
 
   /** Returns why the load was not generated as planned; empty if it was. */
@@ -206,8 +122,7 @@ public final class RunEvaluator {
 
   /** Returns the verdict of a run that has ended. */
   public Evaluation evaluate(Measurements run, RunEnd end) {
-    List<ThresholdResult> results = thresholds(run, end.missing());
-    end.finalThresholds().forEach(result -> results.add(withLoad(result, run)));
+    List<ThresholdResult> results = thresholds(run, end.missing(), end.verified());
     ValidityCheck validity = new ValidityCheck(run, maxLag);
     List<String> invalid = new ArrayList<>(validity.reasons());
     List<String> outOfTime = new ArrayList<>();

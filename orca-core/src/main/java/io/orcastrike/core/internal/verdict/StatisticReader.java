@@ -30,7 +30,7 @@ final class StatisticReader implements MetricReader {
   StatisticReader(Threshold threshold, Statistic statistic) {
     this.threshold = threshold;
     this.statistic = statistic;
-    this.unit = threshold.metric() instanceof Metric.Latency ? 1_000 : 1;
+    this.unit = threshold.metric().kind().unit() == Threshold.Unit.MILLISECONDS ? 1_000 : 1;
     this.limit = (long) Math.ceil(threshold.bound() * unit);
   }
 
@@ -40,8 +40,7 @@ final class StatisticReader implements MetricReader {
     if (threshold.metric() instanceof Metric.Latency latency) {
       return times(latency, plan, lag, breaches);
     }
-    Distribution values =
-        second.counts().distribution(((Metric.Distribution) threshold.metric()).name());
+    Distribution values = second.counts().distribution(threshold.metric().subject().orElseThrow());
     Sample sample = sample(values);
     if (breaches.isPresent() && sample.count > 0) {
       double sum = 0;
@@ -145,6 +144,11 @@ final class StatisticReader implements MetricReader {
     double below = threshold.comparison().isMinimum() ? sample.tolerated : 0;
     double place = Math.ceil(below + rank * (values.count() - sample.tolerated) - 1e-6);
     return place < 1 ? 0 : values.percentile(100 * (place - 0.5) / values.count()) / unit;
+  }
+
+  @Override
+  public boolean failsAtOnce(double bound) {
+    return statistic == Statistic.Max.MAX;
   }
 
   @Override

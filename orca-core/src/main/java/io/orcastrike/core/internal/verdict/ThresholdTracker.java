@@ -1,7 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.api.Metric;
-import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.Second;
@@ -11,6 +9,7 @@ import io.orcastrike.result.ThresholdResult.State;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
@@ -18,11 +17,11 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * Evaluates one threshold, each second during the run and at the end.
+ * Evaluates a threshold on what the drones measure, each second during the run and at the end.
  *
  * <p>Used by one thread at a time.
  */
-final class ThresholdTracker {
+final class ThresholdTracker implements ThresholdEvaluator {
   /** A breach needs this many values beyond the bound, so one unlucky request cannot cause it. */
   static final long MIN_BEYOND = 3;
 
@@ -57,7 +56,7 @@ final class ThresholdTracker {
     this.origin = origin;
     this.reader = reader;
     this.window = threshold.over().map(over -> (int) over.toSeconds()).orElse(0);
-    this.worstSeconds = new WorstSeconds(threshold);
+    this.worstSeconds = new WorstSeconds(threshold, reader.isTotal());
     this.certain = breachTracker(reading -> reading.best(threshold));
     this.possible = breachTracker(reading -> reading.worst(threshold));
   }
@@ -69,7 +68,7 @@ final class ThresholdTracker {
   }
 
   private boolean isBreachedFrom(long end, ToDoubleFunction<MetricReading> value) {
-    if (isTotal()) {
+    if (reader.isTotal()) {
       return recent.getFirst().end >= end; // only a full window can be compared with the bound
     }
     Sample earlier =
@@ -84,12 +83,8 @@ final class ThresholdTracker {
     return Sample.sum(recent.stream().map(Recent::sample));
   }
 
-  Threshold threshold() {
-    return threshold;
-  }
-
-  /** Adds a second. Call once for each, in order. */
-  void add(RunPlan plan, GeneratorLag lag) {
+  @Override
+  public void add(RunPlan plan, GeneratorLag lag) {
     Second second = lag.second();
     Sample sample =
         reader.sample(plan, lag, tolerates() ? Optional.of(worstSeconds) : Optional.empty());
@@ -113,32 +108,22 @@ final class ThresholdTracker {
   }
 
   private void watchOnset(RunPlan plan, Second second, Sample sample) {
-    boolean isCounter = threshold.metric() instanceof Metric.Counter;
-    if (isCounter && threshold.comparison().isMinimum()) {
+
+    if (reader.isCumulative() && threshold.comparison().isMinimum()) {
       return; // too low a total has no time
     }
     Optional<MetricReading> read =
-        reader.readSecond(isCounter ? seconds : sample, plan, second.number());
+        reader.readSecond(reader.isCumulative() ? seconds : sample, plan, second.number());
     if (read.isEmpty()) {
       return;
     }
     if (passes(read.get().value())) {
       onset.passed();
     } else {
-      double events = isTotal() ? MIN_BEYOND : read.get().beyond();
-      onset.failed(second.end(), failsAtOnce() ? 0 : events);
+      double events = reader.isTotal() ? MIN_BEYOND : read.get().beyond();
+      onset.failed(
+          second.end(), !tolerates() && reader.failsAtOnce(threshold.bound()) ? 0 : events);
     }
-  }
-
-  /** Tells whether a single event beyond the bound fails the whole run. */
-  private boolean failsAtOnce() {
-    return !tolerates()
-        && switch (threshold.metric()) {
-          case Metric.Latency latency -> latency.statistic() instanceof Statistic.Max;
-          case Metric.Distribution values -> values.statistic() instanceof Statistic.Max;
-          case Metric.CheckRate rate -> threshold.bound() == 1;
-          default -> threshold.bound() == 0;
-        };
   }
 
   /** Moves the window, and returns its sum if it can be evaluated. */
@@ -162,7 +147,7 @@ final class ThresholdTracker {
 
   /** Returns the run so far, if a breach counts that the rest of the run could make up for. */
   private Optional<Sample> runSoFar() {
-    boolean canStillRise = isTotal() && threshold.comparison().isMinimum();
+    boolean canStillRise = reader.isTotal() && threshold.comparison().isMinimum();
     return (threshold.aborts() || tolerates()) && !canStillRise
         ? Optional.of(rest(seconds))
         : Optional.empty();
@@ -187,9 +172,9 @@ final class ThresholdTracker {
             : Math.max(one.orElse(other), other));
   }
 
-  /** Tells whether the run must end now. */
-  boolean demandsAbort() {
-    return threshold.aborts() && certain.held();
+  @Override
+  public Optional<Threshold> abortDemanded() {
+    return threshold.aborts() && certain.held() ? Optional.of(threshold) : Optional.empty();
   }
 
   /** Reads the metric for the whole run, without the tolerated seconds. */
@@ -197,12 +182,26 @@ final class ThresholdTracker {
     return reader.read(rest(reader.whole(seconds, run)), 0);
   }
 
-  /**
-   * Returns the threshold's result.
-   *
-   * @param missing iterations that may have ended without being reported
-   */
-  ThresholdResult result(Measurements run, long missing) {
+  @Override
+  public List<ThresholdResult> results(Measurements run, long missing, Verified verified) {
+    ThresholdResult result = result(run, missing);
+    return origin == Origin.DEFAULT && !appliesByDefault(result.state(), run)
+        ? List.of()
+        : List.of(result);
+  }
+
+  private boolean appliesByDefault(State state, Measurements run) {
+    return switch (state) {
+      case NO_DATA -> false; // a rare scenario may have none
+      case PASSED -> true;
+      case FAILED, UNDECIDED, INCONCLUSIVE ->
+          reading(run)
+              .filter(reading -> DefaultThresholds.isChance(threshold, reading, run.plan()))
+              .isEmpty();
+    };
+  }
+
+  private ThresholdResult result(Measurements run, long missing) {
     Sample whole = reader.whole(seconds, run);
     // If every second is tolerated, nothing is left to show that the threshold is met.
     Sample judged = tolerates() && reader.read(rest(whole), 0).isEmpty() ? whole : rest(whole);
@@ -234,7 +233,7 @@ final class ThresholdTracker {
   /** Windows can miss a trickle of failures. But a counter's bound is meant for each window. */
   private boolean wholeRunCounts() {
     boolean hasWindows = window > 0 && (worstPass.isPresent() || worstBreach.isPresent());
-    return !(threshold.metric() instanceof Metric.Counter && hasWindows);
+    return !(reader.isCumulative() && hasWindows);
   }
 
   /** Returns the value that explains the state. */
@@ -297,9 +296,5 @@ final class ThresholdTracker {
 
   private boolean tolerates() {
     return !threshold.holdingFor().isZero();
-  }
-
-  private boolean isTotal() {
-    return reader instanceof TotalReader;
   }
 }

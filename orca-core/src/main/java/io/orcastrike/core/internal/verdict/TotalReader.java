@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
@@ -26,10 +25,10 @@ final class TotalReader implements MetricReader {
   private int fullLoadFrom = Integer.MAX_VALUE;
   private boolean isLoaded;
 
-  TotalReader(Threshold threshold, Slowdowns slowdowns) {
+  TotalReader(Threshold threshold, Slowdowns slowdowns, Selector of) {
     this.threshold = threshold;
     this.slowdowns = slowdowns;
-    this.of = threshold.metric() instanceof Metric.Throughput rate ? rate.of() : Selector.ALL;
+    this.of = of;
     this.isMinimum = threshold.comparison().isMinimum();
   }
 
@@ -38,8 +37,8 @@ final class TotalReader implements MetricReader {
     Second second = lag.second();
     MetricsAggregator counts = second.counts();
     long count =
-        threshold.metric() instanceof Metric.Counter counter
-            ? counts.counters().getOrDefault(counter.name(), 0L)
+        isCounter()
+            ? counts.counters().getOrDefault(counter(), 0L)
             : counts.count(Selection.series(of, IterationOutcome.SUCCEEDED));
     List<Schedule> workloads = Selection.workloads(plan, of);
     boolean isMeasured =
@@ -122,13 +121,24 @@ final class TotalReader implements MetricReader {
 
   @Override
   public String explain(Sample whole, Measurements run, boolean passed) {
-    return threshold.metric() instanceof Metric.Counter counter
-            && !run.whole().counters().containsKey(counter.name())
-        ? "never counted"
-        : "";
+    return isCounter() && !run.whole().counters().containsKey(counter()) ? "never counted" : "";
+  }
+
+  @Override
+  public boolean isTotal() {
+    return true;
+  }
+
+  @Override
+  public boolean isCumulative() {
+    return isCounter();
+  }
+
+  private String counter() {
+    return threshold.metric().subject().orElseThrow();
   }
 
   private boolean isCounter() {
-    return threshold.metric() instanceof Metric.Counter;
+    return threshold.metric().kind() == Threshold.Kind.COUNTER;
   }
 }

@@ -60,8 +60,7 @@ record VerdictRules(
     boolean failed =
         end.ending().isPresent() || measured == 0 || any(State.FAILED) || any(State.NO_DATA);
     // Slow drones do not excuse a lost write or a violated invariant.
-    boolean isIncorrect =
-        end.finalThresholds().stream().anyMatch(each -> each.state() == State.FAILED);
+    boolean isIncorrect = finalThresholds().stream().anyMatch(each -> each.state() == State.FAILED);
     if (isIncorrect || (failed && (invalid.isEmpty() || mostFailed))) {
       return Verdict.FAILED;
     }
@@ -100,7 +99,7 @@ record VerdictRules(
       reasons.add(
           Notice.of(Kind.TEST, "nothing was measured: no iteration ended after the warm-up"));
     }
-    for (ThresholdResult threshold : measured == 0 ? end.finalThresholds() : thresholds) {
+    for (ThresholdResult threshold : measured == 0 ? finalThresholds() : thresholds) {
       switch (threshold.state()) {
         case PASSED -> {}
         case FAILED -> reasons.add(explain(threshold, "failed"));
@@ -165,6 +164,10 @@ record VerdictRules(
   /** Only a lost drone may leave anything undelivered. */
   private boolean isAccountedFor() {
     return end.totals().balanced() && (end.totals().undelivered() == 0 || !end.lost().isEmpty());
+  }
+
+  private List<ThresholdResult> finalThresholds() {
+    return thresholds.stream().filter(Verified::decides).toList();
   }
 
   private boolean any(State state) {

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import java.util.Collection;
 import java.util.Comparator;
@@ -23,11 +22,10 @@ final class WorstSeconds implements MetricReader.Breaches {
   private final Map<Integer, Sample> seconds = new HashMap<>();
   private Map<Integer, Sample> latest = new HashMap<>();
 
-  WorstSeconds(Threshold threshold) {
+  WorstSeconds(Threshold threshold, boolean isTotal) {
     this.tolerated = (int) threshold.holdingFor().toSeconds();
     Comparator<Sample> byCount = Comparator.comparingDouble(each -> each.count + each.overflow);
-    boolean lowerIsWorse =
-        threshold.metric() instanceof Metric.Throughput && threshold.comparison().isMinimum();
+    boolean lowerIsWorse = isTotal && threshold.comparison().isMinimum();
     this.worstFirst = lowerIsWorse ? byCount : byCount.reversed();
   }
 

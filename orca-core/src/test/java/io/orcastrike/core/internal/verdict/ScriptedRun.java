@@ -129,7 +129,11 @@ final class ScriptedRun {
       totals.put(
           workload.name(), results.aggregation().whole().totals(workload.name()::equals, true));
     }
-    RunEnd end = change.apply(RunEndBuilder.builder().complete(true).workloads(totals)).build();
+    RunEnd end =
+        change
+            .apply(
+                RunEndBuilder.builder().verified(Verified.NOTHING).complete(true).workloads(totals))
+            .build();
     return results.report(RunInfo.builder("run", "plan").build(), end, Map.of(), List.of());
   }
 }

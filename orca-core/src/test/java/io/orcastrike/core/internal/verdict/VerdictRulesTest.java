@@ -36,7 +36,7 @@ class VerdictRulesTest {
   private boolean mostFailed;
   private Map<String, Long> endless = Map.of();
   private List<String> invalid = List.of();
-  private List<ThresholdResult> finalThresholds = List.of();
+
   private List<ThresholdResult> thresholds = List.of(threshold(State.PASSED));
 
   private VerdictRules judgement() {
@@ -48,7 +48,7 @@ class VerdictRulesTest {
             .lost(lost)
             .workloads(Map.of("shoppers", totals))
             .endless(endless)
-            .finalThresholds(finalThresholds)
+            .verified(Verified.NOTHING)
             .build();
     return new VerdictRules(end, List.of(), measured, mostFailed, invalid, thresholds);
   }
@@ -87,12 +87,12 @@ class VerdictRulesTest {
     thresholds(State.FAILED);
     assertThat(judgement().verdict()).isEqualTo(Verdict.INVALID);
 
-    finalThresholds =
+    thresholds =
         List.of(
             ThresholdResult.builder(Threshold.parse("lost(orders) <= 0"), Origin.PLAN, State.FAILED)
                 .observed(OptionalDouble.of(2))
                 .build());
-    thresholds = finalThresholds;
+
     assertThat(judgement().verdict()).isEqualTo(Verdict.FAILED);
     assertThat(judgement().reasons())
         .map(Notice::toString)

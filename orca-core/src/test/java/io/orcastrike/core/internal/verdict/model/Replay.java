@@ -10,6 +10,7 @@ import io.orcastrike.core.internal.recorder.WorkloadRecorder;
 import io.orcastrike.core.internal.verdict.RunEnd;
 import io.orcastrike.core.internal.verdict.RunEndBuilder;
 import io.orcastrike.core.internal.verdict.StopReason;
+import io.orcastrike.core.internal.verdict.Verified;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.IterationOutcome;
@@ -104,6 +105,7 @@ final class Replay {
     }
     RunEnd end =
         RunEndBuilder.builder()
+            .verified(Verified.NOTHING)
             .ending(
                 results
                     .abortDemanded()

@@ -2,10 +2,8 @@ package io.orcastrike.core.internal.verdict;
 
 import static java.util.stream.Collectors.joining;
 
-import io.orcastrike.api.Ledger;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Metric.OfLedger.Anomaly;
-import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.AffectedWrites;
@@ -13,65 +11,33 @@ import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.ThresholdResultBuilder;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
-/** Evaluates the thresholds that are decided after the load: those of ledgers and final checks. */
-public final class FinalThresholds {
+/** Evaluates a threshold on the anomalies of a ledger, once the ledger has been read. */
+record LedgerEvaluator(Threshold threshold, Origin origin, Metric.OfLedger metric)
+    implements ThresholdEvaluator {
   private static final int SHOWN_IDS = 3;
 
-  private FinalThresholds() {}
-
-  /** Returns the results of a ledger's thresholds: for each anomaly, the plan's or the default. */
-  public static List<ThresholdResult> of(Plan plan, Ledger ledger, LedgerResult found) {
-    List<ThresholdResult> results = new ArrayList<>();
-    for (Anomaly anomaly : Anomaly.values()) {
-      Metric.OfLedger metric = new Metric.OfLedger(anomaly, ledger.name());
-      List<Threshold> planned =
-          plan.thresholds().stream().filter(each -> each.metric().equals(metric)).toList();
-      planned.forEach(threshold -> results.add(result(threshold, Origin.PLAN, anomaly, found)));
-      boolean isAllowed = anomaly == Anomaly.DUPLICATED && ledger.allowsDuplicates();
-      boolean repeatsFailure = anomaly != Anomaly.LOST && !found.failure().isEmpty();
-      if (planned.isEmpty() && !isAllowed && !repeatsFailure) {
-        results.add(result(metric.atMost(0), Origin.DEFAULT, anomaly, found));
-      }
-    }
-    return results;
+  @Override
+  public List<ThresholdResult> results(Measurements run, long missing, Verified verified) {
+    return verified.ledgers().stream()
+        .filter(found -> found.name().equals(metric.ledger()) && !repeatsFailure(found))
+        .map(this::result)
+        .toList();
   }
 
-  /**
-   * Returns the result of a final check.
-   *
-   * @param state passed, failed, or inconclusive if the check did not run to its end
-   */
-  public static ThresholdResult of(Plan.FinalCheck check, State state, String explanation) {
-    OptionalDouble violations =
-        state == State.INCONCLUSIVE
-            ? OptionalDouble.empty()
-            : OptionalDouble.of(state == State.FAILED ? 1 : 0);
-    String metric = "violations(" + check.name() + ")";
-    return ThresholdResultBuilder.builder()
-        .expression(metric + " <= 0")
-        .metric(metric)
-        .limit("0")
-        .kind(Threshold.Kind.FINAL_CHECK)
-        .subject(check.name())
-        .origin(Origin.PLAN)
-        .comparison(Threshold.Comparison.AT_MOST)
-        .unit(Threshold.Unit.NONE)
-        .state(state)
-        .observed(violations)
-        .loadAtBreach("")
-        .explanation(explanation)
-        .build();
+  /** Of the defaults, only that on lost writes says why a ledger could not be read. */
+  private boolean repeatsFailure(LedgerResult found) {
+    return origin == Origin.DEFAULT
+        && metric.anomaly() != Anomaly.LOST
+        && !found.failure().isEmpty();
   }
 
-  private static ThresholdResult result(
-      Threshold threshold, Origin origin, Anomaly anomaly, LedgerResult found) {
+  private ThresholdResult result(LedgerResult found) {
+    Anomaly anomaly = metric.anomaly();
     if (anomaly == Anomaly.LOST && found.acknowledged() == 0 && found.gap().isEmpty()) {
       return ThresholdResult.builder(threshold, origin, State.NO_DATA)
           .explanation(
@@ -97,7 +63,7 @@ public final class FinalThresholds {
     OptionalLong firstBreach = OptionalLong.empty();
     if (!threshold.comparison().passes(count, threshold.bound())) {
       state = State.FAILED;
-      firstBreach = firstBreach(threshold, writes);
+      firstBreach = firstBreach(writes);
     } else if (!found.gap().isEmpty()) {
       state = State.INCONCLUSIVE;
       explanation = found.gap();
@@ -110,7 +76,7 @@ public final class FinalThresholds {
   }
 
   /** Returns the end of the first second of the period in which the count passed the bound. */
-  private static OptionalLong firstBreach(Threshold threshold, AffectedWrites writes) {
+  private OptionalLong firstBreach(AffectedWrites writes) {
     double sum = 0;
     for (AffectedWrites.Period period : writes.periods()) {
       sum += (double) period.count();

@@ -14,14 +14,20 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /** Evaluates a threshold on a metric of the system under test. The worst matching series counts. */
-record TargetThreshold(Threshold threshold, Metric.OfTarget metric) {
+record TargetEvaluator(Threshold threshold, Origin origin, Metric.OfTarget metric)
+    implements ThresholdEvaluator {
   /** The share of the measured seconds that a series must cover to pass. */
   private static final double MIN_COVERED = 0.8;
 
   /** A probe may miss the first and the last second. */
   private static final int EDGES = 2;
 
-  ThresholdResult result(Measurements run) {
+  @Override
+  public List<ThresholdResult> results(Measurements run, long missing, Verified verified) {
+    return List.of(result(run));
+  }
+
+  private ThresholdResult result(Measurements run) {
     int from = run.plan().measuredFrom();
     List<TargetSeries> all = run.target().series(from, each -> each.isNamed(metric.name()));
     if (all.isEmpty()) {
@@ -43,7 +49,7 @@ record TargetThreshold(Threshold threshold, Metric.OfTarget metric) {
           State.FAILED, observed, firstBreach(worst), all.size() > 1 ? "in " + which : "");
     }
     int measured = run.target().seconds() - from;
-    int covered = all.stream().mapToInt(TargetThreshold::seconds).min().orElseThrow();
+    int covered = all.stream().mapToInt(TargetEvaluator::seconds).min().orElseThrow();
     if (covered + EDGES < MIN_COVERED * measured) {
       String gap =
           String.format(Locale.ROOT, "the probe has data for only %,d of %,d s", covered, measured);
@@ -73,7 +79,7 @@ record TargetThreshold(Threshold threshold, Metric.OfTarget metric) {
 
   private ThresholdResult result(
       State state, OptionalDouble observed, OptionalLong firstBreach, String explanation) {
-    return ThresholdResult.builder(threshold, Origin.PLAN, state)
+    return ThresholdResult.builder(threshold, origin, state)
         .observed(observed)
         .firstBreach(firstBreach)
         .explanation(explanation)
@@ -81,7 +87,7 @@ record TargetThreshold(Threshold threshold, Metric.OfTarget metric) {
   }
 
   private static int seconds(TargetSeries series) {
-    return series.points().stream().mapToInt(TargetThreshold::seconds).sum();
+    return series.points().stream().mapToInt(TargetEvaluator::seconds).sum();
   }
 
   private static int seconds(Point point) {

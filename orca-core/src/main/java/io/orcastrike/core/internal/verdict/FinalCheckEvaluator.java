@@ -1,0 +1,39 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.api.Threshold;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.ThresholdResultBuilder;
+import java.util.List;
+import java.util.OptionalDouble;
+
+/** Reports each final check as a threshold on its violations. */
+final class FinalCheckEvaluator implements ThresholdEvaluator {
+  @Override
+  public List<ThresholdResult> results(Measurements run, long missing, Verified verified) {
+    return verified.finalChecks().stream().map(FinalCheckEvaluator::result).toList();
+  }
+
+  private static ThresholdResult result(Verified.FinalCheck check) {
+    OptionalDouble violations =
+        check.state() == State.INCONCLUSIVE
+            ? OptionalDouble.empty()
+            : OptionalDouble.of(check.state() == State.FAILED ? 1 : 0);
+    String metric = "violations(" + check.name() + ")";
+    return ThresholdResultBuilder.builder()
+        .expression(metric + " <= 0")
+        .metric(metric)
+        .limit("0")
+        .kind(Threshold.Kind.FINAL_CHECK)
+        .subject(check.name())
+        .origin(Origin.PLAN)
+        .comparison(Threshold.Comparison.AT_MOST)
+        .unit(Threshold.Unit.NONE)
+        .state(check.state())
+        .observed(violations)
+        .loadAtBreach("")
+        .explanation(check.explanation())
+        .build();
+  }
+}

@@ -1,0 +1,76 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.api.Ledger;
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Metric.OfLedger.Anomaly;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Selector;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.result.ThresholdResult.Origin;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** Chooses how each threshold of a plan is evaluated. */
+record ThresholdEvaluators(Plan plan, Slowdowns slowdowns, StallDetector stalls) {
+  /**
+   * Returns the evaluators in the order of the report: the plan's thresholds on the load, the
+   * defaults, the ledgers and the final checks.
+   */
+  List<ThresholdEvaluator> all() {
+    List<ThresholdEvaluator> all = new ArrayList<>();
+    plan.thresholds().stream()
+        .filter(each -> each.metric().kind() != Threshold.Kind.LEDGER)
+        .forEach(each -> all.add(of(each, Origin.PLAN)));
+    new DefaultThresholds(plan).all().forEach(each -> all.add(of(each, Origin.DEFAULT)));
+    all.add(new FailureCountEvaluator());
+    plan.verifications().forEach(each -> all.addAll(of(each.ledger())));
+    all.add(new FinalCheckEvaluator());
+    return all;
+  }
+
+  /** Returns, for each anomaly, the plan's thresholds or else the default. */
+  private List<ThresholdEvaluator> of(Ledger ledger) {
+    List<ThresholdEvaluator> all = new ArrayList<>();
+    for (Anomaly anomaly : Anomaly.values()) {
+      Metric.OfLedger metric = new Metric.OfLedger(anomaly, ledger.name());
+      List<Threshold> planned =
+          plan.thresholds().stream().filter(each -> each.metric().equals(metric)).toList();
+      planned.forEach(each -> all.add(of(each, Origin.PLAN)));
+      boolean isAllowed = anomaly == Anomaly.DUPLICATED && ledger.allowsDuplicates();
+      if (planned.isEmpty() && !isAllowed) {
+        all.add(of(metric.atMost(0), Origin.DEFAULT));
+      }
+    }
+    return all;
+  }
+
+  private ThresholdEvaluator of(Threshold threshold, Origin origin) {
+    Function<MetricReader, ThresholdEvaluator> bySecond =
+        reader -> new ThresholdTracker(threshold, origin, reader);
+    return switch (threshold.metric()) {
+      case Metric.Latency latency ->
+          bySecond.apply(new StatisticReader(threshold, latency.statistic()));
+      case Metric.Distribution values ->
+          bySecond.apply(new StatisticReader(threshold, values.statistic()));
+      case Metric.ErrorRate errorRate -> bySecond.apply(new ErrorRateReader(errorRate.of()));
+      case Metric.CheckRate checkRate -> bySecond.apply(new CheckRateReader(checkRate.check()));
+      case Metric.Dropped dropped -> bySecond.apply(new DroppedReader(dropped.workload()));
+      case Metric.FailedTime time -> bySecond.apply(new FailedTimeReader(time.workload(), stalls));
+      case Metric.Slowdown slowdown -> bySecond.apply(reader(slowdown, origin));
+      case Metric.Throughput rate ->
+          bySecond.apply(new TotalReader(threshold, slowdowns, rate.of()));
+      case Metric.Counter counter ->
+          bySecond.apply(new TotalReader(threshold, slowdowns, Selector.ALL));
+      case Metric.OfTarget target -> new TargetEvaluator(threshold, origin, target);
+      case Metric.OfLedger ledger -> new LedgerEvaluator(threshold, origin, ledger);
+    };
+  }
+
+  /** The default leaves out the steps whose times the plan limits itself. */
+  private MetricReader reader(Metric.Slowdown slowdown, Origin origin) {
+    return origin == Origin.DEFAULT
+        ? new SlowdownReader(slowdowns, new DefaultThresholds(plan)::slowdownFloorMicros)
+        : SlowdownReader.of(slowdowns, slowdown.of());
+  }
+}
