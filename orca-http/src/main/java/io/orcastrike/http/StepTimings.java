@@ -1,9 +1,7 @@
 package io.orcastrike.http;
 
-import static io.orcastrike.api.Iteration.PART;
-
 import io.orcastrike.api.Iteration;
-import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.Phase;
 import io.orcastrike.http.internal.wire.PhaseTimings;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -107,13 +105,13 @@ final class StepTimings {
 
     static PartNames of(String step) {
       return new PartNames(
-          step + PART + ClientIteration.POOL_WAIT,
-          step + PART + "connect",
-          step + PART + "TLS",
-          step + PART + "send",
-          step + PART + "first byte",
-          step + PART + "body",
-          step + PART + "resources");
+          Phase.POOL_WAIT.nameIn(step),
+          Phase.CONNECT.nameIn(step),
+          Phase.TLS.nameIn(step),
+          Phase.SEND.nameIn(step),
+          Phase.FIRST_BYTE.nameIn(step),
+          Phase.BODY.nameIn(step),
+          Phase.RESOURCES.nameIn(step));
     }
   }
 }

@@ -16,12 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ClientIteration {
   /**
-   * The name of the sub-step in which a client waits for a connection from its own pool. If most of
-   * the time is spent there, the result says so beside the verdict.
-   */
-  String POOL_WAIT = "pool wait";
-
-  /**
    * Records a step that began and ended at the given instants, for work that does not fit into one
    * call of {@link Iteration#step}. A message that waited in a buffer is thus timed until it
    * arrived. A failure is reported as an error of the step, and fails the iteration only if it is

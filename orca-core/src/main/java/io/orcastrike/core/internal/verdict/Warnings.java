@@ -1,9 +1,8 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Workload;
-import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.Phase;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
@@ -28,8 +27,7 @@ final class Warnings {
 
   /** Returns a warning if most of the steps' time was spent in the client's own pool. */
   static Optional<Notice> poolWait(Measurements run) {
-    double waited =
-        micros(run, key -> key.step().endsWith(Iteration.PART + ClientIteration.POOL_WAIT));
+    double waited = micros(run, key -> Phase.of(key.step()).equals(Optional.of(Phase.POOL_WAIT)));
     // A step that was cut off did not report its wait.
     boolean failuresCount = !run.whole().hasUnfinished();
     double all =

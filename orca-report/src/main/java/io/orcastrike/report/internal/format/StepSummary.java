@@ -1,8 +1,6 @@
 package io.orcastrike.report.internal.format;
 
-import static io.orcastrike.api.Iteration.PART;
-import static io.orcastrike.api.client.ClientIteration.POOL_WAIT;
-
+import io.orcastrike.api.client.Phase;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.SeriesKey;
@@ -12,7 +10,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The statistics of a scenario or step across all outcomes, excluding warm-up.
@@ -37,9 +34,6 @@ public record StepSummary(
     Distribution service,
     double totalResponseMicros,
     double totalServiceMicros) {
-
-  private static final Set<String> PHASES =
-      Set.of(POOL_WAIT, "connect", "TLS", "send", "first byte", "body", "resources");
 
   /** Identifies the scenario or step of a row. */
   public record Key(String workload, String scenario, String step) {
@@ -70,7 +64,7 @@ public record StepSummary(
    * Tells whether this is a phase of an HTTP call, rather than a figure such as a stream's gaps.
    */
   public boolean isPhase() {
-    return isPart() && PHASES.contains(step.substring(step.lastIndexOf(PART) + PART.length()));
+    return Phase.of(step).isPresent();
   }
 
   /** Tells whether this is the time spent waiting for the in-flight limit. */
