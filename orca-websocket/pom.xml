@@ -113,6 +113,13 @@
       <dependencies>
         <dependency>
           <groupId>io.orcastrike</groupId>
+          <artifactId>orca-http</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.orcastrike</groupId>
           <artifactId>orca-testkit</artifactId>
           <scope>test</scope>
         </dependency>

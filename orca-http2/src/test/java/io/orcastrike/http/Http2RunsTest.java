@@ -2,6 +2,7 @@ package io.orcastrike.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import example.FirstCall;
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.core.Orca;
@@ -110,6 +111,14 @@ public class Http2RunsTest {
         drone.close();
         drone.await();
       }
+    }
+  }
+
+  @Test
+  @Tag("machine")
+  void firstUseLeavesNoLoader() throws Exception {
+    try (FrameServer server = new FrameServer(ANSWERING)) {
+      FirstUse.assertLeavesNoLoader(FirstCall.class, server.url());
     }
   }
 

@@ -26,6 +26,13 @@ import java.util.stream.Stream;
 public final class NettyEngine implements Http2Engine {
   private static final Duration MAX_CLOSE = Duration.ofSeconds(5);
 
+  static {
+    // Before Java 24, Netty's listener for Flight Recorder holds the class loader of the first
+    // test.
+    // The build relocates this name, so only the private copy of Netty is affected.
+    System.setProperty("io.netty.jfr.enabled", "false");
+  }
+
   private final List<Thread> threads = new CopyOnWriteArrayList<>();
   private final AtomicInteger turn = new AtomicInteger();
   private final List<EventLoop> loops;

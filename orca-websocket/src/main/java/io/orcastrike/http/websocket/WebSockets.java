@@ -40,6 +40,13 @@ public final class WebSockets implements AutoCloseable {
   /** How often heartbeats and the deadlines of writes are checked. */
   static final Duration TICK = Duration.ofMillis(100);
 
+  static {
+    // Before Java 24, Netty's listener for Flight Recorder holds the class loader of the first
+    // test.
+    // The build relocates this name, so only the private copy of Netty is affected.
+    System.setProperty("io.netty.jfr.enabled", "false");
+  }
+
   private final Settings settings;
   private final DroneContext drone;
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
