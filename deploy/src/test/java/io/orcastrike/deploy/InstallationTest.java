@@ -21,30 +21,30 @@ class InstallationTest {
   /** With an environment that names nothing but the system's commands. */
   private static final List<String> ALONE = List.of("env", "-i", "PATH=/usr/bin:/bin");
 
+  private static final String TINY =
+      """
+      import static io.orcastrike.api.LoadProfile.users;
+
+      import io.orcastrike.api.*;
+      import java.time.Duration;
+
+      public class Tiny implements LoadTest {
+        public Plan plan(Parameters parameters) {
+          return Plan.named("tiny")
+              .load("one", users(1).hold(Duration.ofSeconds(1)))
+              .scenario("nap", it -> it.pause(Duration.ofMillis(100)))
+              .build();
+        }
+      }
+      """;
+
   @TempDir Path folder;
 
   /** In a folder that POSIX, the locale of an empty environment, has no letters for. */
   @Test
   void runsTestFromStandaloneInstallation() throws Exception {
     Path place = Files.createDirectory(folder.resolve("Größe ٣"));
-    Path test =
-        Files.writeString(
-            place.resolve("Tiny.java"),
-            """
-            import static io.orcastrike.api.LoadProfile.users;
-
-            import io.orcastrike.api.*;
-            import java.time.Duration;
-
-            public class Tiny implements LoadTest {
-              public Plan plan(Parameters parameters) {
-                return Plan.named("tiny")
-                    .load("one", users(1).hold(Duration.ofSeconds(1)))
-                    .scenario("nap", it -> it.pause(Duration.ofMillis(100)))
-                    .build();
-              }
-            }
-            """);
+    Path test = Files.writeString(place.resolve("Tiny.java"), TINY);
     Result result = run(test);
     assertThat(result.exitCode()).as(result.output()).isZero();
     assertThat(result.output()).contains("PASSED  tiny");
@@ -103,12 +103,11 @@ class InstallationTest {
         .anySatisfy(line -> assertThat(line).startsWith("ForkJoin").endsWith(" slice 100000"));
   }
 
+  /** Runs a test, because before Java 25 only the classes that a command needs are loaded. */
   @Test
   void readsTheClassesOfACommandFromItsArchive() throws Exception {
-    List<String> command = new ArrayList<>(ALONE);
-    command.add("ORCA_JAVA_OPTS=-Xlog:class+load");
-    command.addAll(List.of(Installation.launcher(), "run", "--help"));
-    Result result = Programs.run(command);
+    Path test = Files.writeString(folder.resolve("Tiny.java"), TINY);
+    Result result = run(List.of("ORCA_JAVA_OPTS=-Xlog:class+load"), test);
     assertThat(result.exitCode()).as(result.output()).isZero();
     assertThat(result.output()).contains("io.orcastrike.core.Orca source: shared objects file");
   }
@@ -202,7 +201,12 @@ class InstallationTest {
   }
 
   private Result run(Path test, String... options) throws Exception {
+    return run(List.of(), test, options);
+  }
+
+  private Result run(List<String> variables, Path test, String... options) throws Exception {
     List<String> command = new ArrayList<>(ALONE);
+    command.addAll(variables);
     command.addAll(
         List.of(
             Installation.launcher(),
