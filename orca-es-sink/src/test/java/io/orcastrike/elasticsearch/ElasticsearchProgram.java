@@ -69,7 +69,9 @@ final class ElasticsearchProgram {
       command.addAll(List.of("setpriv", "--reuid=" + NOBODY, "--regid=" + NOBODY));
       command.add("--clear-groups");
     }
-    command.add(home(folder).resolve("bin/elasticsearch").toString());
+    Path home = accessible(unpacked(), folder.resolve("program"));
+    Path jdk = accessible(Path.of(System.getProperty("java.home")), folder.resolve("jdk"));
+    command.add(home.resolve("bin/elasticsearch").toString());
     Path log = folder.resolve("console.log");
     ProcessBuilder builder =
         new ProcessBuilder(command)
@@ -81,7 +83,7 @@ final class ElasticsearchProgram {
         .keySet()
         .removeIf(
             name -> name.startsWith("JAVA_") || name.startsWith("ES_") || name.contains("JDK"));
-    environment.put("ES_JAVA_HOME", System.getProperty("java.home"));
+    environment.put("ES_JAVA_HOME", jdk.toString());
     environment.put("ES_PATH_CONF", node.resolve("config").toString());
     environment.put("ES_TMPDIR", node.resolve("tmp").toString());
     environment.put("HOME", node.toString());
@@ -104,15 +106,13 @@ final class ElasticsearchProgram {
     }
   }
 
-  /** Returns the program's folder, or a copy where nobody else may look into the build's. */
-  private static Path home(Path folder) throws IOException {
-    Path built = unpacked();
-    if (!IS_ROOT || isOpen(built)) {
-      return built;
+  /** Returns a program's folder, or a copy if the server's user may not look into it. */
+  private static Path accessible(Path home, Path copy) throws IOException {
+    if (!IS_ROOT || isOpen(home)) {
+      return home;
     }
-    Path copy = folder.resolve("program");
     if (!Files.exists(copy)) {
-      copy(built, copy);
+      copy(home, copy);
     }
     return copy;
   }
@@ -152,7 +152,7 @@ final class ElasticsearchProgram {
         return false;
       }
     }
-    return Files.getPosixFilePermissions(home.resolve("bin/elasticsearch"))
+    return Files.getPosixFilePermissions(home.resolve("bin"))
         .contains(PosixFilePermission.OTHERS_READ);
   }
 
