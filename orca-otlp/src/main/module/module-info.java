@@ -3,10 +3,10 @@
 module io.orcastrike.otlp {
   requires transitive io.orcastrike.core;
   requires io.opentelemetry.api;
+  requires io.opentelemetry.common;
   requires io.opentelemetry.exporter.otlp;
   requires io.opentelemetry.sdk.common;
   requires io.opentelemetry.sdk.metrics;
-  requires java.logging;
   requires java.net.http;
   requires static org.jspecify;
 

@@ -17,11 +17,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.logging.Handler;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -42,10 +37,8 @@ final class Collector {
   /** Sends one request, with up to two retries, and waits no longer than the timeout. */
   void send(List<MetricData> metrics) throws IOException, InterruptedException {
     ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
-    OtlpHttpMetricExporter exporter = exporter(executor);
-    Logger log = Logger.getLogger("io.opentelemetry.exporter");
-    StatusListener status = new StatusListener();
-    log.addHandler(status);
+    StatusRecorder recorder = new StatusRecorder();
+    OtlpHttpMetricExporter exporter = exporter(executor, recorder);
     try {
       CountDownLatch done = new CountDownLatch(1);
       CompletableResultCode result = exporter.export(metrics).whenComplete(done::countDown);
@@ -53,17 +46,16 @@ final class Collector {
         throw failure(noAnswer());
       }
       if (!result.isSuccess()) {
-        throw failure(reason(result.getFailureThrowable(), status.code));
+        throw failure(reason(result.getFailureThrowable(), recorder.status()));
       }
     } finally {
-      log.removeHandler(status);
       executor.shutdownNow();
       // Closing the exporter's client can wait for a collector that hangs.
       Thread.startVirtualThread(exporter::shutdown);
     }
   }
 
-  private OtlpHttpMetricExporter exporter(ExecutorService executor) {
+  private OtlpHttpMetricExporter exporter(ExecutorService executor, StatusRecorder recorder) {
     return OtlpHttpMetricExporter.builder()
         .setEndpoint(url.toString())
         .setHeaders(() -> headers)
@@ -77,10 +69,11 @@ final class Collector {
                 .build())
         .setMemoryMode(MemoryMode.IMMUTABLE_DATA)
         .setExecutorService(executor)
+        .setComponentLoader(recorder)
         .build();
   }
 
-  private String reason(@Nullable Throwable failure, String status) {
+  private String reason(@Nullable Throwable failure, int status) {
     String reason = "";
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof UnresolvedAddressException) {
@@ -100,8 +93,8 @@ final class Collector {
       return reason;
     }
     return switch (status) {
-      case "" -> "the request failed";
-      case "401", "403" -> "HTTP " + status + "; check OTEL_EXPORTER_OTLP_HEADERS";
+      case StatusRecorder.NO_RESPONSE -> "the request failed";
+      case 401, 403 -> "HTTP " + status + "; check OTEL_EXPORTER_OTLP_HEADERS";
       default -> "HTTP " + status;
     };
   }
@@ -115,26 +108,5 @@ final class Collector {
     return new IOException(
         "cannot export metrics to %s://%s%s: %s"
             .formatted(url.getScheme(), url.getRawAuthority(), url.getRawPath(), reason));
-  }
-
-  /** Reads a response's status from the exporter's log, since its public API does not tell it. */
-  private static final class StatusListener extends Handler {
-    private static final Pattern STATUS = Pattern.compile("HTTP status code (\\d{3})");
-
-    private volatile String code = "";
-
-    @Override
-    public void publish(LogRecord entry) {
-      Matcher matcher = STATUS.matcher(String.valueOf(entry.getMessage()));
-      if (matcher.find()) {
-        code = matcher.group(1);
-      }
-    }
-
-    @Override
-    public void flush() {}
-
-    @Override
-    public void close() {}
   }
 }

@@ -28,6 +28,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -201,6 +203,18 @@ class OtlpSinkTest extends ResultSinkContract {
         .hasMessage(
             "cannot export metrics to %s/v1/metrics: HTTP 401; check OTEL_EXPORTER_OTLP_HEADERS",
             collector.url());
+  }
+
+  @Test
+  void reportsLastStatusEvenIfLoggingIsOff() {
+    collector.statuses.addAll(List.of(503, 404));
+    Logger log = Logger.getLogger("io.opentelemetry");
+    log.setLevel(Level.OFF);
+    try {
+      assertThatThrownBy(() -> sink().ended(REPORT)).hasMessageEndingWith(": HTTP 404");
+    } finally {
+      log.setLevel(null);
+    }
   }
 
   @Test
