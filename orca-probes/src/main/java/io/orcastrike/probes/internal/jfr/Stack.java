@@ -64,13 +64,15 @@ record Stack(List<Frame> frames, boolean truncated) {
      */
     String sourceMethod() {
       String[] parts = method.split("\\$", -1);
-      String nested =
-          Stream.of(type.split("\\$"))
-              .skip(1)
-              .filter(name -> !name.isEmpty() && Character.isUpperCase(name.charAt(0)))
-              .map(name -> name + ".")
-              .collect(joining());
-      return nested + (parts.length > 2 && parts[0].equals("lambda") ? parts[1] : method);
+      String name = parts.length > 2 && parts[0].equals("lambda") ? parts[1] : method;
+      if (type.indexOf('$') < 0) {
+        return name;
+      }
+      return Stream.of(type.split("\\$"))
+          .skip(1)
+          .filter(nested -> !nested.isEmpty() && Character.isUpperCase(nested.charAt(0)))
+          .map(nested -> nested + ".")
+          .collect(joining("", "", name));
     }
 
     /** Returns {@code Cart.add}. */
