@@ -99,6 +99,7 @@
           <systemPropertyVariables>
             <orca.smoke>${orca.smoke}</orca.smoke>
             <orca.smoke.duration>2s</orca.smoke.duration>
+            <server.tomcat.basedir>${project.build.directory}/tomcat</server.tomcat.basedir>
           </systemPropertyVariables>
         </configuration>
       </plugin>

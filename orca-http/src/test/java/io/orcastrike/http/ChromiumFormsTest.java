@@ -132,7 +132,7 @@ class ChromiumFormsTest {
   }
 
   private void runChromium(String url, Path profile) throws Exception {
-    Process browser =
+    ProcessBuilder chromium =
         new ProcessBuilder(
                 "chromium",
                 "--headless=new",
@@ -149,8 +149,9 @@ class ChromiumFormsTest {
                 "--user-data-dir=" + profile,
                 url)
             .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start();
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    chromium.environment().put("TMPDIR", profile.toString()); // it leaves a folder there
+    Process browser = chromium.start();
     try {
       Object result = CompletableFuture.anyOf(end, browser.onExit()).get(300, TimeUnit.SECONDS);
       assertThat(result).as("the end of the browser's script").isEqualTo("done");

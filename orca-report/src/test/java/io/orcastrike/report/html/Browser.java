@@ -48,6 +48,7 @@ final class Browser implements AutoCloseable {
         new ChromeDriverService.Builder()
             .usingDriverExecutable(new File(program("chromedriver")))
             .usingAnyFreePort()
+            .withEnvironment(Map.of("TMPDIR", profile.toString())) // Chromium leaves a folder there
             .build();
     driver = new ChromeDriver(service, options);
     driver.manage().timeouts().scriptTimeout(Duration.ofSeconds(20));

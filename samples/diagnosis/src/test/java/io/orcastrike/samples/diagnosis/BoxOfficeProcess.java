@@ -25,7 +25,8 @@ record BoxOfficeProcess(Process process, String url) implements AutoCloseable {
                     + File.pathSeparator
                     + Files.readString(Path.of("target/libraries.txt")),
                 BoxOffice.class.getName(),
-                "--server.port=0")
+                "--server.port=0",
+                "--server.tomcat.basedir=target/tomcat")
             .redirectErrorStream(true)
             .start();
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));

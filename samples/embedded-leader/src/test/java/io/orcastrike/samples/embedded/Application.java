@@ -27,6 +27,7 @@ final class Application implements AutoCloseable {
   Application(String... settings) {
     List<String> arguments = new ArrayList<>(List.of(settings));
     arguments.add("--server.port=0");
+    arguments.add("--server.tomcat.basedir=target/tomcat");
     context =
         new SpringApplicationBuilder(EmbeddedLeader.class).run(arguments.toArray(String[]::new));
     String port = context.getEnvironment().getProperty("local.server.port");
