@@ -8,7 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A class's name, supertypes and modifiers, read without loading it.
+ * A class's name, supertypes and modifiers, read without loading it. Unlike ASM, this accepts class
+ * files of any version, so that a test for a newer Java is found and can be reported as such.
  *
  * @param name with dots
  * @param ancestors the direct superclass and interfaces
