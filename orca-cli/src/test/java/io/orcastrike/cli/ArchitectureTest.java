@@ -210,7 +210,7 @@ class ArchitectureTest {
         "io.netty.util.concurrent");
     usesOnly(
         Module.MAVEN_LOADER.classes(),
-        "maven api.internal spi core.internal.net core.loader.TestFiles result.LockedFile",
+        "maven api.internal spi core.internal.net core.loader.HostLibrary core.loader.TestFiles result.LockedFile",
         "javax.net.ssl",
         "eu.maveniverse",
         "org.eclipse.aether",

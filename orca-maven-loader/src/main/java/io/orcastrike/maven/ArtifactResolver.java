@@ -1,5 +1,6 @@
 package io.orcastrike.maven;
 
+import io.orcastrike.core.loader.HostLibrary;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.TestNotFoundException;
 import java.nio.file.Path;
@@ -38,15 +39,10 @@ import org.eclipse.aether.util.repository.SimpleArtifactDescriptorPolicy;
  * <p>Used by one thread.
  */
 final class ArtifactResolver {
-  /** The libraries that the host provides to every test class loader. */
   private static final List<Exclusion> OF_THE_HOST =
-      List.of(
-          new Exclusion("io.orcastrike", "orca-api", "*", "*"),
-          new Exclusion("io.orcastrike", "orca-http", "*", "*"),
-          new Exclusion("io.orcastrike", "orca-http2", "*", "*"),
-          new Exclusion("io.orcastrike", "orca-websocket", "*", "*"),
-          new Exclusion("io.orcastrike", "orca-native-tls", "*", "*"),
-          new Exclusion("org.slf4j", "slf4j-api", "*", "*"));
+      HostLibrary.shared().stream()
+          .map(each -> new Exclusion(each.group(), each.artifact(), "*", "*"))
+          .toList();
 
   private final String wanted;
   private final MavenLoaderSettings options;
@@ -72,11 +68,10 @@ final class ArtifactResolver {
   }
 
   static boolean isProvidedByHost(Coordinates library) {
-    return OF_THE_HOST.stream()
+    return HostLibrary.shared().stream()
         .anyMatch(
             each ->
-                each.getGroupId().equals(library.group())
-                    && each.getArtifactId().equals(library.artifact()));
+                each.group().equals(library.group()) && each.artifact().equals(library.artifact()));
   }
 
   static String text(List<Coordinates> wanted) {

@@ -97,6 +97,9 @@ class MavenLoaderTest {
                 .needing("org.lib:optional:1", "<optional>true</optional>")
                 .needing("io.orcastrike:orca-api:9.9-SNAPSHOT")
                 .needing("io.orcastrike:orca-http:9.9-SNAPSHOT")
+                .needing("io.orcastrike:orca-http2:9.9-SNAPSHOT")
+                .needing("io.orcastrike:orca-native-tls:9.9-SNAPSHOT")
+                .needing("io.orcastrike:orca-websocket:9.9-SNAPSHOT")
                 .needing("org.slf4j:slf4j-api:9.9"))
         .deploy(
             Artifact.of("org.lib:a:1")

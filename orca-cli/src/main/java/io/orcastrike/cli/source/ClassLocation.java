@@ -14,8 +14,17 @@ final class ClassLocation {
   private ClassLocation() {}
 
   static Path of(Class<?> type) {
-    String file = type.getName().replace('.', '/') + ".class";
-    URL found = Objects.requireNonNull(type.getResource("/" + file), file);
+    return of(type.getName(), type.getClassLoader());
+  }
+
+  /** Finds a class of this program without loading it. */
+  static Path of(String className) {
+    return of(className, ClassLocation.class.getClassLoader());
+  }
+
+  private static Path of(String className, ClassLoader loader) {
+    String file = className.replace('.', '/') + ".class";
+    URL found = Objects.requireNonNull(loader.getResource(file), file);
     String place = found.toString().substring(0, found.toString().length() - file.length());
     try {
       // jar:file:/lib/orca-api.jar!/ or file:/orca-api/target/classes/

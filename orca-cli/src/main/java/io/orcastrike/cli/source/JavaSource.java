@@ -1,18 +1,12 @@
 package io.orcastrike.cli.source;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.orcastrike.api.LoadTest;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.core.internal.bundle.Platform;
+import io.orcastrike.core.loader.HostLibrary;
 import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.core.loader.InlineBundleLoader;
 import io.orcastrike.core.loader.TestFiles;
-import io.orcastrike.grpc.GrpcClient;
-import io.orcastrike.http.Http;
-import io.orcastrike.http.websocket.WebSockets;
 import io.orcastrike.maven.Coordinates;
 import io.orcastrike.maven.MavenLoader;
 import io.orcastrike.spi.TestLoader;
@@ -175,7 +169,7 @@ public final class JavaSource {
       throws CliException {
     DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
     String classPath =
-        Stream.of(hostLibraries(), libraries, copiedLibraries())
+        Stream.of(locations(HostLibrary.shared()), libraries, locations(HostLibrary.copied()))
             .flatMap(List::stream)
             .map(Path::toString)
             .collect(Collectors.joining(System.getProperty("path.separator")));
@@ -214,16 +208,9 @@ public final class JavaSource {
     return new CliException(text.toString());
   }
 
-  /** What a test may use of the host: the API, HTTP, WebSocket and the logging facade. */
-  private static List<Path> hostLibraries() {
-    return Stream.of(LoadTest.class, Http.class, WebSockets.class, org.slf4j.Logger.class)
-        .map(ClassLocation::of)
-        .toList();
-  }
-
-  /** What a test gets a copy of, unless it brings its own. */
-  private static List<Path> copiedLibraries() {
-    return Stream.of(JsonProperty.class, JsonParser.class, JsonNode.class, GrpcClient.class)
+  private static List<Path> locations(List<HostLibrary> libraries) {
+    return libraries.stream()
+        .flatMap(library -> library.apiClass().stream())
         .map(ClassLocation::of)
         .toList();
   }

@@ -2,6 +2,7 @@ package io.orcastrike.cli.source;
 
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
+import io.orcastrike.core.loader.HostLibrary;
 import io.orcastrike.core.loader.InlineBundle;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,10 +17,6 @@ import java.util.stream.Stream;
 
 /** A folder with a test's sources, compiled by Maven or Gradle. */
 public abstract class TestProject {
-  /** What every drone has. */
-  private static final Pattern OF_DRONES =
-      Pattern.compile("[/\\\\](orca-api|orca-http2?|orca-websocket|slf4j-api)[/\\\\]");
-
   final Console console;
   final Path folder;
 
@@ -50,7 +47,7 @@ public abstract class TestProject {
     List<Path> libraries = new ArrayList<>();
     try {
       for (Path entry : classPath()) {
-        if (OF_DRONES.matcher(entry.toString()).find()) {
+        if (HostLibrary.shared().stream().anyMatch(library -> isOf(library, entry))) {
           continue;
         }
         if (Files.isDirectory(entry)) {
@@ -71,5 +68,14 @@ public abstract class TestProject {
           "large libraries or data",
           "publish it, then orca lead group:artifact:version");
     }
+  }
+
+  /** Tells whether an entry is a library's jar, or its classes in a checkout of Orca. */
+  private static boolean isOf(HostLibrary library, Path entry) {
+    return entry.endsWith(Path.of(library.artifact(), "target", "classes"))
+        || entry
+            .getFileName()
+            .toString()
+            .matches(Pattern.quote(library.artifact()) + "-\\d.*\\.jar");
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.core.loader;
 
+import io.orcastrike.core.loader.HostLibrary.Mode;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,42 +14,26 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * An isolating class loader that sees a test's files and the JDK, so that its libraries cannot
- * conflict with Orca's. Only shared types come from the host: Orca's API, the logging facade and,
- * if present, Orca's HTTP module. It opens only the given files, not those listed in manifests.
+ * conflict with Orca's. Only a {@link HostLibrary} comes from the host. It opens only the given
+ * files, not those listed in manifests.
  *
  * <p>A test without a Jackson 2 of its own gets a private copy of the host's. It may have been
  * compiled against that one, and the JVM silently drops annotations whose classes are missing, such
- * as {@code @JsonIgnore}. Unlike shared classes, a copy keeps no caches that outlive the test. A
- * test without orca-grpc gets a copy of that too, which then uses the test's gRPC.
+ * as {@code @JsonIgnore}. Unlike shared classes, a copy keeps no caches that outlive the test.
  *
  * <p>Safe for use by many threads.
  */
 final class TestClassLoader extends SecureClassLoader implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(TestClassLoader.class);
 
-  private static final String API = "io.orcastrike.api.";
-
-  /** Shared, so that it is compiled and warmed up once for all tests of a drone. */
-  private static final String HTTP = "io.orcastrike.http.";
-
-  /** The packages of slf4j-api; others, as those of bindings and bridges, are the test's own. */
-  private static final Set<String> LOGGING =
-      Set.of("org.slf4j", "org.slf4j.event", "org.slf4j.helpers", "org.slf4j.spi");
-
-  private static final String GRPC = "io.orcastrike.grpc.";
   private static final String JDBC_DRIVERS = "io.orcastrike.core.loader.JdbcDrivers";
-  private static final String JACKSON_ANNOTATIONS = "com.fasterxml.jackson.annotation.";
   private static final String JACKSON_MAPPER = "com/fasterxml/jackson/databind/ObjectMapper.class";
-  private static final Pattern JACKSON =
-      Pattern.compile("com\\.fasterxml\\.jackson\\.(core|databind|datatype\\.(jdk8|jsr310))\\..*");
 
   /** The difference between a class file's major version and its Java version. */
   private static final int VERSIONS_BEFORE_JAVA = 44;
@@ -95,22 +80,15 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
     }
   }
 
-  /** Tells whether a class comes from the host, whatever the test's files hold. */
-  static boolean isShared(String className) {
-    return className.startsWith(API)
-        || className.startsWith(HTTP)
-        || LOGGING.contains(className.substring(0, Math.max(0, className.lastIndexOf('.'))));
-  }
-
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-    if (!isShared(name)) {
+    if (!HostLibrary.isShared(name)) {
       return super.loadClass(name, resolve);
     }
     try {
       return host.loadClass(name);
     } catch (ClassNotFoundException e) {
-      if (name.startsWith(HTTP)) {
+      if (HostLibrary.modeOf(name) == Mode.SHARED_IF_PRESENT) {
         return super.loadClass(name, resolve);
       }
       throw e;
@@ -143,9 +121,9 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
   }
 
   private boolean isCopied(String name) throws IOException {
-    return name.startsWith(GRPC)
-        || name.startsWith(JACKSON_ANNOTATIONS)
-        || (JACKSON.matcher(name).matches() && classPath.find(JACKSON_MAPPER) == null);
+    Mode mode = HostLibrary.modeOf(name);
+    return mode == Mode.COPIED
+        || (mode == Mode.COPIED_WITHOUT_JACKSON && classPath.find(JACKSON_MAPPER) == null);
   }
 
   private Class<?> define(String name, ClassPathResource content) throws IOException {

@@ -71,7 +71,7 @@ final class TestClassScanner {
                 }
               });
     }
-    names.removeIf(name -> TestClassLoader.isShared(name) || name.endsWith("-info"));
+    names.removeIf(name -> HostLibrary.isShared(name) || name.endsWith("-info"));
     names.sort(null);
     return names;
   }
@@ -123,7 +123,7 @@ final class TestClassScanner {
     if (ClassLoader.getPlatformClassLoader().getResource(file) != null) {
       return Ancestry.OTHER;
     }
-    if (TestClassLoader.isShared(name)) {
+    if (HostLibrary.isShared(name)) {
       return shared(name);
     }
     ClassFileHeader header = header(name);

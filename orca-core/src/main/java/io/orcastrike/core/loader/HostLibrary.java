@@ -1,0 +1,175 @@
+package io.orcastrike.core.loader;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A library that the host, the program that loads a test, provides to that test.
+ *
+ * <p>A <em>shared</em> library belongs to the host, so it is neither downloaded nor sent to drones
+ * with a test. A <em>copied</em> library is defined anew in the class loader of each test that does
+ * not bring its own version.
+ *
+ * <p>Immutable.
+ */
+public final class HostLibrary {
+  private static final String ORCA = "io.orcastrike";
+  private static final String JACKSON = "com.fasterxml.jackson.core";
+  private static final String JACKSON_TYPES = "com.fasterxml.jackson.datatype";
+
+  /** Without those of bindings and bridges, which are the test's own. */
+  private static final Set<String> SLF4J_PACKAGES =
+      Set.of("org.slf4j", "org.slf4j.event", "org.slf4j.helpers", "org.slf4j.spi");
+
+  /** How a library's classes reach a test. */
+  enum Mode {
+    /** They come from the host, whatever the test's files hold. */
+    SHARED,
+
+    /** They are shared if the host has them, so that all tests of a drone find them warmed up. */
+    SHARED_IF_PRESENT,
+
+    /** They are copied, and then use the test's libraries, as orca-grpc uses its gRPC. */
+    COPIED,
+
+    /** They are copied unless the test has a Jackson 2, since its versions must not be mixed. */
+    COPIED_WITHOUT_JACKSON;
+
+    boolean isShared() {
+      return this == SHARED || this == SHARED_IF_PRESENT;
+    }
+  }
+
+  private static final List<HostLibrary> ALL =
+      List.of(
+          api(Mode.SHARED, ORCA, "orca-api", "io.orcastrike.api.LoadTest"),
+          api(Mode.SHARED_IF_PRESENT, ORCA, "orca-http", "io.orcastrike.http.Http"),
+          api(
+              Mode.SHARED_IF_PRESENT,
+              ORCA,
+              "orca-websocket",
+              "io.orcastrike.http.websocket.WebSockets"),
+          service("orca-http2"),
+          service("orca-native-tls"),
+          new HostLibrary(
+              Mode.SHARED, "org.slf4j", "slf4j-api", SLF4J_PACKAGES::contains, "org.slf4j.Logger"),
+          api(Mode.COPIED, ORCA, "orca-grpc", "io.orcastrike.grpc.GrpcClient"),
+          api(
+              Mode.COPIED,
+              JACKSON,
+              "jackson-annotations",
+              "com.fasterxml.jackson.annotation.JsonProperty"),
+          api(
+              Mode.COPIED_WITHOUT_JACKSON,
+              JACKSON,
+              "jackson-core",
+              "com.fasterxml.jackson.core.JsonParser"),
+          api(
+              Mode.COPIED_WITHOUT_JACKSON,
+              JACKSON,
+              "jackson-databind",
+              "com.fasterxml.jackson.databind.JsonNode"),
+          jacksonModule("jdk8"),
+          jacksonModule("jsr310"));
+
+  private final Mode mode;
+  private final String group;
+  private final String artifact;
+  private final Predicate<String> hasPackage;
+  private final @Nullable String apiClass;
+
+  private HostLibrary(
+      Mode mode,
+      String group,
+      String artifact,
+      Predicate<String> hasPackage,
+      @Nullable String apiClass) {
+    this.mode = mode;
+    this.group = group;
+    this.artifact = artifact;
+    this.hasPackage = hasPackage;
+    this.apiClass = apiClass;
+  }
+
+  /** A library that tests are compiled against. It has the package of a class, and all below. */
+  private static HostLibrary api(Mode mode, String group, String artifact, String apiClass) {
+    return new HostLibrary(mode, group, artifact, within(packageOf(apiClass)), apiClass);
+  }
+
+  /** A service that orca-http finds in the host. A test sees none of its classes. */
+  private static HostLibrary service(String artifact) {
+    return new HostLibrary(Mode.SHARED_IF_PRESENT, ORCA, artifact, any -> false, null);
+  }
+
+  /** A module that orca-http registers with the test's copy of Jackson. */
+  private static HostLibrary jacksonModule(String name) {
+    return new HostLibrary(
+        Mode.COPIED_WITHOUT_JACKSON,
+        JACKSON_TYPES,
+        "jackson-datatype-" + name,
+        within(JACKSON_TYPES + "." + name),
+        null);
+  }
+
+  private static Predicate<String> within(String root) {
+    String prefix = root + ".";
+    return name -> name.equals(root) || name.startsWith(prefix);
+  }
+
+  private static String packageOf(String className) {
+    return className.substring(0, Math.max(0, className.lastIndexOf('.')));
+  }
+
+  /** Returns the shared libraries, which precede a test's own on its class path. */
+  public static List<HostLibrary> shared() {
+    return ALL.stream().filter(each -> each.mode.isShared()).toList();
+  }
+
+  /** Returns the copied libraries, which follow a test's own on its class path. */
+  public static List<HostLibrary> copied() {
+    return ALL.stream().filter(each -> !each.mode.isShared()).toList();
+  }
+
+  /** Returns how the host provides a class, or null if it does not. */
+  static @Nullable Mode modeOf(String className) {
+    String name = packageOf(className);
+    for (HostLibrary each : ALL) {
+      if (each.hasPackage.test(name)) {
+        return each.mode;
+      }
+    }
+    return null;
+  }
+
+  /** Tells whether a class belongs to a shared library. */
+  static boolean isShared(String className) {
+    Mode mode = modeOf(className);
+    return mode != null && mode.isShared();
+  }
+
+  /** Returns its Maven group, such as {@code org.slf4j}. */
+  public String group() {
+    return group;
+  }
+
+  /** Returns its Maven artifact, such as {@code slf4j-api}. */
+  public String artifact() {
+    return artifact;
+  }
+
+  /**
+   * Returns the name of one of its classes, by which its jar can be found. It is empty if tests are
+   * not compiled against this library.
+   */
+  public Optional<String> apiClass() {
+    return Optional.ofNullable(apiClass);
+  }
+
+  @Override
+  public String toString() {
+    return group + ":" + artifact;
+  }
+}
