@@ -139,6 +139,8 @@ class ArchitectureTest {
           http.internal.wire    | http
           http.internal.wire    | api
           elasticsearch         | elasticsearch.kibana
+          importer.internal.read | importer.internal.code
+          importer.internal.code | importer.internal.read
           """)
   void packageDoesNotUse(String from, String to) {
     assertThat(graph.packages()).contains(ORCA + from, ORCA + to);

@@ -1,18 +1,24 @@
 package io.orcastrike.importer;
 
+import io.orcastrike.importer.internal.read.Curl;
+import io.orcastrike.importer.internal.read.Har;
+import io.orcastrike.importer.internal.read.Visit;
+import io.orcastrike.importer.internal.write.Mark;
+import io.orcastrike.importer.internal.write.TestWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import javax.lang.model.SourceVersion;
 
 /**
- * A load test generated from a recording.
+ * A load test generated from a recording. Whatever the recording contains is only text in the test,
+ * never code.
  *
- * @param source of the class
- * @param users test data beside it, in CSV; empty: none
- * @param secrets that the test asks for
+ * @param source the Java source of the test's class
+ * @param users the test data in CSV, to be saved beside the class as {@code <type>.csv}; empty:
+ *     none
+ * @param secrets the names of the secrets that the test asks for
  * @param hosts the origins that it calls besides the target, by the names of their parameters
  * @param calls the number of calls
  * @param leftOut the number of omitted calls, by kind
@@ -33,9 +39,11 @@ public record TestFromRecording(
   /**
    * Generates a test from a HAR.
    *
-   * @param hosts whose calls are wanted although they look like third parties
-   * @param withResources whether pages load their pictures, scripts and styles
+   * @param type the simple name of the test's class
+   * @param hosts names of hosts whose calls are wanted although they look like third parties
+   * @param withResources whether pages load their images, scripts and styles
    * @throws IOException if the file is not a HAR, or has no usable call
+   * @throws IllegalArgumentException if {@code type} is not a class name
    */
   public static TestFromRecording ofHar(
       Path har, String type, Collection<String> hosts, boolean withResources) throws IOException {
@@ -58,11 +66,12 @@ public record TestFromRecording(
   /**
    * Generates a test from one or more curl commands, quoted for bash or cmd.exe.
    *
+   * @param type the simple name of the test's class
    * @param directory where the files are that the commands name, as in {@code -d @cart.json}
    * @throws IllegalArgumentException naming an option or shell syntax that cannot be reproduced
    */
   public static TestFromRecording ofCurl(String commands, String type, Path directory) {
-    return of(new Visit(Curl.read(commands, directory), Map.of(), false), type, false);
+    return of(Visit.ofAll(Curl.read(commands, directory)), type, false);
   }
 
   /**
@@ -73,13 +82,10 @@ public record TestFromRecording(
    * @param source the test, which may have been edited since
    */
   public static List<String> describeRecordedValues(String file, String source) {
-    return RecordedValues.describe(file, source);
+    return Mark.describe(file, source);
   }
 
   private static TestFromRecording of(Visit visit, String type, boolean withResources) {
-    if (!SourceVersion.isIdentifier(type) || SourceVersion.isKeyword(type)) {
-      throw new IllegalArgumentException("type must be a class name, was " + type);
-    }
     TestWriter writer = new TestWriter(visit, type, withResources);
     return new TestFromRecording(
         writer.source(),
@@ -88,7 +94,7 @@ public record TestFromRecording(
         writer.hosts(),
         visit.exchanges().size(),
         visit.leftOut(),
-        RequestWriter.differences(visit),
+        writer.differences(),
         visit.isSanitized());
   }
 }

@@ -3,6 +3,8 @@ package io.orcastrike.importer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.importer.internal.read.Curl;
+import io.orcastrike.importer.internal.read.Exchange;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -10,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Generated tests are compiled and replayed by the tests of orca-cli. */
+/** {@link ImportedRequestsTest} compares the requests with those of curl itself. */
 class CurlTest {
   @Test
   void generatesOneCallWithoutThePassword() {

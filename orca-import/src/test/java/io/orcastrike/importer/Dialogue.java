@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -19,7 +18,7 @@ record Dialogue(List<Message> messages) {
 
   /** A request or a response; the head is a method and an address, or a status. */
   record Message(String head, Map<String, String> headers, String body) {
-    private static Message parse(String line, UnaryOperator<String> fill) {
+    private static Message parse(String line, Map<String, String> values) {
       String[] parts =
           line.replace("$HTML", "Content-Type: text/html")
               .replace("$JSON", "Content-Type: application/json")
@@ -30,12 +29,12 @@ record Dialogue(List<Message> messages) {
       for (String part : List.of(parts).subList(1, parts.length)) {
         if (part.matches("[\\w$-]+: .*")) {
           String[] header = part.split(": ", 2);
-          headers.put(fill.apply(header[0]), fill.apply(header[1]));
+          headers.put(fill(header[0], values), fill(header[1], values));
         } else {
-          body = fill.apply(part);
+          body = fill(part, values);
         }
       }
-      return new Message(fill.apply(parts[0]), headers, body);
+      return new Message(fill(parts[0], values), headers, body);
     }
 
     private ObjectNode addTo(ObjectNode entry, String name, String bodyName) {
@@ -53,12 +52,14 @@ record Dialogue(List<Message> messages) {
    * @param values for placeholders such as {@code $S}, by their letters
    */
   static Dialogue parse(String lines, Map<String, String> values) {
-    UnaryOperator<String> fill =
-        text ->
-            PLACEHOLDER
-                .matcher(text)
-                .replaceAll(found -> Matcher.quoteReplacement(values.get(found.group(1))));
-    return new Dialogue(lines.lines().map(line -> Message.parse(line, fill)).toList());
+    return new Dialogue(lines.lines().map(line -> Message.parse(line, values)).toList());
+  }
+
+  /** Replaces the placeholders in a text, but not those in their values. */
+  static String fill(String text, Map<String, String> values) {
+    return PLACEHOLDER
+        .matcher(text)
+        .replaceAll(found -> Matcher.quoteReplacement(values.get(found.group(1))));
   }
 
   /** Reads a dialogue with the recorded session {@code $S}, id {@code $N}, password {@code $P}. */

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Whatever a recording contains must stay text in the generated test. */
 class HostileRecordingTest {
   private static final long SEED = Long.getLong("seed", 1);
-  private static final int RANDOM_TEXTS = Integer.getInteger("texts", 10);
+  private static final int RANDOM_TEXTS = 5 * Integer.getInteger("tests.cases", 1);
 
   /** What ends a literal or a comment, or means something to a formatter or a template. */
   private static final List<String> ATTACKS =
@@ -44,11 +44,13 @@ class HostileRecordingTest {
           "%s%n%",
           "\1name 0\1\f\0",
           "\033[2J\u0085\u2028\u202e",
+          " firstId( URLEncoder. status( (LOGGED_IN NO_FORM_ERRORS",
           "'`{@code ö🐋");
 
   /**
-   * The text is {@code $T}; {@code $J} in JSON, {@code $H} in HTML, {@code $U} URL-encoded, {@code
-   * $W} without spaces, {@code $L} on one line, and {@code $A} with only what a host may have.
+   * The text is {@code $T}. It is escaped for JSON in {@code $J}, for HTML in {@code $H} and for a
+   * URL in {@code $U}. {@code $W} has no spaces, {@code $L} no line breaks, and {@code $A} only
+   * what a host may have.
    */
   private static final String VISIT =
       """
@@ -85,6 +87,7 @@ class HostileRecordingTest {
       200
       """;
 
+  /** {@code $L}, {@code $R} and {@code $F} lack the separators of their options. */
   private static final String CURL =
       """
       curl -g -X $T 'http://a/'$T'?flag&'$T -A $T -H X-Note:$L -b a=$T --resolve a:80:$R --data-raw '<'$T
@@ -122,11 +125,7 @@ class HostileRecordingTest {
                   "L", word.replaceAll("[\r\n]", ""),
                   "R", word.replace(",", ""),
                   "F", word.replaceAll("[,;]", ""));
-          String commands =
-              Dialogue.parse(CURL, words).messages().stream()
-                  .map(Dialogue.Message::head)
-                  .collect(joining("\n"));
-          return TestFromRecording.ofCurl(commands, type, folder);
+          return TestFromRecording.ofCurl(Dialogue.fill(CURL, words), type, folder);
         });
   }
 
@@ -168,7 +167,7 @@ class HostileRecordingTest {
     }
     List<String> sources = new ArrayList<>();
     for (String text : texts) {
-      // The long prefix makes the writer treat all texts alike, whatever their length.
+      // The frame keeps length and first and last character from changing how a text is sent.
       sources.add(importer.of("(a) ".repeat(15) + text + "!", "Test" + sources.size()).source());
     }
 

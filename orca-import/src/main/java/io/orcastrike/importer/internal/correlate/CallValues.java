@@ -1,0 +1,269 @@
+package io.orcastrike.importer.internal.correlate;
+
+import static io.orcastrike.importer.internal.code.Expression.text;
+
+import io.orcastrike.importer.internal.code.Expression;
+import io.orcastrike.importer.internal.code.Expression.Concatenation;
+import io.orcastrike.importer.internal.code.Expression.Local;
+import io.orcastrike.importer.internal.code.Expression.Text;
+import io.orcastrike.importer.internal.code.Symbol;
+import io.orcastrike.importer.internal.code.TextBuilder;
+import io.orcastrike.importer.internal.correlate.Provenance.NotFound;
+import io.orcastrike.importer.internal.read.Exchange;
+import io.orcastrike.importer.internal.read.Field;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Decides how one call supplies each recorded value: as a secret, a column of the test data, a
+ * variable from an earlier response, or a literal. A value that is sent as recorded is always a
+ * {@link Text}.
+ *
+ * <p>Used by one thread.
+ */
+public final class CallValues {
+  private static final Pattern USER =
+      Pattern.compile("(?i)(.*[^a-z])?(user|login|log|e-?mail|account)(.?name|.?id)?]?");
+
+  /** A byte sequence of a URL-encoded text that is decoded on its own. */
+  private static final Pattern ENCODED_UNIT =
+      Pattern.compile("(?s)%[0-7]\\p{XDigit}|(?:%[89A-Fa-f]\\p{XDigit})++|.");
+
+  private record Replacement(Span span, Expression value) {}
+
+  private final int call;
+  private final Exchange exchange;
+  private final Correlator correlator;
+  private final Variables variables;
+  private final Passwords passwords;
+  private final Set<String> notFound = new LinkedHashSet<>();
+  private final Set<String> ambiguous = new LinkedHashSet<>();
+
+  CallValues(
+      int call,
+      Exchange exchange,
+      Correlator correlator,
+      Variables variables,
+      Passwords passwords) {
+    this.call = call;
+    this.exchange = exchange;
+    this.correlator = correlator;
+    this.variables = variables;
+    this.passwords = passwords;
+  }
+
+  /**
+   * Returns the values so far that look generated but are in no response. Each is worded to stand
+   * before the request: "token of" or "7 in".
+   */
+  public List<String> notFound() {
+    return List.copyOf(notFound);
+  }
+
+  /** Returns, worded likewise, the literals so far that the visit may have created. */
+  public List<String> ambiguous() {
+    return List.copyOf(ambiguous);
+  }
+
+  /** Tells whether one of these fields is a password. */
+  public boolean hasPassword(List<Field> fields) {
+    return fields.stream().map(Field::name).anyMatch(passwords::isPassword);
+  }
+
+  /**
+   * Returns the value of a field, as a {@code String} or a {@code Secret}.
+   *
+   * @param isLogin whether a password is sent beside it
+   */
+  public Expression value(Field field, boolean isLogin) {
+    Expression value = choose(field, isLogin);
+    if (call > 0 && value instanceof Text) {
+      if (Tokens.isGenerated(field.value())) {
+        notFound.add(field.name() + " of");
+      } else if (field.value().matches(".*\\d.*")) {
+        mark(field, field.name() + " of");
+      }
+    }
+    return value;
+  }
+
+  /** Returns the {@link #value} of a field as a {@code String}. */
+  public Expression string(Field field, boolean isLogin) {
+    return variables.asString(value(field, isLogin));
+  }
+
+  private Expression choose(Field field, boolean isLogin) {
+    String name = field.name();
+    String value = field.value();
+    if (value.matches("|true|false")) {
+      return text(value);
+    }
+    if (passwords.isPassword(name) && !Secrets.isKeyName(name)) {
+      return passwords.secret(exchange, field);
+    }
+    boolean isUser = isLogin && USER.matcher(name).matches();
+    // A password like "admin" may also be a name or path.
+    boolean isRepeatedSecret = variables.isSecret(value) && Tokens.isGenerated(value);
+    return passwords
+        .inBase64(exchange, field)
+        .or(() -> isUser ? variables.column(field) : Optional.empty())
+        .or(() -> find(field))
+        .orElseGet(() -> isRepeatedSecret || Secrets.isKey(field) ? secret(field) : embed(field));
+  }
+
+  /** Returns the value of a {@code Cookie} header. */
+  public Expression cookies(String header) {
+    TextBuilder cookies = new TextBuilder();
+    for (String piece : header.splitWithDelimiters(";\\s*", -1)) {
+      int at = piece.indexOf('=') + 1;
+      Field cookie = new Field(piece.substring(0, Math.max(0, at - 1)), piece.substring(at));
+      boolean isLogin = at > 0 && !cookie.value().isEmpty() && Secrets.isLoginCookie(cookie);
+      Expression value = isLogin ? variables.asString(secret(cookie)) : string(cookie, false);
+      if (value instanceof Text) {
+        cookies.append(piece);
+      } else {
+        cookies.append(piece.substring(0, at)).append(value);
+      }
+    }
+    return cookies.build();
+  }
+
+  /** Returns a query or form as it was encoded, in which only the values that vary are new. */
+  public Expression encodedFields(String encoded) {
+    boolean isLogin = hasPassword(Field.parse(encoded));
+    TextBuilder fields = new TextBuilder();
+    for (String piece : encoded.splitWithDelimiters("&", -1)) {
+      int at = piece.indexOf('=') + 1;
+      String name = at == 0 ? "value" : Field.decode(piece.substring(0, at - 1));
+      String recorded = piece.substring(at);
+      Expression value = string(new Field(name, Field.decode(recorded)), isLogin);
+      embedEncoded("", piece.substring(0, at), fields);
+      switch (value) {
+        case Text unchanged -> fields.append(recorded);
+        case Concatenation partlyNew -> embedEncoded(name, recorded, fields);
+        default -> fields.append(urlEncoded(value));
+      }
+    }
+    return fields.build();
+  }
+
+  /** Returns a text with variables for the credentials, tokens and ids within it. */
+  public Expression embed(String text) {
+    return embed(new Field("", text));
+  }
+
+  private Expression embed(Field field) {
+    TextBuilder text = new TextBuilder();
+    int from = 0;
+    for (Replacement each : replacements(field)) {
+      text.append(field.value().substring(from, each.span().from())).append(each.value());
+      from = each.span().to();
+    }
+    return text.append(field.value().substring(from)).build();
+  }
+
+  /** Appends a URL-encoded value, in which the text around the variables stays as it is. */
+  private void embedEncoded(String name, String encoded, TextBuilder text) {
+    String decoded = Field.decode(encoded);
+    Matcher unit = ENCODED_UNIT.matcher(encoded);
+    int at = 0; // in the decoded value
+    for (Replacement each : replacements(new Field(name, decoded))) {
+      while (at < each.span().to() && unit.find()) {
+        if (at < each.span().from()) {
+          text.append(unit.group());
+        }
+        at += (decoded.equals(encoded) ? unit.group() : Field.decode(unit.group())).length();
+      }
+      boolean isNumericId =
+          each.value() instanceof Local && each.span().field().value().matches("\\d+");
+      text.append(isNumericId ? each.value() : urlEncoded(each.value()));
+    }
+    while (unit.find()) {
+      text.append(unit.group());
+    }
+  }
+
+  private static Expression urlEncoded(Expression value) {
+    return Symbol.URL_ENCODER.invoke("encode", value, Symbol.UTF_8);
+  }
+
+  /** Returns the parts of a value that vary, in order. A credential wins over a token within it. */
+  private List<Replacement> replacements(Field whole) {
+    List<Replacement> all = new ArrayList<>();
+    BitSet taken = new BitSet();
+    replace(Secrets.candidates(whole.value()), this::credential, taken, all);
+    replace(Tokens.of(whole), this::token, taken, all);
+    all.sort(Comparator.comparingInt(each -> each.span().from()));
+    return all;
+  }
+
+  private static void replace(
+      List<Span> spans,
+      Function<Field, Optional<Expression>> valueOf,
+      BitSet taken,
+      List<Replacement> replacements) {
+    for (Span span : spans) {
+      if (taken.get(span.from(), span.to()).isEmpty()) {
+        Optional<Expression> value = valueOf.apply(span.field());
+        if (value.isPresent()) {
+          replacements.add(new Replacement(span, value.get()));
+          taken.set(span.from(), span.to());
+        }
+      }
+    }
+  }
+
+  /** {@link #choose} does not search a credential for further ones, so this recurses only once. */
+  private Optional<Expression> credential(Field field) {
+    boolean isCredential =
+        Secrets.isPassword(field.name())
+            || Secrets.isKey(field)
+            || variables.isSecret(field.value());
+    return isCredential
+        ? Optional.of(variables.asString(choose(field, false))).filter(v -> !(v instanceof Text))
+        : find(field);
+  }
+
+  /** Returns the variable for a word or number within a text, and notes a doubtful one. */
+  Optional<Expression> token(Field field) {
+    Optional<Expression> value = correlator.token(call, field);
+    if (value.isEmpty() && trace(field) == NotFound.AMBIGUOUS) {
+      ambiguous.add(field.name().isEmpty() ? field.value() + " in" : field.name() + " of");
+    }
+    return value;
+  }
+
+  /** Notes an id that is sent as recorded, unless it was there before the visit. */
+  void mark(Field id, String description) {
+    Provenance provenance = trace(id);
+    if (provenance == NotFound.AMBIGUOUS) {
+      ambiguous.add(description);
+    } else if (provenance == NotFound.UNKNOWN && Names.isId(id.name())) {
+      notFound.add(description);
+    }
+  }
+
+  Optional<Expression> find(Field field) {
+    return correlator.find(call, field);
+  }
+
+  Optional<Expression> id(Field field) {
+    return correlator.id(call, field);
+  }
+
+  Provenance trace(Field field) {
+    return correlator.trace(call, field);
+  }
+
+  Expression secret(Field field) {
+    return variables.secret(field.name(), field.value());
+  }
+}

@@ -1,0 +1,100 @@
+package io.orcastrike.importer.internal.correlate;
+
+import io.orcastrike.importer.internal.code.Expression;
+import io.orcastrike.importer.internal.code.Expression.Local;
+import io.orcastrike.importer.internal.read.Exchange;
+import io.orcastrike.importer.internal.read.Field;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Finds the values that a visit sends in its earlier responses, and declares variables for them.
+ *
+ * <p>Calls are numbered by their place in the visit. Used by one thread.
+ */
+public final class Correlator {
+  private final List<Exchange> exchanges;
+  private final Variables variables;
+  private final Passwords passwords;
+  private final Ids ids;
+
+  /** A generated value is the same thing wherever it recurs, which a short id need not be. */
+  private final Map<String, Local> generated = new HashMap<>();
+
+  /** Creates a correlator that adds to these variables. */
+  public Correlator(List<Exchange> exchanges, Variables variables) {
+    this.exchanges = exchanges;
+    this.variables = variables;
+    this.passwords = new Passwords(exchanges, variables);
+    this.ids = new Ids(exchanges, passwords.logins());
+  }
+
+  /** Starts on the values of a call. Calls must be taken in order. */
+  public CallValues valuesOf(int call) {
+    return new CallValues(call, exchanges.get(call), this, variables, passwords);
+  }
+
+  /** Returns the expression for a value that an earlier response had, or that a cookie has. */
+  Optional<Expression> find(int call, Field field) {
+    String value = field.value();
+    if (generated.containsKey(value)) {
+      return Optional.of(generated.get(value));
+    }
+    Optional<Expression> id =
+        field.name().equalsIgnoreCase("If-Match") ? entityTag(call, value) : id(call, field);
+    if (id.isPresent() || !Tokens.isGenerated(value)) {
+      return id;
+    }
+    for (int i = call - 1; i >= 0; i--) {
+      Optional<ValueFinder.Extractor> found = ValueFinder.find(exchanges.get(i), value);
+      if (found.isPresent()) {
+        String name = found.get().name().isEmpty() ? field.name() : found.get().name();
+        Local variable = variables.extract(i, name, found.get().fromResponse());
+        generated.put(value, variable);
+        return Optional.of(variable);
+      }
+    }
+    return call > 0 ? ValueFinder.inCookies(exchanges.get(call), value) : Optional.empty();
+  }
+
+  /** Returns the expression for a word or number within a text, where more may match by chance. */
+  Optional<Expression> token(int call, Field field) {
+    return ids.isIntroduced(call, field.value()) ? find(call, field) : id(call, field);
+  }
+
+  /** Returns the variable for an id that an earlier response introduced. */
+  Optional<Expression> id(int call, Field field) {
+    if (!(trace(call, field) instanceof Provenance.Found found)) {
+      return Optional.empty();
+    }
+    boolean isNamed = Names.isId(field.name()) && !Names.kind(field.name()).isEmpty();
+    String kind = found.kind() + (Names.isAmount(field.name()) ? "" : " id");
+    String name = isNamed ? field.name().replaceFirst("s\\W*$", "") : kind;
+    Local variable = variables.extract(found.call(), name, found.fromResponse());
+    if (found.isGuess()) {
+      variables.addGuess(variable);
+    }
+    return Optional.of(variable);
+  }
+
+  /** Finds out where a call got an id from, without declaring a variable. */
+  Provenance trace(int call, Field field) {
+    return ids.trace(call, field);
+  }
+
+  /** Returns the variable for the latest such ETag, preferably of the same path. */
+  private Optional<Expression> entityTag(int call, String value) {
+    String path = exchanges.get(call).uri().getPath();
+    return IntStream.range(0, call)
+        .boxed()
+        .filter(i -> value.equals(exchanges.get(i).responseHeaders().get("ETag")))
+        .max(
+            Comparator.comparing((Integer i) -> exchanges.get(i).uri().getPath().equals(path))
+                .thenComparing(i -> i))
+        .map(i -> variables.extract(i, "etag", ValueFinder.header("ETag")));
+  }
+}

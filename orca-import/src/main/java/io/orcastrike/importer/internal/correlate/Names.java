@@ -1,0 +1,168 @@
+package io.orcastrike.importer.internal.correlate;
+
+import io.orcastrike.importer.internal.read.Exchange;
+import io.orcastrike.importer.internal.read.Field;
+import io.orcastrike.importer.internal.read.JsonText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Derives names from paths: {@code /tasks/7/delete} deletes a task, and 7 is a {@code taskId}. */
+public final class Names {
+  private static final String ID_SUFFIX = "(?:(?:^|[_.\\[-])(?i:id|pk|uuid)|I[dD])s?]?(?:\\[])?$";
+  private static final String VERBS =
+      "new|add|create|edit|change|update|save|delete|remove|destroy|close|reopen|cancel|show|view"
+          + "|drop|archive|approve|reject|assign|complete|toggle|move|rename|publish";
+  private static final String AMOUNTS =
+      "(?i).*(page|count|quantity|qty|amount|price|total|limit|size|offset|version|forms|year|month|day).*";
+  private static final String ADD_TO = ".*\\d/add/?";
+  private static final String NOT_PLURAL = "(?i).*(ss|us|is|news|settings|preferences|details)";
+  private static final Map<String, String> SYNONYMS =
+      Map.of(
+          "new", "create", "edit", "update", "change", "update", "destroy", "delete", "drop",
+          "delete");
+
+  private Names() {}
+
+  /** Tells whether a field is named like an id: {@code id}, {@code order_id}, {@code tagIds}. */
+  static boolean isId(String name) {
+    return name.matches(".*" + ID_SUFFIX);
+  }
+
+  /** Tells whether a field is named like a number that identifies nothing. */
+  static boolean isAmount(String name) {
+    return name.matches(AMOUNTS) && !isId(name);
+  }
+
+  /** Returns the segments of a path, each named as if it were an id: 7 in /orders/7 is orderId. */
+  static List<Field> segments(String rawPath) {
+    List<Field> fields = new ArrayList<>();
+    StringBuilder before = new StringBuilder();
+    for (String segment : rawPath.replaceAll(";[^/]*", "").split("/", -1)) {
+      fields.add(segment(before.toString(), segment));
+      before.append(segment).append('/');
+    }
+    return fields;
+  }
+
+  /** Names a segment after the path before it. */
+  static Field segment(String before, String raw) {
+    String parameter = before.endsWith("=") ? before.replaceAll(".*;|(id)?=$", "") : "";
+    return new Field(
+        (parameter.isEmpty() ? Names.noun(before) : parameter) + "Id",
+        Field.decode(raw.replace("+", "%2B")));
+  }
+
+  /** Describes a request for comments and messages: its method, and its path without keys. */
+  public static String request(Exchange exchange) {
+    return exchange.method() + " " + Secrets.masked(exchange.uri().getRawPath());
+  }
+
+  /** Returns what a field refers to, such as "order" for {@code orderId}; empty for {@code id}. */
+  static String kind(String name) {
+    String letters = name.replaceFirst(ID_SUFFIX, "").replaceAll("[^A-Za-z]", "");
+    return singular(letters).toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns the last noun of a path, in the singular; empty if it has none. */
+  public static String noun(String path) {
+    return words(path).stream()
+        .filter(word -> !word.matches(VERBS))
+        .reduce((first, last) -> last)
+        .map(Names::singular)
+        .orElse("");
+  }
+
+  /**
+   * Returns the name by which GraphQL, JSON-RPC or a query like {@code ?do=add} tell calls apart.
+   */
+  public static Optional<String> operation(Exchange call) {
+    Map<String, String> json = JsonText.values(call.body());
+    return Stream.concat(
+            Stream.of(
+                json.getOrDefault("/operationName", ""),
+                json.getOrDefault("/query", "")
+                    .replaceFirst("(?s)^\\s*(?:query|mutation)\\s+(\\w+).*|.*", "$1"),
+                json.containsKey("/jsonrpc") ? json.getOrDefault("/method", "") : ""),
+            call.query().stream()
+                .filter(field -> field.name().matches("do|action|op|cmd|operationName"))
+                .map(Field::value))
+        .filter(name -> name.matches("[A-Za-z][\\w.-]{0,59}"))
+        .findFirst();
+  }
+
+  /** Describes a write, such as "create task"; empty if its path does not tell what it does. */
+  public static Optional<String> action(Exchange write) {
+    String path = write.uri().getPath();
+    if (lastWord(path).matches("(?i)(log|sign)[_-]?(out|off)")) {
+      return Optional.of("log out");
+    }
+    String noun = noun(path).replaceAll("[_-]", " ");
+    return verb(write).filter(verb -> !noun.isEmpty()).map(verb -> verb + " " + noun);
+  }
+
+  private static Optional<String> verb(Exchange write) {
+    String path = write.uri().getPath();
+    String last = lastWord(path);
+    if (write.method().equals("DELETE")) {
+      return Optional.of("delete");
+    }
+    if (path.matches(ADD_TO)) {
+      return Optional.of("add to");
+    }
+    if (last.matches(VERBS)) {
+      return Optional.of(SYNONYMS.getOrDefault(last, last));
+    }
+    if (write.method().matches("PUT|PATCH") || endsInId(path)) {
+      return Optional.of("update");
+    }
+    return singular(last).equals(last) ? Optional.empty() : Optional.of("create");
+  }
+
+  /** Describes a response, such as "new task page" or "created task". */
+  static String response(Exchange exchange) {
+    Optional<String> action = exchange.isWrite() ? action(exchange) : Optional.empty();
+    Optional<String> operation = operation(exchange);
+    String suffix = exchange.isPage() ? " page" : " response";
+    if (operation.isPresent()) {
+      return operation.get() + suffix;
+    }
+    if (action.isPresent() && !action.get().matches("log out|.* (ajax|api|ws|rpc|rest|index)")) {
+      return action.get().replaceFirst("e? ", "ed ");
+    }
+    String path = exchange.finalUri().getPath();
+    String last = lastWord(path);
+    String verb = path.matches(ADD_TO) ? "add to" : last;
+    String subject = last.matches(VERBS) ? verb + " " + noun(path) : last;
+    if (subject.isEmpty()) {
+      return "home" + suffix;
+    }
+    return (endsInId(path) ? singular(subject) : subject) + suffix;
+  }
+
+  private static boolean endsInId(String path) {
+    return path.replaceAll(";[^/]*", "").matches(".*/(?!v\\d+/?$)[^/]*\\d[^/]*/?");
+  }
+
+  private static String lastWord(String path) {
+    List<String> words = words(path);
+    return words.isEmpty() ? "" : words.getLast();
+  }
+
+  private static List<String> words(String path) {
+    return Stream.of(path.split("/", -1))
+        .map(segment -> segment.replaceFirst("[.;].*", ""))
+        .filter(word -> word.matches("[A-Za-z][A-Za-z_-]*") && !Tokens.isGenerated(word))
+        .toList();
+  }
+
+  private static String singular(String word) {
+    return word.matches(NOT_PLURAL)
+        ? word
+        : word.replaceFirst("(?<!mov|cook)ies$", "y")
+            .replaceFirst("(?<=ss|x|ch|sh|tatus)es$|(?<=..)s$", "");
+  }
+}

@@ -1,0 +1,173 @@
+package io.orcastrike.importer.internal.correlate;
+
+import io.orcastrike.importer.internal.code.Expression;
+import io.orcastrike.importer.internal.read.Exchange;
+import io.orcastrike.importer.internal.read.Field;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jsoup.nodes.Element;
+import org.jsoup.nodes.FormElement;
+
+/**
+ * A form of an earlier page that a request has submitted.
+ *
+ * @param page the page's index among the exchanges
+ * @param element the form there
+ * @param fields the names of all its fields
+ * @param button the label of the pressed button; empty: the first, or one among the filled fields
+ * @param cleared names of fields that were not sent, or where the user changed what was selected
+ * @param filled what the user, or a script, has changed
+ */
+public record RecordedForm(
+    int page,
+    FormElement element,
+    Set<String> fields,
+    String button,
+    List<String> cleared,
+    List<Field> filled) {
+  private static final String BUTTONS =
+      "input[type=submit], input[type=image], button:not([type=button], [type=reset])";
+  private static final String NOT_EDITABLE =
+      ":not(input, select, textarea), [type~=(?i)^(hidden|submit|image|button|reset)$]";
+
+  /** Returns the form whose action is the request's URL; the best match if several. */
+  public static Optional<RecordedForm> find(List<Exchange> before, Exchange request) {
+    boolean isGet = request.method().equals("GET");
+    List<Field> sent = isGet ? request.query() : Field.parse(request.body());
+    if (sent.isEmpty() || (!isGet && !request.sends("x-www-form-urlencoded"))) {
+      return Optional.empty();
+    }
+    List<RecordedForm> found = new ArrayList<>();
+    for (int i = before.size() - 1; i >= 0 && found.isEmpty(); i--) {
+      List<FormElement> forms = before.get(i).isPage() ? before.get(i).page().forms() : List.of();
+      for (FormElement form : forms) {
+        List<Element> submitters = submitters(form, request);
+        Set<String> names = Set.copyOf(form.elements().eachAttr("name"));
+        if (!submitters.isEmpty() && sent.stream().map(Field::name).anyMatch(names::contains)) {
+          String button = unnamedButton(form, submitters, sent);
+          List<Field> defaults = withoutCompanions(form, defaults(form, button.isEmpty()));
+          List<Field> chosen = withoutCompanions(form, sent);
+          List<String> cleared = cleared(form, defaults, chosen);
+          found.add(
+              new RecordedForm(
+                  i, form, names, button, cleared, changed(defaults, chosen, cleared)));
+        }
+      }
+    }
+    return found.stream().min(Comparator.comparingInt(form -> form.filled().size()));
+  }
+
+  /** Returns the selector by which the test finds this form on its page. */
+  public Expression selector(CallValues values) {
+    return FormSelector.of(element, values);
+  }
+
+  /** Returns the buttons that send the form to the request's URL, or else the form if it does. */
+  private static List<Element> submitters(FormElement form, Exchange request) {
+    List<Element> buttons = buttons(form);
+    return (buttons.isEmpty() ? List.<Element>of(form) : buttons)
+        .stream().filter(each -> leadsTo(form, each, request)).toList();
+  }
+
+  private static List<Element> buttons(FormElement form) {
+    return form.root().select(BUTTONS).stream()
+        .filter(
+            each ->
+                each.hasAttr("form")
+                    ? each.attr("form").equals(form.id())
+                    : form.elements().contains(each))
+        .toList();
+  }
+
+  private static boolean leadsTo(FormElement form, Element button, Exchange request) {
+    String own = form.hasAttr("action") ? form.absUrl("action") : form.baseUri();
+    String action = button.hasAttr("formaction") ? button.absUrl("formaction") : own;
+    String method = button.hasAttr("formmethod") ? button.attr("formmethod") : form.attr("method");
+    boolean isPost = method.equalsIgnoreCase("post");
+    String ignored = isPost ? "#.*" : "[?#].*";
+    return request.method().equals(isPost ? "POST" : "GET")
+        && Field.decode(action.replaceFirst(ignored, ""))
+            .equals(Field.decode(request.uri().toString().replaceFirst(ignored, "")));
+  }
+
+  /** Returns the label of the pressed button if it sends no field and is not the first. */
+  private static String unnamedButton(
+      FormElement form, List<Element> submitters, List<Field> sent) {
+    if (submitters.stream().anyMatch(each -> sent.contains(field(each)))) {
+      return "";
+    }
+    return submitters.stream()
+        .filter(each -> each.attr("name").isEmpty())
+        .findFirst()
+        .filter(each -> buttons(form).indexOf(each) > 0)
+        .flatMap(
+            each ->
+                Stream.of(each.text(), each.val(), each.id())
+                    .filter(label -> !label.isEmpty())
+                    .findFirst())
+        .orElse("");
+  }
+
+  private static Field field(Element button) {
+    return new Field(button.attr("name"), button.attr("value"));
+  }
+
+  /** Returns what the form sends as the page has it. */
+  private static List<Field> defaults(FormElement form, boolean withFirstButton) {
+    List<Field> buttons = buttons(form).stream().map(RecordedForm::field).toList();
+    return Stream.concat(
+            form.formData().stream()
+                .map(field -> new Field(field.key(), field.value()))
+                .filter(field -> !buttons.contains(field)),
+            buttons.stream().limit(withFirstButton ? 1 : 0).filter(each -> !each.name().isEmpty()))
+        .toList();
+  }
+
+  /** Leaves out hidden fields that share a name with a visible one, which a form always sends. */
+  private static List<Field> withoutCompanions(FormElement form, List<Field> fields) {
+    List<Element> enabled =
+        form.elements().stream().filter(each -> each.closest("[disabled]") == null).toList();
+    List<String> editable =
+        enabled.stream()
+            .filter(each -> !each.is(NOT_EDITABLE))
+            .map(each -> each.attr("name"))
+            .toList();
+    List<Field> rest = new ArrayList<>(fields);
+    enabled.stream()
+        .filter(each -> each.is("[type=hidden]") && editable.contains(each.attr("name")))
+        .forEach(each -> rest.remove(field(each)));
+    return rest;
+  }
+
+  /** Returns the fields whose defaults must be removed. */
+  private static List<String> cleared(FormElement form, List<Field> defaults, List<Field> sent) {
+    List<String> choices = form.select("input[type=checkbox], select[multiple]").eachAttr("name");
+    List<Field> buttons = buttons(form).stream().map(RecordedForm::field).toList();
+    // Pressing a button replaces the first one, which then need not be removed.
+    boolean isPressed = sent.stream().anyMatch(buttons::contains);
+    List<String> added = changed(defaults, sent, List.of()).stream().map(Field::name).toList();
+    return defaults.stream()
+        .filter(field -> !sent.contains(field) || added.contains(field.name()))
+        .filter(field -> !(isPressed && buttons.contains(field)))
+        .map(Field::name)
+        .filter(
+            name ->
+                choices.contains(name) || sent.stream().noneMatch(each -> each.name().equals(name)))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns all values of each field that differs from the page's. */
+  private static List<Field> changed(List<Field> defaults, List<Field> sent, List<String> cleared) {
+    List<String> changed =
+        sent.stream()
+            .filter(field -> !defaults.contains(field) || cleared.contains(field.name()))
+            .map(Field::name)
+            .toList();
+    return sent.stream().filter(field -> changed.contains(field.name())).toList();
+  }
+}

@@ -1,0 +1,175 @@
+package io.orcastrike.importer.internal.read;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.orcastrike.importer.internal.read.RecordedBody.Inline;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request and its response, as recorded.
+ *
+ * @param address the URL exactly as recorded, since a {@link URI} cannot hold every query
+ * @param headers the request headers, case-insensitive
+ * @param content the body of the request
+ * @param curl the settings of a curl command; null if the request was recorded
+ * @param isHttp2 whether it was sent by HTTP/2, or by HTTP/3, to which that comes closest
+ * @param olderCookies the names of the cookies that it sends although no response has set them
+ * @param differences what the recording has lost of the request
+ * @param finalUri where the response came from, after redirects
+ * @param isRedirected whether a redirect has turned it into a GET
+ * @param responseHeaders also case-insensitive
+ * @param responseBody as text; empty: there was none, or the recording left it out
+ * @param startedAt when it was sent, in milliseconds of the epoch
+ * @param endedAt when the response arrived
+ * @param poll how it was repeated until this response came; null if it was sent once
+ */
+@RecordBuilder
+public record Exchange(
+    String method,
+    URI uri,
+    String address,
+    Map<String, String> headers,
+    RecordedBody content,
+    @Nullable CurlSettings curl,
+    boolean isHttp2,
+    List<String> olderCookies,
+    List<String> differences,
+    int status,
+    URI finalUri,
+    boolean isRedirected,
+    Map<String, String> responseHeaders,
+    String responseBody,
+    long startedAt,
+    long endedAt,
+    @Nullable Poll poll) {
+  private static final List<String> STATIC_TYPES =
+      List.of("image/", "font/", "video/", "audio/", "text/css", "javascript", "application/font");
+  private static final String STATIC_NAMES =
+      ".*\\.(css|js|mjs|map|png|jpe?g|gif|svg|webp|ico|woff2?|ttf|mp4|webm)";
+  private static final Pattern NOT_IN_URI =
+      Pattern.compile(
+          "(?<origin>^\\w+://[^/?#]*)|[^!-~]|[\"<>\\\\^`{|}\\[\\]]|%(?!\\p{XDigit}{2})");
+
+  /** Makes header names case-insensitive. */
+  public Exchange {
+    headers = Headers.copyOf(headers);
+    responseHeaders = Headers.copyOf(responseHeaders);
+  }
+
+  /** Returns scheme, host and port. */
+  public String origin() {
+    return origin(uri);
+  }
+
+  /** Returns scheme, host and port of an address. */
+  public static String origin(URI uri) {
+    return uri.getScheme() + "://" + String.valueOf(uri.getRawAuthority()).replaceFirst(".*@", "");
+  }
+
+  /** Parses a URL, escaping characters that browsers allow but {@link URI} rejects. */
+  static URI parseUri(String address) {
+    return URI.create(
+        NOT_IN_URI
+            .matcher(address)
+            .replaceAll(
+                found ->
+                    found.group("origin") != null
+                        ? "$0"
+                        : URLEncoder.encode(found.group(), UTF_8).replace("+", "%20")));
+  }
+
+  /** Returns the fields of the query. */
+  public List<Field> query() {
+    return Field.parse(uri.getRawQuery());
+  }
+
+  /** Returns a header of the request; empty if there is none. */
+  public String header(String name) {
+    return headers.getOrDefault(name, "");
+  }
+
+  /** Returns the body of the request; empty unless it is text. */
+  public String body() {
+    return content instanceof Inline inline ? inline.text() : "";
+  }
+
+  /** Tells whether the request may change something. */
+  public boolean isWrite() {
+    return !method.matches("GET|HEAD|OPTIONS");
+  }
+
+  /** Tells whether a response was recorded; a curl command has none. */
+  public boolean hasResponse() {
+    return !responseHeaders.isEmpty();
+  }
+
+  /** Returns where the response redirects to; empty if it does not, or not to a web address. */
+  public Optional<URI> location() {
+    String location = responseHeaders.get("Location");
+    if (status / 100 != 3 || location == null) {
+      return Optional.empty();
+    }
+    String path = location.startsWith("?") ? finalUri.getRawPath() : "";
+    return Optional.of(finalUri.resolve(parseUri(path + location))).filter(to -> !to.isOpaque());
+  }
+
+  /** Returns the response as HTML. */
+  public Document page() {
+    return Jsoup.parse(responseBody, finalUri.toString());
+  }
+
+  /** Returns the names of the fields in which the response asks for a password. */
+  public List<String> passwordInputs() {
+    return isPage()
+        ? page().select("input[type=password]").stream().map(each -> each.attr("name")).toList()
+        : List.of();
+  }
+
+  /** Tells whether the response goes on for as long as the page is open. */
+  boolean isStream() {
+    return status == 101 || responseType().contains("event-stream");
+  }
+
+  /** Tells whether it is an image, a script or the like. */
+  boolean isStatic() {
+    String type = responseType();
+    return method.equals("GET")
+        && (STATIC_TYPES.stream().anyMatch(type::contains)
+            || String.valueOf(uri.getPath()).toLowerCase(Locale.ROOT).matches(STATIC_NAMES));
+  }
+
+  boolean hasCredentials() {
+    return headers.containsKey("Cookie")
+        || headers.containsKey("Authorization")
+        || responseHeaders.containsKey("Set-Cookie");
+  }
+
+  /** Tells whether the response is HTML. */
+  public boolean isPage() {
+    return responseType().contains("html");
+  }
+
+  /** Tells whether the response is JSON. */
+  public boolean isJson() {
+    return responseType().contains("json");
+  }
+
+  /** Tells whether the content type of the request contains this lower-case text. */
+  public boolean sends(String type) {
+    return header("Content-Type").toLowerCase(Locale.ROOT).contains(type);
+  }
+
+  private String responseType() {
+    return responseHeaders.getOrDefault("Content-Type", "").toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,139 @@
+package io.orcastrike.importer.internal.read;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reads a HAR file, in which browsers and Playwright record HTTP traffic. */
+public final class Har {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private Har() {}
+
+  /**
+   * Returns all exchanges that had a response, in start order.
+   *
+   * @throws IOException if it is not a HAR
+   */
+  public static List<Exchange> read(Path file) throws IOException {
+    JsonNode entries = JSON.readTree(file.toFile()).at("/log/entries");
+    if (!entries.isArray()) {
+      throw new IOException("not a HAR file: \"log.entries\" is missing");
+    }
+    Set<String> cookiesSet = new HashSet<>();
+    entries.forEach(entry -> cookiesSet.addAll(cookiesSetBy(entry.path("response"))));
+    List<Exchange> exchanges = new ArrayList<>();
+    for (JsonNode entry : entries) {
+      String url = entry.at("/request/url").asText();
+      if (url.matches("(http|ws)s?://.*") && entry.at("/response/status").asInt() > 0) {
+        try {
+          exchanges.add(exchange(entry, url, cookiesSet));
+        } catch (DateTimeException | IllegalArgumentException e) {
+          throw new IOException("invalid entry for %s: %s".formatted(url, e.getMessage()), e);
+        }
+      }
+    }
+    exchanges.sort(Comparator.comparingLong(Exchange::startedAt));
+    return exchanges;
+  }
+
+  private static Exchange exchange(JsonNode entry, String url, Set<String> cookiesSet) {
+    JsonNode request = entry.path("request");
+    JsonNode response = entry.path("response");
+    String address = url.replaceFirst("#.*", "");
+    URI uri = Exchange.parseUri(address);
+    Map<String, String> sent = requestHeaders(request.path("headers"), uri);
+    List<String> differences = new ArrayList<>();
+    RecordedBody body = HarBody.read(request.path("postData"), sent, differences);
+    if (usesVersion(entry, 3)) {
+      differences.add("recorded over HTTP/3, which the test does not speak");
+    }
+    Instant begin = OffsetDateTime.parse(entry.path("startedDateTime").asText()).toInstant();
+    Map<String, String> headers = responseHeaders(response.path("headers"));
+    headers.putIfAbsent("Content-Type", response.at("/content/mimeType").asText());
+    return ExchangeBuilder.builder()
+        .method(request.path("method").asText())
+        .uri(uri)
+        .address(address)
+        .headers(sent)
+        .content(body)
+        .isHttp2(usesVersion(entry, 2) || usesVersion(entry, 3))
+        .olderCookies(cookieNames(sent).filter(name -> !cookiesSet.contains(name)).toList())
+        .differences(differences)
+        .status(response.path("status").asInt())
+        .finalUri(uri)
+        .responseHeaders(headers)
+        .responseBody(text(response.path("content")))
+        .startedAt(begin.toEpochMilli())
+        .endedAt(begin.toEpochMilli() + Math.max(0, entry.path("time").asLong()))
+        .build();
+  }
+
+  /** Browsers write a version as h2, HTTP/2 or http/2.0. */
+  private static boolean usesVersion(JsonNode entry, int major) {
+    return Stream.of("/request/httpVersion", "/response/httpVersion")
+        .anyMatch(field -> entry.at(field).asText().matches("(?i)(h|http/)" + major + "\\b.*"));
+  }
+
+  private static Map<String, String> requestHeaders(JsonNode recorded, URI uri) {
+    Map<String, String> headers = Headers.newMap();
+    for (JsonNode header : recorded) {
+      String value = header.path("value").asText();
+      if (!ISO_8859_1.newEncoder().canEncode(value)) {
+        value = new String(value.getBytes(UTF_8), ISO_8859_1);
+      }
+      Headers.add(headers, header.path("name").asText(), value);
+    }
+    if (uri.getUserInfo() != null) {
+      byte[] login = uri.getUserInfo().getBytes(UTF_8);
+      headers.putIfAbsent("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
+    }
+    return headers;
+  }
+
+  private static Stream<String> cookieNames(Map<String, String> headers) {
+    return Stream.of(headers.getOrDefault("Cookie", "").split(";\\s*", -1))
+        .map(cookie -> cookie.split("=", 2)[0])
+        .filter(name -> !name.isEmpty());
+  }
+
+  /** Firefox records all cookies of a response in one header, on separate lines. */
+  private static List<String> cookiesSetBy(JsonNode response) {
+    List<String> names = new ArrayList<>();
+    for (JsonNode header : response.path("headers")) {
+      if (header.path("name").asText().equalsIgnoreCase("Set-Cookie")) {
+        header.path("value").asText().lines().forEach(line -> names.add(line.split("=", 2)[0]));
+      }
+    }
+    return names;
+  }
+
+  private static Map<String, String> responseHeaders(JsonNode recorded) {
+    Map<String, String> headers = Headers.newMap();
+    recorded.forEach(each -> headers.put(each.path("name").asText(), each.path("value").asText()));
+    return headers;
+  }
+
+  private static String text(JsonNode content) {
+    String text = content.path("text").asText();
+    return content.path("encoding").asText().equals("base64")
+        ? new String(Base64.getDecoder().decode(text), UTF_8)
+        : text;
+  }
+}

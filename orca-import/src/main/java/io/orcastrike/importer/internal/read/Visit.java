@@ -1,0 +1,160 @@
+package io.orcastrike.importer.internal.read;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The part of a recording that a test must replay.
+ *
+ * @param exchanges without redirects, which a test follows by itself
+ * @param origins that the test may call, the target first
+ * @param leftOut the number of omitted exchanges, by kind
+ * @param isSanitized whether it lacks cookies and tokens, which Chrome omits by default
+ */
+public record Visit(
+    List<Exchange> exchanges,
+    List<String> origins,
+    Map<String, Integer> leftOut,
+    boolean isSanitized) {
+  private static final Pattern TOKEN =
+      Pattern.compile("\"(?:access_?)?token\"\\s*:\\s*\"([^\"]{16,})\"", Pattern.CASE_INSENSITIVE);
+
+  /** The cookies that scripts copy into these headers: of Spring and Angular, Django, Tornado. */
+  private static final Map<String, String> CSRF_COOKIES =
+      Map.of("X-XSRF-TOKEN", "XSRF-TOKEN", "X-CSRFToken", "csrftoken", "X-XSRFToken", "_xsrf");
+
+  /** Returns a visit that makes all these requests, whatever their origins. */
+  public static Visit ofAll(List<Exchange> requests) {
+    List<String> origins = requests.stream().map(Exchange::origin).distinct().toList();
+    return new Visit(requests, origins, Map.of(), false);
+  }
+
+  /**
+   * Extracts a visit from a recording. Drops images, scripts and third parties.
+   *
+   * @param hosts further hosts to keep
+   */
+  public static Visit of(List<Exchange> recorded, Collection<String> hosts) {
+    Map<String, Integer> leftOut = new TreeMap<>();
+    List<List<Exchange>> chains = chains(recorded);
+    List<String> own = Origins.own(chains, hosts);
+    Set<String> called = new LinkedHashSet<>(own.stream().limit(1).toList());
+    List<Exchange> kept = new ArrayList<>();
+    for (List<Exchange> chain : chains) {
+      Exchange first = chain.getFirst();
+      if (first.isStream()) {
+        leftOut.merge("WebSockets and event streams", 1, Integer::sum);
+      } else if (first.isStatic()) {
+        leftOut.merge("images, scripts and styles", 1, Integer::sum);
+      } else if (!first.method().equals("OPTIONS")) { // browsers send these on their own
+        chain.stream()
+            .filter(each -> !own.contains(each.origin()))
+            .forEach(each -> leftOut.merge("calls to " + host(each, own), 1, Integer::sum));
+        List<Exchange> hops =
+            chain.stream()
+                .dropWhile(each -> !own.contains(each.origin()))
+                .takeWhile(each -> own.contains(each.origin()))
+                .toList();
+        hops.forEach(each -> called.add(each.origin()));
+        hops.stream().reduce(Visit::followed).ifPresent(kept::add);
+      }
+    }
+    boolean isSanitized = recorded.stream().noneMatch(Exchange::hasCredentials);
+    return new Visit(
+        PollFinder.merge(isSanitized ? withTokens(kept) : kept),
+        List.copyOf(called),
+        leftOut,
+        isSanitized);
+  }
+
+  /** Returns the host, with the port if only that tells it from the application. */
+  private static String host(Exchange other, List<String> own) {
+    String host = String.valueOf(other.uri().getHost());
+    boolean isShared = own.stream().anyMatch(origin -> host.equals(URI.create(origin).getHost()));
+    return isShared ? other.origin() : host;
+  }
+
+  /** Groups each request with those that its redirects caused. */
+  private static List<List<Exchange>> chains(List<Exchange> recorded) {
+    List<List<Exchange>> chains = new ArrayList<>();
+    for (Exchange each : recorded) {
+      chains.reversed().stream() // other calls may have begun meanwhile
+          .filter(chain -> isRedirectOf(chain.getLast(), each))
+          .findFirst()
+          .ifPresentOrElse(
+              chain -> chain.add(each), () -> chains.add(new ArrayList<>(List.of(each))));
+    }
+    return chains;
+  }
+
+  /**
+   * Restores what calls of an API must have sent: the token of an earlier response, a CSRF cookie.
+   */
+  private static List<Exchange> withTokens(List<Exchange> exchanges) {
+    List<Exchange> restored = new ArrayList<>();
+    String token = "";
+    for (Exchange each : exchanges) {
+      Map<String, String> headers = Headers.copyOf(each.headers());
+      if (!token.isEmpty() && each.isJson()) {
+        headers.put("Authorization", "Bearer " + token);
+      }
+      CSRF_COOKIES.forEach(
+          (header, cookie) -> {
+            if (each.headers().containsKey(header)) {
+              headers.put("Cookie", cookie + "=" + each.headers().get(header));
+            }
+          });
+      restored.add(ExchangeBuilder.builder(each).headers(headers).build());
+      Matcher given = TOKEN.matcher(each.isJson() ? each.responseBody() : "");
+      token = given.find() ? given.group(1) : token;
+    }
+    return restored;
+  }
+
+  private static boolean isRedirectOf(Exchange last, Exchange next) {
+    return last.location()
+        .filter(to -> to.toString().replaceFirst("#.*", "").equals(next.uri().toString()))
+        .isPresent();
+  }
+
+  /** Joins a request with the response to the one that its redirect caused. */
+  private static Exchange followed(Exchange first, Exchange last) {
+    return ExchangeBuilder.builder(first)
+        .status(last.status())
+        .finalUri(first.location().orElseThrow())
+        .isRedirected(!first.method().equals(last.method()))
+        .responseHeaders(last.responseHeaders())
+        .responseBody(last.responseBody())
+        .endedAt(last.endedAt())
+        .build();
+  }
+
+  /** Returns the origin of the application. */
+  public String target() {
+    return origins.getFirst();
+  }
+
+  /** Tells whether the test may call this address. */
+  public boolean includes(URI address) {
+    return origins.contains(Exchange.origin(address));
+  }
+
+  /** Returns how long the visit took, in whole seconds. */
+  public long seconds() {
+    long end = exchanges.stream().mapToLong(Exchange::endedAt).max().orElseThrow();
+    return (end - exchanges.getFirst().startedAt()) / 1000;
+  }
+
+  /** Tells whether calls name the target as their origin, which some servers insist on. */
+  public boolean sendsOrigin() {
+    return exchanges.stream().anyMatch(each -> target().equals(each.headers().get("Origin")));
+  }
+}

@@ -1,0 +1,203 @@
+package io.orcastrike.importer.internal.write;
+
+import static io.orcastrike.importer.internal.code.Expression.call;
+import static io.orcastrike.importer.internal.code.Expression.number;
+import static io.orcastrike.importer.internal.code.Expression.text;
+
+import io.orcastrike.importer.internal.code.Expression;
+import io.orcastrike.importer.internal.code.Expression.Call;
+import io.orcastrike.importer.internal.code.Expression.Chain;
+import io.orcastrike.importer.internal.code.Expression.Concatenation;
+import io.orcastrike.importer.internal.code.Expression.Equality;
+import io.orcastrike.importer.internal.code.Expression.Lambda;
+import io.orcastrike.importer.internal.code.Expression.Numeral;
+import io.orcastrike.importer.internal.code.Expression.Wrap;
+import io.orcastrike.importer.internal.code.Expression.Wrapped;
+import io.orcastrike.importer.internal.code.Symbol;
+import io.orcastrike.importer.internal.correlate.CallValues;
+import io.orcastrike.importer.internal.correlate.Names;
+import io.orcastrike.importer.internal.correlate.PathTemplate;
+import io.orcastrike.importer.internal.correlate.RecordedForm;
+import io.orcastrike.importer.internal.correlate.Variables;
+import io.orcastrike.importer.internal.read.CurlSettings;
+import io.orcastrike.importer.internal.read.Exchange;
+import io.orcastrike.importer.internal.read.Poll;
+import io.orcastrike.importer.internal.read.Visit;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Writes one recorded request as a call of {@code orca-http}.
+ *
+ * <p>Used by one thread, once.
+ */
+final class CallWriter {
+  /** The methods that the client has a shortcut for. */
+  private static final Set<String> COMMON_METHODS =
+      Set.of("GET", "POST", "PUT", "PATCH", "DELETE", "HEAD");
+
+  private final Visit visit;
+  private final int index;
+  private final Exchange exchange;
+  private final RequestHeaders headers;
+  private final Variables variables;
+  private final CallValues values;
+  private final RequestWriter request;
+
+  CallWriter(
+      Visit visit, int index, RequestHeaders headers, Variables variables, CallValues values) {
+    this.visit = visit;
+    this.index = index;
+    this.exchange = visit.exchanges().get(index);
+    this.headers = headers;
+    this.variables = variables;
+    this.values = values;
+    this.request = new RequestWriter(exchange, headers, variables, values);
+  }
+
+  /** Returns the expression that makes the request and yields its response. */
+  Expression write(boolean withResources) {
+    List<Call> ownHeaders = request.headers();
+    List<Call> options = statusesAndRedirects();
+    if (withResources && exchange.isPage()) {
+      options.add(call("withResources"));
+    }
+    Optional<RecordedForm> form = RecordedForm.find(visit.exchanges().subList(0, index), exchange);
+    require(form).ifPresent(options::add);
+    Expression once =
+        form.isPresent() ? submit(form.get(), ownHeaders, options) : send(ownHeaders, options);
+    Poll poll = exchange.poll();
+    return poll == null ? once : repeat(once, poll);
+  }
+
+  private List<Call> statusesAndRedirects() {
+    List<Call> options = new ArrayList<>();
+    CurlSettings curl = exchange.curl();
+    if (curl != null) {
+      curl.redirects().ifPresent(max -> options.add(call("redirects", number(max))));
+    }
+    if (exchange.status() >= 400) {
+      options.add(acceptRecordedStatus("failed in the recording, too"));
+    }
+    Poll poll = exchange.poll();
+    if (poll != null && !poll.errorStatuses().isEmpty()) {
+      options.add(call("status", poll.errorStatuses().stream().map(Expression::number).toList()));
+    }
+    // The call ends where it left the application, or where the recorded one ended.
+    Optional<URI> location = exchange.location();
+    if (location.isPresent() && !visit.includes(location.get())) {
+      options.add(acceptRecordedStatus("redirects to a host that is left out"));
+    } else if (location.isPresent() && exchange.finalUri().equals(exchange.uri())) {
+      options.add(call("redirects", number(0)));
+    }
+    return options;
+  }
+
+  private Call acceptRecordedStatus(String reason) {
+    return call("status", new Numeral(exchange.status(), reason));
+  }
+
+  private Optional<Call> require(Optional<RecordedForm> form) {
+    List<Expression> checks = new ArrayList<>(Checks.of(visit, exchange, form));
+    boolean isLogin = form.filter(each -> values.hasPassword(each.filled())).isPresent();
+    if (isLogin && exchange.isPage() && exchange.passwordInputs().isEmpty()) {
+      checks.addFirst(Symbol.LOGGED_IN);
+    }
+    if (checks.isEmpty()) {
+      return Optional.empty();
+    }
+    checks.subList(1, checks.size()).replaceAll(check -> new Wrapped(check, Wrap.IF_LONG));
+    return Optional.of(call("require", checks));
+  }
+
+  private Expression submit(RecordedForm form, List<Call> ownHeaders, List<Call> options) {
+    // The URL comes from the page, and its id may change each time.
+    String origin = exchange.origin().equals(visit.target()) ? "" : exchange.origin();
+    String route = exchange.method() + " " + origin + PathTemplate.route(exchange, values);
+    boolean isLogin =
+        values.hasPassword(form.filled())
+            && !route.matches("(?i).*(regist|sign.?up|join|passw|new|add).*");
+    List<Call> calls = new ArrayList<>(ownHeaders);
+    calls.addAll(options);
+    calls.add(call("submit", request.filledIn(form)));
+    return new Chain(step(isLogin ? "log in" : action().orElse(route)), calls, Wrap.IF_LONG);
+  }
+
+  private Expression send(List<Call> ownHeaders, List<Call> options) {
+    List<Call> calls = new ArrayList<>(options);
+    calls.addAll(request.query());
+    calls.addAll(request.body());
+    Optional<String> action = action();
+    boolean isPlain = action.isEmpty() && ownHeaders.isEmpty() && calls.isEmpty();
+    if (isPlain && COMMON_METHODS.contains(exchange.method())) {
+      return new Chain(Symbol.USER, List.of(methodAndPath()), Wrap.NEVER);
+    }
+    Expression start = action.map(CallWriter::step).orElseGet(() -> Symbol.USER.invoke("request"));
+    if (headers.areCommon(exchange)) {
+      Lambda add =
+          new Lambda(List.of(Symbol.CALL), new Chain(Symbol.CALL, ownHeaders, Wrap.ALWAYS));
+      start = variables.declare(index, Symbol.CALL_OPERATOR, "api", add).invoke("apply", start);
+    } else {
+      calls.addAll(0, ownHeaders);
+    }
+    calls.add(methodAndPath());
+    return new Chain(start, calls, Wrap.IF_LONG);
+  }
+
+  private Call methodAndPath() {
+    PathTemplate template = PathTemplate.of(exchange, values);
+    Expression path = text(template.path());
+    Expression host = variables.hosts().get(exchange.origin());
+    List<Expression> arguments = new ArrayList<>(template.arguments());
+    arguments.addFirst(host == null ? path : new Concatenation(host, path));
+    if (COMMON_METHODS.contains(exchange.method())) {
+      return call(exchange.method().toLowerCase(Locale.ROOT), arguments);
+    }
+    arguments.addFirst(text(exchange.method()));
+    return call("send", arguments);
+  }
+
+  private static Expression step(String name) {
+    return Symbol.USER.invoke("step", text(name));
+  }
+
+  /** Returns what a write does, such as "create task", unless another route does the same. */
+  private Optional<String> action() {
+    Optional<String> operation = Names.operation(exchange);
+    if (operation.isPresent() || !exchange.isWrite() || !exchange.hasResponse()) {
+      return operation;
+    }
+    Optional<String> action = Names.action(exchange);
+    long routes =
+        visit.exchanges().stream()
+            .filter(each -> each.isWrite() && Names.action(each).equals(action))
+            .map(each -> each.method() + each.uri().getPath().replaceAll("[^/]*\\d[^/]*", ""))
+            .distinct()
+            .count();
+    return routes == 1 ? action : Optional.empty();
+  }
+
+  private Expression repeat(Expression once, Poll poll) {
+    Expression isLast =
+        switch (poll.until()) {
+          case Poll.HasStatus(int status) ->
+              new Equality(Symbol.RESPONSE.invoke("status"), number(status));
+          case Poll.HasValue(String pointer, String value) ->
+              Symbol.RESPONSE
+                  .invoke("json", text(pointer))
+                  .invoke("orElse", text(""))
+                  .invoke("equals", text(value));
+        };
+    return Symbol.IT.invoke(
+        "poll",
+        text(("wait for " + Names.noun(exchange.uri().getPath())).strip()),
+        Symbol.OF_MILLIS.with(number(poll.intervalMillis())),
+        Symbol.OF_SECONDS.with(number(poll.timeoutSeconds())),
+        new Wrapped(new Lambda(List.of(), once), Wrap.ALWAYS),
+        new Wrapped(new Lambda(List.of(Symbol.RESPONSE), isLast), Wrap.ALWAYS));
+  }
+}

@@ -1,0 +1,46 @@
+package io.orcastrike.importer.internal.write;
+
+import io.orcastrike.importer.internal.correlate.Names;
+import io.orcastrike.importer.internal.read.Exchange;
+import io.orcastrike.importer.internal.read.RecordedBody;
+import io.orcastrike.importer.internal.read.RecordedBody.InFile;
+import io.orcastrike.importer.internal.read.RecordedBody.Inline;
+import io.orcastrike.importer.internal.read.RecordedBody.Multipart;
+import io.orcastrike.importer.internal.read.Visit;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Describes how the requests of a test differ from the recorded ones. */
+final class Differences {
+  /** A URL that the client sends as it is. */
+  private static final Pattern LEGAL_URL =
+      Pattern.compile("\\w+://[^/?]*[!-~&&[^?\"<>\\\\^`{|}\\[\\]]]*(\\?[!-~]*)?");
+
+  private Differences() {}
+
+  /** Returns one sentence for each difference. */
+  static List<String> of(Visit visit, RequestHeaders headers) {
+    Set<String> all = new LinkedHashSet<>(headers.differences());
+    for (Exchange each : visit.exchanges()) {
+      List<String> own = new ArrayList<>(each.differences());
+      if (!LEGAL_URL.matcher(each.address()).matches()) {
+        own.add("characters that are illegal in a URL are percent-encoded");
+      }
+      files(each.content()).forEach(file -> own.add("the test needs the file " + file));
+      own.forEach(what -> all.add(Names.request(each) + ": " + what));
+    }
+    return List.copyOf(all);
+  }
+
+  private static Stream<String> files(RecordedBody body) {
+    return switch (body) {
+      case Inline inline -> Stream.empty();
+      case InFile file -> Stream.of(file.path());
+      case Multipart form -> form.parts().stream().flatMap(part -> files(part.content()));
+    };
+  }
+}

@@ -1,0 +1,61 @@
+package io.orcastrike.importer.internal.write;
+
+import io.orcastrike.importer.internal.code.Escaping;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The reasons why a test may send a wrong value. Comments in the test's source mark such values for
+ * anyone who reads or runs it.
+ */
+public enum Mark {
+  NOT_FOUND(
+      "recorded value, not found in any response", "hard-coded values (not found in any response)"),
+  AMBIGUOUS(
+      "recorded value, perhaps created by the visit",
+      "hard-coded ids (perhaps created by the visit)"),
+  GUESSED(
+      "newest of a list, perhaps of another visit",
+      "ids taken from a list (right only while visits do not overlap)");
+
+  private final String reason;
+  private final String heading;
+
+  Mark(String reason, String heading) {
+    this.reason = reason + ": ";
+    this.heading = heading;
+  }
+
+  /** Returns the line that marks a value. */
+  String comment(String what) {
+    return Escaping.lineComment(reason + what);
+  }
+
+  /**
+   * Lists the marked values under headings; empty if there are none. It reads the comments, because
+   * the user deletes each one when its value is right.
+   */
+  public static List<String> describe(String file, String source) {
+    List<String> lines = new ArrayList<>();
+    for (Mark mark : values()) {
+      lines.addAll(mark.find(file, source));
+    }
+    return lines;
+  }
+
+  private List<String> find(String file, String source) {
+    List<String> lines = new ArrayList<>();
+    String start = "// " + reason;
+    int number = 0;
+    for (String line : source.lines().map(String::stripLeading).toList()) {
+      number++;
+      if (line.startsWith(start)) {
+        lines.add("  %s:%s  %s".formatted(file, number, line.substring(start.length())));
+      }
+    }
+    if (!lines.isEmpty()) {
+      lines.addFirst(heading);
+    }
+    return lines;
+  }
+}
