@@ -1,32 +1,20 @@
-package io.orcastrike.cli.command;
+package io.orcastrike.importer;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.api.Iteration;
-import io.orcastrike.api.LoadTest;
-import io.orcastrike.api.Parameters;
-import io.orcastrike.cli.command.RequestLog.Request;
-import io.orcastrike.importer.TestFromRecording;
-import io.orcastrike.testkit.FakeDrone;
-import io.orcastrike.testkit.FakeIteration;
-import java.io.ByteArrayOutputStream;
+import io.orcastrike.importer.RequestLog.Request;
 import java.io.IOException;
-import java.lang.reflect.Method;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,7 +37,7 @@ class ImportedRequestsTest {
       for (String command : commands) {
         tests.add(TestFromRecording.ofCurl(command, "Test" + tests.size(), folder));
       }
-      compile(tests);
+      CompiledTests compiled = CompiledTests.of(tests, folder);
 
       SoftAssertions softly = new SoftAssertions();
       for (int i = 0; i < COMMANDS; i++) {
@@ -57,7 +45,7 @@ class ImportedRequestsTest {
         // With --get, some versions of curl write %c3 and others %C3.
         boolean ignoresHexCase = commands.get(i).matches("(?s).*(-G|--get) -d.*");
         List<Request> expected = comparable(server.take(), ignoresHexCase);
-        run("Test" + i);
+        compiled.run(i, Map.of(), ImportedRequestsTest::secret);
         softly
             .assertThat(comparable(server.take(), ignoresHexCase))
             .as("%s%n%s", commands.get(i), tests.get(i).source())
@@ -86,8 +74,7 @@ class ImportedRequestsTest {
               /f ~ application/json"}, {"name": "Content-Encoding", "value": "gzip ~ "text": "[1]"
               /g ~ text/plain"}, {"name": "Content-Length", "value": "9 ~ "text": ""
               """);
-      compile(List.of(test));
-      run("Test0");
+      CompiledTests.of(List.of(test), folder).run(0, Map.of(), ImportedRequestsTest::secret);
 
       List<Request> sent = comparable(server.take(), false);
       assertThat(sent.getFirst().line()).isEqualTo("POST /a?wsdl&city=K%F6ln&f[a]={1|2} HTTP/1.1");
@@ -180,43 +167,7 @@ class ImportedRequestsTest {
     }
   }
 
-  private void compile(List<TestFromRecording> tests) throws IOException {
-    List<String> arguments = new ArrayList<>(List.of("-proc:none", "-encoding", "UTF-8"));
-    for (int i = 0; i < tests.size(); i++) {
-      Files.writeString(folder.resolve("Test" + i + ".csv"), tests.get(i).users());
-      arguments.add(
-          Files.writeString(folder.resolve("Test" + i + ".java"), tests.get(i).source())
-              .toString());
-    }
-    ByteArrayOutputStream errors = new ByteArrayOutputStream();
-    int status =
-        ToolProvider.getSystemJavaCompiler()
-            .run(null, errors, errors, arguments.toArray(String[]::new));
-    assertThat(status).as("%s", errors).isZero();
-  }
-
-  private void run(String type) throws Exception {
-    Parameters parameters =
-        Parameters.of(
-            Map.of(),
-            name ->
-                Optional.of(
-                    name.startsWith("password") ? CurlCommands.PASSWORD : CurlCommands.KEY));
-    ClassLoader before = Thread.currentThread().getContextClassLoader();
-    try (URLClassLoader loader = new URLClassLoader(new URL[] {folder.toUri().toURL()}, before)) {
-      Thread.currentThread().setContextClassLoader(loader);
-      LoadTest test =
-          loader.loadClass(type).asSubclass(LoadTest.class).getConstructor().newInstance();
-      test.prepare(new FakeDrone(parameters, Map.of()));
-      try (FakeIteration iteration = new FakeIteration()) {
-        Method visit = test.getClass().getDeclaredMethod("visit", Iteration.class);
-        visit.setAccessible(true);
-        visit.invoke(test, iteration);
-      } finally {
-        test.cleanup();
-      }
-    } finally {
-      Thread.currentThread().setContextClassLoader(before);
-    }
+  private static String secret(String name) {
+    return name.startsWith("password") ? CurlCommands.PASSWORD : CurlCommands.KEY;
   }
 }

@@ -1,19 +1,14 @@
-package io.orcastrike.cli.command;
+package io.orcastrike.importer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.orcastrike.cli.TestConsole;
-import io.orcastrike.importer.TestFromRecording;
+import io.orcastrike.importer.Dialogue.Message;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,15 +16,12 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Records a dialogue with one session, id and password, and replays it with others: the test must
- * send what a browser would send then. A line is a request or a response, with headers and a body
- * after each " | ".
+ * Records a {@link Dialogue} with one session, id and password, and replays it with others: the
+ * test must send what a browser would send then.
  */
-class TestFromRecordingTest {
+class ReplayTest {
   @TempDir Path folder;
 
   @Test
@@ -137,14 +129,6 @@ class TestFromRecordingTest {
   }
 
   @Test
-  void doesNotCorrelateUnrelatedNumbers() throws Exception {
-    record("POST /orders\n201 | $JSON | {\"id\": 1}\nGET /users/1?page=1&f={a}^\n200", "http://a");
-
-    assertThat(source(false))
-        .contains(".rawQuery(\"page=1&f={a}^\")", ".get(\"/users/{id}\", \"1\")");
-  }
-
-  @Test
   void followsCreatedIdsWhereverTheyAppear() throws Exception {
     String source =
         replay(
@@ -224,235 +208,38 @@ class TestFromRecordingTest {
   }
 
   @Test
-  void marksWhatWritesReturnedUnlessItIsFollowed() throws Exception {
-    record(
+  void followsIdInElementWithPrefix() throws Exception {
+    replay(
         """
-        POST /a
-        200 | $JSON | {"result": 4, "message": "saved as 815"}
-        POST /b | $JSON | {"filter":"n in (4, 815, 8150, 1.815)"}
+        POST /notes
+        200 | $HTML | <fb:like href=/notes/$N></fb:like>
+        GET /notes/$N
         200
-        """,
-        "http://a");
-
-    assertThat(source(false).lines().filter(line -> line.contains("recorded value")))
-        .map(line -> line.replaceFirst(".*perhaps created by the visit: ", ""))
-        .containsExactly("4 in POST /b", "815 in POST /b");
+        """);
   }
 
-  @Test
-  void tellsShortIdsApartByWhatTheyIdentify() throws Exception {
-    record(
-        """
-        GET /
-        200 | $HTML | <a href=/users/1></a><a href=/users/2></a>
-        POST /orders
-        201 | $JSON | {"id": 1}
-        POST /orders
-        201 | $JSON | {"id": 2}
-        GET /orders/2
-        200
-        GET /users/2/orders/1
-        200
-        GET /bills/1
-        200
-        GET /shops/9
-        200
-        """,
-        "http://a");
-
-    assertThat(source(false))
-        .containsSubsequence(
-            "String orderId = createdOrder.json(\"/id\")",
-            "String secondOrderId = secondCreatedOrder.json(\"/id\")",
-            "\"/orders/{id}\", secondOrderId);\n"
-                + "    user.get(\"/users/{id}/orders/{id}\", \"2\", orderId)",
-            "// recorded value, perhaps created by the visit: 1 in GET /bills/1",
-            "// recorded value, not found in any response: 9 in GET /shops/9");
-  }
-
-  @Test
-  void requiresRecordedOutcomeOfEachWrite() throws Exception {
-    record(
-        """
-        GET /
-        200 | $HTML | <form method=post action=/a><input name=n></form>\
-        <form method=post action=/b><input name=n><button name=x></button><button>Go</button></form>
-        POST /a | $FORM | n=1
-        303 | Location: /done/7?saved=1
-        GET /done/7?saved=1
-        200 | $HTML | done
-        POST /b | $FORM | n=2
-        200 | $HTML | thanks
-        POST /c
-        200 | $JSON | {"ok": true, "data": {}}
-        DELETE /d
-        409
-        """,
-        "http://a");
-
-    assertThat(source(false))
-        .containsSubsequence(
-            ".require(redirectedTo(\"/done/{id}?saved\"))",
-            ".require(status(200), notRedirected(), pageLacks(\"[name='n']\"))",
-            ".press(\"Go\")",
-            ".require(status(200), notRedirected(), json(\"/ok\", \"true\"), NO_JSON_ERRORS)",
-            ".require(status(409))");
-  }
-
-  @Test
-  void leavesOutThirdPartiesAndNamesOtherHosts() throws Exception {
-    record(
-        """
-        GET http://shop.test/
-        200 | $HTML
-        GET http://ads.test/frame
-        200 | $HTML
-        GET http://login.test/in
-        200 | $HTML | <input type=password name=pw>
-        POST http://login.test/in | $FORM | pw=$P
-        204
-        POST http://shop.test/pay
-        302 | Location: http://bank.test/pay
-        GET http://bank.test/pay
-        200 | $HTML
-        GET http://api.test/stock
-        200 | $JSON | {}
-        """,
-        "");
-
-    TestFromRecording test =
-        TestFromRecording.ofHar(folder.resolve("visit.har"), "ATest", List.of("api.test"), false);
-
-    assertThat(test.leftOut()).containsOnlyKeys("calls to ads.test", "calls to bank.test");
-    assertThat(test.hosts())
-        .isEqualTo(Map.of("loginHost", "http://login.test", "apiHost", "http://api.test"));
-    assertThat(test.source())
-        .contains(
-            ".restrictTo(target, loginHost, apiHost)", "(apiHost + \"/stock\")", ".status(302 ")
-        .doesNotContain("ads.test", "bank.test");
-  }
-
-  @Test
-  void givesLongVisitsTimeToFinish() throws Exception {
-    record("GET /a\n200\nGET /b\n200", "http://a");
-    Path har = folder.resolve("visit.har");
-    Files.writeString(har, Files.readString(har).replaceFirst("10:00:00", "09:58:48"));
-
-    assertThat(source(false))
-        .contains("pause(ofSeconds(72))", "\"duration\", ofSeconds(150)", "grace(ofSeconds(210))");
-  }
-
-  @Test
-  void readsCsrfCookieStrippedByChrome() throws Exception {
-    record("GET /\n200 | $HTML\nPOST /a | X-XSRF-TOKEN: abcd1234\n200", "http://a");
-
-    assertThat(source(false)).contains("user.cookie(\"XSRF-TOKEN\")");
-  }
-
-  @Test
-  void loadsResourcesOnRequestAndSkipsStreams() throws Exception {
-    record("GET /\n200 | $HTML\nGET /news\n200 | Content-Type: text/event-stream", "http://a");
-
-    assertThat(source(true)).contains(".withResources().get(\"/\")").doesNotContain("/news");
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "http://a/ -u ann:hunter2",
-        "http://ann:hunter2@a/",
-        "http://a/ -b session=hunter2",
-        "http://a/ -H 'apikey: hunter2'",
-        "http://a/ -d 'user[pass]=hunter2'",
-        "http://a/ -H 'content-type: application/json' -d '{\"pin\": {\"value\": \"hunter2\"}}'",
-        "http://a/ -H 'content-type: multipart/form-data; boundary=b' --data-raw $'--b\\r\\n"
-            + "Content-Disposition: form-data; name=\"pw\"\\r\\n\\r\\nhunter2\\r\\n--b--\\r\\n'"
-      })
-  void replacesCurlCredentialsWithSecrets(String arguments) {
-    TestFromRecording test = TestFromRecording.ofCurl("curl " + arguments, "ATest");
-
-    assertThat(test.secrets()).hasSize(1);
-    assertThat(test.source() + test.users()).doesNotContain("hunter2");
-  }
-
-  private record Message(String head, Map<String, String> headers, String body) {
-    static Message parse(String line) {
-      String[] parts =
-          line.replace("$HTML", "Content-Type: text/html")
-              .replace("$JSON", "Content-Type: application/json")
-              .replace("$FORM", "Content-Type: application/x-www-form-urlencoded")
-              .split(" \\| ", -1);
-      Map<String, String> headers = new LinkedHashMap<>();
-      String body = "";
-      for (String part : List.of(parts).subList(1, parts.length)) {
-        if (part.matches("[\\w-]+: .*")) {
-          headers.put(part.split(": ", 2)[0], part.split(": ", 2)[1]);
-        } else {
-          body = part;
-        }
-      }
-      return new Message(parts[0], headers, body);
-    }
-
-    ObjectNode addTo(ObjectNode entry, String name, String bodyName) {
-      ObjectNode node = entry.putObject(name);
-      ArrayNode all = node.putArray("headers");
-      headers.forEach((key, value) -> all.addObject().put("name", key).put("value", value));
-      node.putObject(bodyName).put("text", body);
-      return node;
-    }
-  }
-
-  private static List<Message> messages(String dialogue, String session, String id, String secret) {
-    String text = dialogue.replace("$S", session).replace("$N", id).replace("$P", secret);
-    return text.lines().map(Message::parse).toList();
-  }
-
-  private void record(String dialogue, String url) throws IOException {
-    List<Message> messages = messages(dialogue, "0ldSession0123456", "417", "hunter");
-    ObjectNode har = new ObjectMapper().createObjectNode();
-    ArrayNode entries = har.putObject("log").putArray("entries");
-    for (int i = 0; i < messages.size(); i += 2) {
-      ObjectNode entry = entries.addObject().put("startedDateTime", "2026-12-21T10:00:00Z");
-      String[] head = messages.get(i).head().split(" ", 2);
-      messages
-          .get(i)
-          .addTo(entry, "request", "postData")
-          .put("method", head[0])
-          .put("url", url + head[1]);
-      Message response = messages.get(i + 1);
-      response.addTo(entry, "response", "content").put("status", response.head());
-    }
-    Files.writeString(folder.resolve("visit.har"), har.toString());
-  }
-
-  private String source(boolean withResources) throws IOException {
-    return TestFromRecording.ofHar(folder.resolve("visit.har"), "ATest", List.of(), withResources)
-        .source();
-  }
-
-  private String replay(String dialogue) throws IOException {
-    record(dialogue, "http://recorded.example");
-    TestConsole console = new TestConsole().in(folder).with("ORCA_SECRET_PASSWORD", "sesame");
-    assertThat(console.run("import", "visit.har")).as(console.err()).isZero();
-    String source = Files.readString(folder.resolve("VisitTest.java"));
+  private String replay(String dialogue) throws Exception {
+    Path har =
+        Dialogue.recorded(dialogue).save(folder.resolve("visit.har"), "http://recorded.example");
+    TestFromRecording test = TestFromRecording.ofHar(har, "Test0", List.of(), false);
+    String source = test.source();
     assertThat(source).doesNotContain("0ldSession", "hunter");
     // A comment may name a recorded request, but the code must not use its ids.
     assertThat(source.lines().filter(line -> !line.strip().startsWith("//")))
         .noneMatch(line -> line.contains("417"));
+    assertThat(test.secrets()).isSubsetOf("password");
 
-    List<Message> expected = messages(dialogue, "newSession9876543", "5", "sesame");
+    List<Message> expected =
+        Dialogue.parse(dialogue, Map.of("S", "newSession9876543", "N", "5", "P", "sesame"))
+            .messages();
     List<Message> seen = new CopyOnWriteArrayList<>();
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", exchange -> respond(exchange, expected, seen));
     server.start();
     try {
-      String target = "target=http://localhost:" + server.getAddress().getPort();
-      TestConsole check = console.again();
-      assertThat(check.run("check", "--once", "VisitTest.java", "--param", target))
-          .as("%s%s%s", source, check.out(), check.err())
-          .isZero();
+      String target = "http://localhost:" + server.getAddress().getPort();
+      CompiledTests.of(List.of(test), folder).run(0, Map.of("target", target), name -> "sesame");
     } finally {
       server.stop(0);
     }
@@ -470,7 +257,8 @@ class TestFromRecordingTest {
     Message response = expected.get(seen.size());
     seen.add(response);
     response.headers().forEach(exchange.getResponseHeaders()::add);
-    exchange.sendResponseHeaders(Integer.parseInt(response.head()), 0);
+    exchange.sendResponseHeaders(
+        Integer.parseInt(response.head()), response.body().isEmpty() ? -1 : 0);
     exchange.getResponseBody().write(response.body().getBytes(UTF_8));
     exchange.close();
   }

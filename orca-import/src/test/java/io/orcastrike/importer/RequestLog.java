@@ -1,4 +1,4 @@
-package io.orcastrike.cli.command;
+package io.orcastrike.importer;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 

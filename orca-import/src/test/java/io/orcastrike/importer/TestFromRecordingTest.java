@@ -1,0 +1,204 @@
+package io.orcastrike.importer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What is generated for a recorded {@link Dialogue}. {@link ReplayTest} also runs it. */
+class TestFromRecordingTest {
+  @TempDir Path folder;
+
+  @Test
+  void doesNotCorrelateUnrelatedNumbers() throws Exception {
+    record("POST /orders\n201 | $JSON | {\"id\": 1}\nGET /users/1?page=1&f={a}^\n200", "http://a");
+
+    assertThat(source(false))
+        .contains(".rawQuery(\"page=1&f={a}^\")", ".get(\"/users/{id}\", \"1\")");
+  }
+
+  @Test
+  void marksWhatWritesReturnedUnlessItIsFollowed() throws Exception {
+    record(
+        """
+        POST /a
+        200 | $JSON | {"result": 4, "message": "saved as 815"}
+        POST /b | $JSON | {"filter":"n in (4, 815, 8150, 1.815)"}
+        200
+        """,
+        "http://a");
+
+    assertThat(source(false).lines().filter(line -> line.contains("recorded value")))
+        .map(line -> line.replaceFirst(".*perhaps created by the visit: ", ""))
+        .containsExactly("4 in POST /b", "815 in POST /b");
+  }
+
+  @Test
+  void tellsShortIdsApartByWhatTheyIdentify() throws Exception {
+    record(
+        """
+        GET /
+        200 | $HTML | <a href=/users/1></a><a href=/users/2></a>
+        POST /orders
+        201 | $JSON | {"id": 1}
+        POST /orders
+        201 | $JSON | {"id": 2}
+        GET /orders/2
+        200
+        GET /users/2/orders/1
+        200
+        GET /bills/1
+        200
+        GET /shops/9
+        200
+        """,
+        "http://a");
+
+    assertThat(source(false))
+        .containsSubsequence(
+            "String orderId = createdOrder.json(\"/id\")",
+            "String secondOrderId = secondCreatedOrder.json(\"/id\")",
+            "\"/orders/{id}\", secondOrderId);\n"
+                + "    user.get(\"/users/{id}/orders/{id}\", \"2\", orderId)",
+            "// recorded value, perhaps created by the visit: 1 in GET /bills/1",
+            "// recorded value, not found in any response: 9 in GET /shops/9");
+  }
+
+  @Test
+  void requiresRecordedOutcomeOfEachWrite() throws Exception {
+    record(
+        """
+        GET /
+        200 | $HTML | <form method=post action=/a><input name=n></form>\
+        <form method=post action=/b><input name=n><button name=x></button><button>Go</button></form>
+        POST /a | $FORM | n=1
+        303 | Location: /done/7?saved=1
+        GET /done/7?saved=1
+        200 | $HTML | done
+        POST /b | $FORM | n=2
+        200 | $HTML | thanks
+        POST /c
+        200 | $JSON | {"ok": true, "data": {}}
+        DELETE /d
+        409
+        """,
+        "http://a");
+
+    assertThat(source(false))
+        .containsSubsequence(
+            ".require(redirectedTo(\"/done/{id}?saved\"))",
+            ".require(status(200), notRedirected(), pageLacks(\"[name='n']\"))",
+            ".press(\"Go\")",
+            ".require(status(200), notRedirected(), json(\"/ok\", \"true\"), NO_JSON_ERRORS)",
+            ".require(status(409))");
+  }
+
+  @Test
+  void leavesOutThirdPartiesAndNamesOtherHosts() throws Exception {
+    record(
+        """
+        GET http://shop.test/
+        200 | $HTML
+        GET http://ads.test/frame
+        200 | $HTML
+        GET http://login.test/in
+        200 | $HTML | <input type=password name=pw>
+        POST http://login.test/in | $FORM | pw=$P
+        204
+        POST http://shop.test/pay
+        302 | Location: http://bank.test/pay
+        GET http://bank.test/pay
+        200 | $HTML
+        GET http://api.test/stock
+        200 | $JSON | {}
+        """,
+        "");
+
+    TestFromRecording test =
+        TestFromRecording.ofHar(folder.resolve("visit.har"), "ATest", List.of("api.test"), false);
+
+    assertThat(test.leftOut()).containsOnlyKeys("calls to ads.test", "calls to bank.test");
+    assertThat(test.hosts())
+        .isEqualTo(Map.of("loginHost", "http://login.test", "apiHost", "http://api.test"));
+    assertThat(test.source())
+        .contains(
+            ".restrictTo(target, loginHost, apiHost)", "(apiHost + \"/stock\")", ".status(302 ")
+        .doesNotContain("ads.test", "bank.test");
+  }
+
+  @Test
+  void givesLongVisitsTimeToFinish() throws Exception {
+    record("GET /a\n200\nGET /b\n200", "http://a");
+    Path har = folder.resolve("visit.har");
+    Files.writeString(har, Files.readString(har).replaceFirst("10:00:00", "09:58:48"));
+
+    assertThat(source(false))
+        .contains("pause(ofSeconds(72))", "\"duration\", ofSeconds(150)", "grace(ofSeconds(210))");
+  }
+
+  @Test
+  void readsCsrfCookieStrippedByChrome() throws Exception {
+    record("GET /\n200 | $HTML\nPOST /a | X-XSRF-TOKEN: abcd1234\n200", "http://a");
+
+    assertThat(source(false)).contains("user.cookie(\"XSRF-TOKEN\")");
+  }
+
+  @Test
+  void loadsResourcesOnRequestAndSkipsStreams() throws Exception {
+    record("GET /\n200 | $HTML\nGET /news\n200 | Content-Type: text/event-stream", "http://a");
+
+    assertThat(source(true)).contains(".withResources().get(\"/\")").doesNotContain("/news");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "http://a/ -u ann:hunter2",
+        "http://ann:hunter2@a/",
+        "http://a/ -b session=hunter2",
+        "http://a/ -H 'apikey: hunter2'",
+        "http://a/ -d 'user[pass]=hunter2'",
+        "http://a/ -H 'content-type: application/json' -d '{\"pin\": {\"value\": \"hunter2\"}}'",
+        "http://a/ -H 'content-type: multipart/form-data; boundary=b' --data-raw $'--b\\r\\n"
+            + "Content-Disposition: form-data; name=\"pw\"\\r\\n\\r\\nhunter2\\r\\n--b--\\r\\n'"
+      })
+  void replacesCurlCredentialsWithSecrets(String arguments) {
+    TestFromRecording test = TestFromRecording.ofCurl("curl " + arguments, "ATest");
+
+    assertThat(test.secrets()).hasSize(1);
+    assertThat(test.source() + test.users()).doesNotContain("hunter2");
+  }
+
+  @Test
+  void writesRepeatedLongAcceptOnce() throws Exception {
+    String accept = "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8";
+    record("GET /\n200\n" + "GET /a | Accept: %s\n200\n".formatted(accept).repeat(2), "http://a");
+
+    assertThat(source(false)).containsOnlyOnce(accept).contains(".header(\"Accept\", ACCEPT)");
+  }
+
+  @Test
+  void listsOnlyMarksThatAreComments() {
+    String mark = "// recorded value, not found in any response: ";
+    String source = "  " + mark + "a\n  send(\"" + mark + "b\");";
+
+    assertThat(TestFromRecording.describeRecordedValues("A.java", source))
+        .containsExactly("hard-coded values (not found in any response)", "  A.java:1  a");
+  }
+
+  private void record(String dialogue, String origin) throws IOException {
+    Dialogue.recorded(dialogue).save(folder.resolve("visit.har"), origin);
+  }
+
+  private String source(boolean withResources) throws IOException {
+    return TestFromRecording.ofHar(folder.resolve("visit.har"), "ATest", List.of(), withResources)
+        .source();
+  }
+}
