@@ -123,7 +123,8 @@ public final class ImportCommand implements Callable<Integer> {
   private String typeName() {
     String file = har == null ? "request" : String.valueOf(har.getFileName());
     String type = ProjectTemplate.typeName(file.replaceFirst("\\.\\w+$", "")) + "Test";
-    return type.replaceFirst("^(?=\\d)", "Visit").replace("TestTest", "Test");
+    // A class cannot begin with a digit, or have the name of the interface that it implements.
+    return type.replace("TestTest", "Test").replaceFirst("^(?=\\d|LoadTest$)", "Visit");
   }
 
   private void write(String file, String text) throws CliException {

@@ -248,6 +248,15 @@ class ImportCommandTest {
   }
 
   @Test
+  void doesNotNameClassLikeItsInterface() throws Exception {
+    recordVisit();
+    Files.move(folder.resolve("my-visit.har"), folder.resolve("load.har"));
+
+    assertThat(new TestConsole().in(folder).run("import", "load.har")).isZero();
+    assertThat(folder.resolve("VisitLoadTest.java")).exists();
+  }
+
+  @Test
   void rejectsInvalidRecording() throws Exception {
     Files.writeString(folder.resolve("x.har"), "{\"log\": 1}");
     for (String[] wrong :
