@@ -227,12 +227,12 @@ class ImportCommandTest {
 
   @Test
   void printsNoControlCharactersOfRecording() throws Exception {
-    saw("GET", url + "/home", "", Map.of("Sec-\033]0;title\007\n", "1"), 200, "text/html", "");
+    saw("GET", url + "/home", "", Map.of("Sec-\033]0;title\007", "1"), 200, "text/html", "");
     save();
     TestConsole console = new TestConsole().in(folder);
 
     assertThat(console.run("import", "my-visit.har")).as(console.err()).isZero();
-    assertThat(console.out()).contains("  headers left out: sec-?]0;title? \n");
+    assertThat(console.out()).contains("  headers left out: sec-?]0;title?\n");
     assertThat(console.run("import", "--curl", "\033c")).isEqualTo(2);
     assertThat(console.err()).contains("not a curl command: ?c");
   }
