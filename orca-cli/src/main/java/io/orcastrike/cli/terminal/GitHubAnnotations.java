@@ -1,9 +1,8 @@
 package io.orcastrike.cli.terminal;
 
 import io.orcastrike.report.compare.Comparison;
-import io.orcastrike.report.internal.format.ThresholdFormatter;
+import io.orcastrike.report.internal.table.ThresholdRow;
 import io.orcastrike.report.internal.text.TerminalText;
-import io.orcastrike.report.internal.text.ThresholdMark;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -91,12 +90,12 @@ public final class GitHubAnnotations {
   }
 
   private static String text(ThresholdResult threshold) {
-    ThresholdMark judged = new ThresholdMark(threshold);
-    String breach = new ThresholdFormatter(threshold).breachText();
+
+    String breach = new ThresholdRow(threshold).breachText();
     String since = breach.isEmpty() ? "" : ", " + breach;
     String why =
         threshold.explanation().isEmpty() ? "" : " (%s)".formatted(threshold.explanation());
-    return "%s: %s%s%s".formatted(threshold.expression(), judged.observed(), since, why);
+    return "%s: %s%s%s".formatted(threshold.expression(), threshold.observedText(), since, why);
   }
 
   private static String text(Delivery delivery) {

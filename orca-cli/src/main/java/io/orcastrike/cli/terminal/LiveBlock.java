@@ -210,7 +210,7 @@ public final class LiveBlock {
             ? " since " + Formats.clock(result.firstBreach().getAsLong())
             : "";
     String observed =
-        result.observed().isPresent() ? " (%s)".formatted(judged.observed()) : " (no data yet)";
+        result.observed().isPresent() ? " (%s)".formatted(result.observedText()) : " (no data yet)";
     return TerminalText.harmless(result.expression()) + observed + since;
   }
 

@@ -2,6 +2,7 @@ package io.orcastrike.report.file;
 
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.result.Notice;
+import io.orcastrike.report.internal.table.ThresholdRow;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
@@ -78,12 +79,10 @@ public final class JUnitXml implements ResultSink {
   private static String problem(ThresholdResult threshold) {
     String observed =
         threshold.observed().isPresent()
-            ? "observed %s".formatted(threshold.observed().getAsDouble())
+            ? "observed " + threshold.observedText()
             : "nothing observed";
-    String since =
-        threshold.firstBreach().isPresent()
-            ? ", first failed at second " + threshold.firstBreach().getAsLong()
-            : "";
+    String breach = new ThresholdRow(threshold).breachText();
+    String since = breach.isEmpty() ? "" : ", " + breach;
     String why = threshold.explanation().isEmpty() ? "" : ": " + threshold.explanation();
     return switch (threshold.state()) {
       case PASSED -> "";

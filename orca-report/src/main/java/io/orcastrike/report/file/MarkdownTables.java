@@ -1,28 +1,21 @@
 package io.orcastrike.report.file;
 
-import static io.orcastrike.api.internal.Formats.millis;
-import static io.orcastrike.api.internal.Formats.percent;
-import static io.orcastrike.api.internal.Formats.threeDigits;
-import static io.orcastrike.report.internal.format.MarkdownFormatter.place;
 import static io.orcastrike.report.internal.format.MarkdownFormatter.plain;
 import static io.orcastrike.report.internal.format.MarkdownFormatter.row;
 
-import io.orcastrike.api.internal.Formats;
-import io.orcastrike.report.internal.format.LedgerCounts;
-import io.orcastrike.report.internal.format.StatusStyle;
-import io.orcastrike.report.internal.format.ThresholdFormatter;
-import io.orcastrike.report.internal.format.ThresholdList;
-import io.orcastrike.result.Distribution;
-import io.orcastrike.result.ErrorGroup;
-import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.report.internal.table.Cell;
+import io.orcastrike.report.internal.table.Column;
+import io.orcastrike.report.internal.table.ErrorTable;
+import io.orcastrike.report.internal.table.LedgerTable;
+import io.orcastrike.report.internal.table.RunTables;
+import io.orcastrike.report.internal.table.StepTable;
+import io.orcastrike.report.internal.table.Table;
+import io.orcastrike.report.internal.table.ThresholdList;
+import io.orcastrike.report.internal.table.ThresholdRow;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.Totals;
 import java.util.List;
-import java.util.Locale;
 
 /** The tables of {@code summary.md}. A table without data is an empty string. */
 record MarkdownTables(RunReport report) {
@@ -49,10 +42,8 @@ record MarkdownTables(RunReport report) {
           row(
               mark,
               plain(threshold.expression()),
-              threshold.observed().isPresent()
-                  ? figure(threshold.observed().getAsDouble(), threshold.unit().symbol())
-                  : "",
-              plain(new ThresholdFormatter(threshold).breach())));
+              threshold.observed().isPresent() ? threshold.observedText() : "",
+              plain(new ThresholdRow(threshold).breach())));
     }
     if (!thresholds.folded().isEmpty()) {
       table.append(row("✅", thresholds.foldedText(), "", ""));
@@ -60,137 +51,48 @@ record MarkdownTables(RunReport report) {
     return table.toString();
   }
 
-  private static String figure(double value, String unit) {
-    return switch (unit) {
-      case "%" -> percent(value);
-      case "" -> Formats.number(value); // a count has no decimals
-      default -> threeDigits(value) + " " + unit;
-    };
-  }
-
   String ledgers() {
-    if (report.ledgers().isEmpty()) {
-      return "";
-    }
-    StringBuilder table = new StringBuilder("\n");
-    table.append(row("ledger", String.join(" | ", LedgerCounts.TITLES)));
-    table.append("|---|").append("---:|".repeat(LedgerCounts.TITLES.size())).append('\n');
-    for (LedgerResult ledger : report.ledgers()) {
-      LedgerCounts counts = new LedgerCounts(ledger);
-      String note = counts.note().isEmpty() ? "" : " (%s)".formatted(counts.note());
-      table.append(row(plain(ledger.name()) + note, String.join(" | ", counts.cells())));
-    }
-    return table.toString();
+    return table(LedgerTable.brief(report.ledgers(), MarkdownTables::nameAndNote));
   }
 
-  /** The steps, or scenarios where there are no steps, with the longest 99th percentile. */
   String slowest() {
-    List<SeriesStats> slowest = SeriesStats.slowest(report.series(), MAX_SLOWEST);
-    if (slowest.isEmpty()) {
-      return "";
-    }
-    StringBuilder table =
-        new StringBuilder(
-            """
-
-            | slowest %s | count | errors | p50 ms | p95 ms | p99 ms | max ms |
-            |---|---:|---:|---:|---:|---:|---:|
-            """
-                .formatted(slowest.getFirst().key().isIteration() ? "scenarios" : "steps"));
-    for (SeriesStats series : slowest) {
-      Distribution judged = series.judged();
-      long failed = failed(series.key());
-      long all = series.count() + failed;
-      table.append(
-          row(
-              place(series.key().scenario(), series.key().step()),
-              all,
-              errorRate((double) failed / all),
-              millis(judged.percentile(50)),
-              millis(judged.percentile(95)),
-              millis(judged.percentile(99)),
-              millis(judged.max())));
-    }
-    return table.toString();
-  }
-
-  private static String errorRate(double share) {
-    return StatusStyle.isHighErrorRate(share) ? "**" + percent(share) + "**" : percent(share);
-  }
-
-  private long failed(SeriesKey of) {
-    SeriesKey key = of.with(IterationOutcome.FAILED, of.warmUp());
-    return report.find(key).map(SeriesStats::count).orElse(0L);
+    return table(StepTable.slowest(report, MAX_SLOWEST));
   }
 
   String errors() {
-    if (report.errors().isEmpty()) {
-      return "";
-    }
-    StringBuilder table =
-        new StringBuilder("\n| errors | where | message | line |\n|---:|---|---|---|\n");
-    for (ErrorGroup group : report.errors().stream().limit(MAX_ERRORS).toList()) {
-      table.append(
-          row(
-              group.count(),
-              place(group.key().scenario(), group.key().step()),
-              plain(group.message()),
-              plain(group.key().place())));
-    }
-    if (report.errors().size() > MAX_ERRORS) {
-      table.append(
-          "\nand %s more error types in result.json\n"
-              .formatted(report.errors().size() - MAX_ERRORS));
-    }
-    return table.toString();
+    return table(ErrorTable.messages(report.errors(), MAX_ERRORS));
   }
 
   String load() {
-    Totals totals = report.totals();
-    return """
-
-    | planned | started | succeeded | failed | interrupted | dropped | not reached | undelivered |
-    |---:|---:|---:|---:|---:|---:|---:|---:|
-    """
-        + row(
-            totals.planned(),
-            totals.started(),
-            totals.succeeded(),
-            totals.failed(),
-            totals.interrupted(),
-            totals.dropped().total(),
-            totals.notReached(),
-            totals.undelivered());
+    return table(RunTables.load(report.totals()));
   }
 
   String series() {
-    if (report.series().isEmpty()) {
+    return table(StepTable.byOutcome(report.series()));
+  }
+
+  private static String nameAndNote(LedgerResult ledger) {
+    String note = LedgerTable.note(ledger);
+    return note.isEmpty() ? ledger.name() : "%s (%s)".formatted(ledger.name(), note);
+  }
+
+  private static <R> String table(Table<R> table) {
+    if (table.rows().isEmpty()) {
       return "";
     }
-    StringBuilder table =
-        new StringBuilder(
-            """
-
-            | scenario | step | outcome | count | p50 ms | p90 ms | p95 ms | p99 ms | p99.9 ms | max ms |
-            |---|---|---|---:|---:|---:|---:|---:|---:|---:|
-            """);
-    for (SeriesStats series : report.series()) {
-      if (!series.key().warmUp()) {
-        Distribution judged = series.judged();
-        table.append(
-            row(
-                plain(series.key().scenario()),
-                plain(series.key().step()),
-                series.key().outcome().name().toLowerCase(Locale.ROOT),
-                series.count(),
-                millis(judged.percentile(50)),
-                millis(judged.percentile(90)),
-                millis(judged.percentile(95)),
-                millis(judged.percentile(99)),
-                millis(judged.percentile(99.9)),
-                millis(judged.max())));
-      }
+    List<Column<R>> columns = table.columns();
+    StringBuilder text = new StringBuilder("\n");
+    text.append(row(columns.stream().map(Column::title).toArray())).append('|');
+    columns.forEach(column -> text.append(column.isNumeric() ? "---:|" : "---|"));
+    text.append('\n');
+    for (R row : table.rows()) {
+      text.append(row(columns.stream().map(column -> cell(column.cell(row))).toArray()));
     }
-    return table.toString();
+    return text + (table.omitted().isEmpty() ? "" : "\nand %s\n".formatted(table.omitted()));
+  }
+
+  private static String cell(Cell cell) {
+    String text = plain(cell.text());
+    return cell instanceof Cell.Share share && share.isHigh() ? "**" + text + "**" : text;
   }
 }

@@ -6,6 +6,8 @@ import static io.orcastrike.report.internal.format.MarkdownFormatter.plain;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
+import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Finding;
@@ -82,10 +84,10 @@ public final class SummaryMarkdown implements ResultSink {
 
   /** Returns the verdict's icon. Icons differ in shape as well as colour. */
   private static String mark(Verdict verdict) {
-    return switch (verdict) {
-      case PASSED -> "✅";
-      case INTERNAL_ERROR, USAGE, NO_QUORUM, NOT_PREPARED, NOT_COMPLETED, FAILED -> "❌";
-      case INVALID, INCONCLUSIVE, INTERRUPTED, TERMINATED -> "⚠️";
+    return switch (StatusStyle.of(verdict)) {
+      case GOOD -> "✅";
+      case BAD -> "❌";
+      case DOUBTFUL -> "⚠️";
     };
   }
 
@@ -133,7 +135,7 @@ public final class SummaryMarkdown implements ResultSink {
                             .formatted(
                                 each.step().isEmpty()
                                     ? plain(each.scenario()) + ", outside of steps"
-                                    : MarkdownFormatter.place(each.scenario(), each.step()),
+                                    : plain(StepTable.place(each.scenario(), each.step())),
                                 percent(each.share())))
                 .collect(Collectors.joining(" · ")));
   }

@@ -7,6 +7,8 @@ import io.orcastrike.report.internal.chart.ChartColor;
 import io.orcastrike.report.internal.chart.SvgChart;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.table.Table;
+import io.orcastrike.report.internal.table.TrialTable;
 import java.util.Comparator;
 import java.util.List;
 
@@ -30,7 +32,8 @@ final class CapacitySection {
     if (!trials.isEmpty()) {
       html.begin("figure").element("figcaption", "Latency vs. rate, ms");
       html.add(curve(trials)).end();
-      trials(html, capacity.trials());
+      HtmlTable.write(
+          html, "trials-table", "Trials", TrialTable.addTo(Table.of(capacity.trials())));
     }
     html.end();
   }
@@ -70,39 +73,5 @@ final class CapacitySection {
       plot.dot(ink, rates[i], p99[i]);
     }
     return plot.svg();
-  }
-
-  private static void trials(HtmlWriter html, List<Capacity.Trial> trials) {
-    HtmlTable table =
-        HtmlTable.begin(
-            html,
-            "trials-table",
-            "Trials",
-            HtmlTable.Column.number("rate /s"),
-            HtmlTable.Column.number("achieved /s"),
-            HtmlTable.Column.number("p50 ms"),
-            HtmlTable.Column.number("p95 ms"),
-            HtmlTable.Column.number("p99 ms"),
-            HtmlTable.Column.number("errors %"),
-            HtmlTable.Column.text("thresholds"),
-            HtmlTable.Column.text("why"),
-            HtmlTable.Column.text("run"));
-    for (Capacity.Trial trial : trials) {
-      table.row();
-      table.number(Formats.number(trial.rate()), trial.rate());
-      table.number(Formats.threeDigits(trial.achieved()), trial.achieved());
-      table.millis(trial.p50Micros());
-      table.millis(trial.p95Micros());
-      table.millis(trial.p99Micros());
-      table.errorRate(trial.errorRate());
-      String outcome =
-          switch (trial.outcome()) {
-            case PASSED -> "passed";
-            case FAILED -> "failed";
-            case INVALID -> "invalid";
-          };
-      table.cell(outcome).cell(trial.reason()).cell(trial.runId()).endRow();
-    }
-    table.end();
   }
 }

@@ -2,165 +2,106 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.table.Cell;
+import io.orcastrike.report.internal.table.Column;
+import io.orcastrike.report.internal.table.Table;
 import java.util.List;
+import java.util.function.Function;
 
-/**
- * A table with its units in the headers and its numbers right-aligned, with or without a style
- * sheet.
- *
- * <p>Used by one thread at a time.
- */
+/** Lays out a table that a reader can sort, with or without a style sheet. */
 final class HtmlTable {
-  /** A column of texts, or of numbers. */
-  record Column(String title, boolean isNumber) {
-    static Column text(String title) {
-      return new Column(title, false);
-    }
+  private static final String[] NO_ATTRIBUTES = {};
 
-    static Column number(String title) {
-      return new Column(title, true);
-    }
-  }
+  private HtmlTable() {}
 
-  private final HtmlWriter html;
-  private final List<Column> columns;
-  private int column;
-
-  private HtmlTable(HtmlWriter html, List<Column> columns) {
-    this.html = html;
-    this.columns = columns;
+  static <R> void write(HtmlWriter html, String id, String caption, Table<R> table) {
+    write(html, id, caption, table, row -> NO_ATTRIBUTES);
   }
 
   /**
-   * Begins a table that a reader can sort.
+   * Writes a table.
    *
    * @param caption a description for screen readers
+   * @param attributes of a row: names and values in turn
    */
-  static HtmlTable begin(HtmlWriter html, String id, String caption, Column... columns) {
+  static <R> void write(
+      HtmlWriter html,
+      String id,
+      String caption,
+      Table<R> table,
+      Function<R, String[]> attributes) {
+    List<Column<R>> columns = table.columns();
     html.begin("div", "class", "wide", "tabindex", "0", "role", "region", "aria-label", caption);
     html.begin("table", "id", id, "class", "sortable", "cellpadding", "4");
     html.element("caption", caption, "class", "unseen");
     html.begin("thead").begin("tr");
-    for (Column column : columns) {
-      html.element("th", column.title(), "scope", "col", "align", side(column));
+    for (Column<R> column : columns) {
+      html.element("th", title(column), "scope", "col", "align", side(column));
     }
     html.end().end().begin("tbody");
-    return new HtmlTable(html, List.of(columns));
-  }
-
-  HtmlTable row(String... attributes) {
-    html.begin("tr", attributes);
-    column = 0;
-    return this;
-  }
-
-  /** Adds a cell that is sorted by its text. */
-  HtmlTable cell(String text) {
-    return cell(text, "");
-  }
-
-  /**
-   * Adds a cell.
-   *
-   * @param sortedAs the numeric sort key; empty to sort by text
-   */
-  HtmlTable cell(String text, String sortedAs) {
-    Column its = columns.get(column++);
-    html.element(
-        "td", text, "align", side(its), "data-v", sortedAs, "dir", its.isNumber() ? "" : "auto");
-    return this;
-  }
-
-  /**
-   * Adds a text cell with a collapsible list below it.
-   *
-   * @param kind the noun for one list item
-   */
-  HtmlTable expandable(String text, String kind, List<String> others) {
-    return expandable(text, "", kind, others);
-  }
-
-  /**
-   * Adds a text cell with a collapsible list below it.
-   *
-   * @param quoted a verbatim quote below the text; may be empty
-   * @param kind the noun for one list item
-   */
-  HtmlTable expandable(String text, String quoted, String kind, List<String> others) {
-    Column its = columns.get(column++);
-    html.begin("td", "align", side(its)).element("div", text, "dir", "auto");
-    if (!quoted.isEmpty()) {
-      html.element("pre", quoted, "class", "quoted", "dir", "auto");
+    for (R row : table.rows()) {
+      html.begin("tr", attributes.apply(row));
+      columns.forEach(column -> write(html, column, column.cell(row)));
+      html.end();
     }
-    if (!others.isEmpty()) {
-      html.begin("details").element("summary", Formats.plural(others.size(), kind));
-      html.begin("ul", "class", "samples");
-      others.forEach(other -> html.element("li", other, "dir", "auto"));
-      html.end().end();
-    }
-    html.end();
-    return this;
-  }
-
-  /** Adds a cell with the name of an iteration, which expands to the command that repeats it. */
-  HtmlTable iteration(String id, long number, String command) {
-    html.begin("td", "align", side(columns.get(column++)), "data-v", Long.toString(number));
-    html.begin("details", "class", "repeat").element("summary", id, "dir", "auto");
-    html.element("pre", command, "dir", "ltr").end().end();
-    return this;
-  }
-
-  HtmlTable number(String text, double value) {
-    return Double.isFinite(value) ? cell(text, number(value)) : cell("–");
-  }
-
-  HtmlTable count(long count) {
-    return number(Formats.count(count), (double) count);
-  }
-
-  /** Adds microseconds as milliseconds. */
-  HtmlTable millis(long micros) {
-    return number(Formats.millis(micros), micros / 1e3);
-  }
-
-  /** Adds a share as percent. */
-  HtmlTable share(double share) {
-    return number(Formats.percentNumber(share), share);
-  }
-
-  /** Adds a share of failures as percent. A high one stands out. */
-  HtmlTable errorRate(double share) {
-    column++;
-    String style = StatusStyle.isHighErrorRate(share) ? "high" : "";
-    html.element(
-        "td",
-        Formats.percentNumber(share),
-        "align",
-        "right",
-        "data-v",
-        Double.isFinite(share) ? number(share) : "",
-        "class",
-        style);
-    return this;
-  }
-
-  HtmlTable endRow() {
-    html.end();
-    return this;
-  }
-
-  void end() {
     html.end().end().end();
+    if (!table.omitted().isEmpty()) {
+      html.element("p", table.omitted() + ".");
+    }
   }
 
-  private static String number(double value) {
+  /** The percent sign is in the title, as in "errors %" and "% of calls", and not in the cells. */
+  private static String title(Column<?> column) {
+    if (column.kind() != Column.Kind.SHARE) {
+      return column.title();
+    }
+    return column.title().startsWith("of ") ? "% " + column.title() : column.title() + " %";
+  }
+
+  private static void write(HtmlWriter html, Column<?> column, Cell cell) {
+    String side = side(column);
+    switch (cell) {
+      case Cell.Text(String text) ->
+          html.element("td", text, "align", side, "dir", column.isNumeric() ? "" : "auto");
+      case Cell.Figure(String text, double value) -> number(html, text, value, "");
+      case Cell.Share(double value, boolean isHigh) ->
+          number(html, Formats.percentNumber(value), value, isHigh ? "high" : "");
+      case Cell.Expandable(String text, String quote, String noun, List<String> items) -> {
+        html.begin("td", "align", side).element("div", text, "dir", "auto");
+        if (!quote.isEmpty()) {
+          html.element("pre", quote, "class", "quoted", "dir", "auto");
+        }
+        if (!items.isEmpty()) {
+          html.begin("details").element("summary", Formats.plural(items.size(), noun));
+          html.begin("ul", "class", "samples");
+          items.forEach(item -> html.element("li", item, "dir", "auto"));
+          html.end().end();
+        }
+        html.end();
+      }
+      case Cell.Repeatable(String id, long number, String command) -> {
+        html.begin("td", "align", side, "data-v", Long.toString(number));
+        html.begin("details", "class", "repeat").element("summary", id, "dir", "auto");
+        html.element("pre", command, "dir", "ltr").end().end();
+      }
+    }
+  }
+
+  private static void number(HtmlWriter html, String text, double value, String style) {
+    if (Double.isFinite(value)) {
+      html.element("td", text, "align", "right", "data-v", sortKey(value), "class", style);
+    } else {
+      html.element("td", "–", "align", "right");
+    }
+  }
+
+  private static String sortKey(double value) {
     return value == Math.rint(value) && Math.abs(value) < 1e15
         ? Long.toString((long) value)
         : Float.toString((float) value);
   }
 
-  private static String side(Column column) {
-    return column.isNumber() ? "right" : "left";
+  private static String side(Column<?> column) {
+    return column.isNumeric() ? "right" : "left";
   }
 }

@@ -4,6 +4,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.format.StepSummary;
+import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.ThresholdResult;
@@ -124,24 +125,11 @@ final class LiveSections {
 
   private void drones() {
     html.begin("section", "id", "drones").element("h2", "Drones");
-    HtmlTable table =
-        HtmlTable.begin(
-            html,
-            "drones-table",
-            "Drones",
-            HtmlTable.Column.text("drone"),
-            HtmlTable.Column.text("is"),
-            HtmlTable.Column.number("in flight"),
-            HtmlTable.Column.number("lag p99 ms"),
-            HtmlTable.Column.number("CPU %"),
-            HtmlTable.Column.number("GC %"));
-    for (Progress.DroneStatus drone : progress.drones().stream().limit(200).toList()) {
-      String is = drone.working() ? drone.late() ? "late" : "working" : "silent";
-      table.row().cell(drone.name()).cell(is).count(drone.inFlight());
-      table.millis(drone.lagP99Micros());
-      table.share(drone.health().cpuShare()).share(drone.health().gcShare()).endRow();
-    }
-    table.end();
+    HtmlTable.write(
+        html,
+        "drones-table",
+        "Drones",
+        RunTables.liveDrones(progress.drones().stream().limit(200).toList()));
     html.end();
   }
 }

@@ -1,6 +1,7 @@
 package io.orcastrike.report.html;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Totals;
@@ -19,12 +20,7 @@ final class LoadSection {
     sums.add("succeeded " + Formats.count(totals.succeeded()));
     sums.add("failed " + Formats.count(totals.failed()));
     sums.add("dropped " + Formats.count(totals.dropped().total()));
-    addIfAny(sums, "dropped at the in-flight limit", totals.dropped().limit());
-    addIfAny(sums, "dropped by generator lag", totals.dropped().generator());
-    addIfAny(sums, "dropped by late commands", totals.dropped().late());
-    addIfAny(sums, "interrupted", totals.interrupted());
-    addIfAny(sums, "not reached", totals.notReached());
-    addIfAny(sums, "undelivered (no results received)", totals.undelivered());
+    sums.addAll(RunTables.unfinished(totals));
     return String.join(" · ", sums);
   }
 
@@ -35,15 +31,9 @@ final class LoadSection {
         ? ""
         : "Planned %s/s, started %s/s, throughput %s/s, over %s s of measured load."
             .formatted(
-                Formats.threeDigits(rates.planned()),
-                Formats.threeDigits(rates.started()),
-                Formats.threeDigits(rates.throughput()),
+                Formats.number(rates.planned()),
+                Formats.number(rates.started()),
+                Formats.number(rates.throughput()),
                 Formats.threeDigits(rates.seconds()));
-  }
-
-  private static void addIfAny(List<String> to, String name, long count) {
-    if (count > 0) {
-      to.add(name + " " + Formats.count(count));
-    }
   }
 }

@@ -2,8 +2,8 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.report.internal.chart.ChartColor;
 import io.orcastrike.report.internal.format.HtmlWriter;
-import io.orcastrike.report.internal.format.ThresholdFormatter;
-import io.orcastrike.report.internal.format.ThresholdList;
+import io.orcastrike.report.internal.table.ThresholdList;
+import io.orcastrike.report.internal.table.ThresholdRow;
 import io.orcastrike.result.ThresholdResult;
 import java.util.List;
 import java.util.Locale;
@@ -21,9 +21,7 @@ final class ThresholdSection {
     }
     html.begin("div", "class", "cards");
     ThresholdList list = new ThresholdList(thresholds);
-    list.shown().stream()
-        .limit(200)
-        .forEach(threshold -> card(html, new ThresholdFormatter(threshold)));
+    list.shown().stream().limit(200).forEach(threshold -> card(html, new ThresholdRow(threshold)));
     html.end();
     if (!list.folded().isEmpty()) {
       html.element("p", list.foldedText(), "class", "quiet");
@@ -31,16 +29,16 @@ final class ThresholdSection {
     html.end();
   }
 
-  private static void card(HtmlWriter html, ThresholdFormatter judged) {
+  private static void card(HtmlWriter html, ThresholdRow judged) {
     ThresholdResult threshold = judged.result();
     html.begin("div", "class", "card " + judged.tone().styled());
     html.begin("p", "class", "rule", "dir", "auto");
     judged.tone().write(html, 16);
     html.element("code", threshold.expression()).end();
-    html.begin("p", "class", "observed").element("strong", judged.observed());
+    html.begin("p", "class", "observed").element("strong", threshold.observedText());
     if (threshold.observed().isPresent()) {
-      html.text(" " + judged.state() + (judged.marginText().isEmpty() ? "" : ", "));
-      html.text(judged.marginText());
+      html.text(" " + judged.state() + (threshold.marginText().isEmpty() ? "" : ", "));
+      html.text(threshold.marginText());
     }
     html.end();
     bar(html, judged);
@@ -54,7 +52,7 @@ final class ThresholdSection {
   }
 
   /** Draws the observed value against the bound. */
-  private static void bar(HtmlWriter html, ThresholdFormatter judged) {
+  private static void bar(HtmlWriter html, ThresholdRow judged) {
     double bound = judged.result().bound();
     if (judged.result().observed().isEmpty() || !(bound > 0)) {
       return;

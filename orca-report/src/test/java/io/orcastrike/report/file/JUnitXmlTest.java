@@ -33,7 +33,7 @@ class JUnitXmlTest {
   @Test
   void reportsObservedValueAndFirstFailure() throws Exception {
     Element failure = (Element) document().getElementsByTagName("failure").item(0);
-    assertThat(failure.getAttribute("message")).isEqualTo("observed 9.0, first failed at second 3");
+    assertThat(failure.getAttribute("message")).isEqualTo("observed 9 ms, first failed at 00:03");
   }
 
   @Test

@@ -29,7 +29,7 @@ class SummaryMarkdownTest {
 **1 of 4 thresholds passed** · **load not generated as planned** (lag p99 0.08 ms) · 8 iterations, 25% failed, 1 dropped · 20.0 s · 3 drones
 """)
         .containsSubsequence(
-            "| ❌ **FAILED** | p95(pay) &lt; 5 ms | 9.00 ms | 00:03 |",
+            "| ❌ **FAILED** | p95(pay) &lt; 5 ms | 9 ms | 00:03 |",
             "Where the time went: pay, outside of steps 86% · pay / card 14%",
             "| errors |",
             "- nothing to worry about",

@@ -2,7 +2,7 @@ package io.orcastrike.report.internal.chart;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.report.internal.format.ThresholdFormatter;
+import io.orcastrike.report.internal.table.ThresholdRow;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneLoss;
@@ -89,7 +89,7 @@ public record ChartTimeline(List<Interval> intervals, List<Mark> marks) {
       }
       String load = threshold.loadAtBreach().isEmpty() ? "" : " at " + threshold.loadAtBreach();
       String text = "first failed%s: %s".formatted(load, threshold.expression());
-      String label = "failed at " + new ThresholdFormatter(threshold).breach();
+      String label = "failed at " + new ThresholdRow(threshold).breach();
       threshold
           .firstBreach()
           .ifPresent(second -> marks.add(new Mark(second, ChartColor.ORANGE, text, label)));

@@ -29,11 +29,6 @@ public final class MarkdownFormatter {
     return text.replaceAll("[`\\p{Cntrl}|]", " ");
   }
 
-  /** Returns the display name of a scenario or step. */
-  public static String place(String scenario, String step) {
-    return step.isEmpty() ? plain(scenario) : plain(scenario) + " / " + plain(step);
-  }
-
   /** Returns a row of a table. */
   public static String row(Object... cells) {
     StringBuilder row = new StringBuilder("|");

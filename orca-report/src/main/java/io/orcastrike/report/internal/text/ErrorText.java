@@ -1,19 +1,11 @@
 package io.orcastrike.report.internal.text;
 
 import io.orcastrike.result.ErrorGroup;
-import io.orcastrike.result.ErrorKey;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Formats an error group. On a terminal, lines are truncated to {@code columns}. */
 public record ErrorText(ErrorGroup group, TerminalCapabilities capabilities, int columns) {
-
-  /** Returns where in a test errors came from. */
-  public static String where(ErrorKey key) {
-    String step = key.step().isEmpty() ? "" : " / " + key.step();
-    String place = key.place().isEmpty() ? "" : ", " + key.place();
-    return key.scenario() + step + place;
-  }
 
   public String message() {
     return capabilities.brief(group.message(), columns);

@@ -1,8 +1,9 @@
 package io.orcastrike.report.internal.text;
 
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.report.internal.format.ThresholdFormatter;
-import io.orcastrike.report.internal.format.ThresholdList;
+import io.orcastrike.report.internal.table.RunTables;
+import io.orcastrike.report.internal.table.ThresholdList;
+import io.orcastrike.report.internal.table.ThresholdRow;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Rates;
@@ -16,7 +17,6 @@ import java.util.List;
 
 /** Formats a run's result as text. */
 public final class Summary {
-  private static final int MAX_ROWS = 20;
 
   private final RunReport report;
   private final TerminalCapabilities capabilities;
@@ -53,10 +53,10 @@ public final class Summary {
     SummaryTables tables = new SummaryTables(report, capabilities);
     summary.add("ledgers", tables.ledgers());
     summary.addLoad();
-    summary.addLatency();
+    summary.add("latency in ms (successful only)", tables.latency());
     summary.add("errors", tables.errors());
     summary.add("checks", tables.checks());
-    summary.add("custom metrics", tables.own());
+    summary.add("custom metrics", tables.customMetrics());
     summary.add("drones", tables.drones());
     summary.addWarnings(warnings);
     if (!lesson.isEmpty()) {
@@ -94,12 +94,12 @@ public final class Summary {
     ThresholdList thresholds = new ThresholdList(report.thresholds());
     for (ThresholdResult threshold : thresholds.shown()) {
       ThresholdMark mark = new ThresholdMark(threshold);
-      String breach = new ThresholdFormatter(threshold).breachText();
+      String breach = new ThresholdRow(threshold).breachText();
       table.row(
           style(mark),
           mark.mark(capabilities),
           capabilities.brief(threshold.expression(), 72),
-          mark.observed(),
+          threshold.observedText(),
           joined(threshold.marginText(), breach));
       if (!head.explains(threshold)) {
         head.wrapped(threshold.explanation()).forEach(line -> table.row(style(mark), "   " + line));
@@ -127,13 +127,10 @@ public final class Summary {
                 Formats.count(totals.succeeded() + totals.failed()),
                 Formats.count(totals.dropped().total())));
     List<String> rest = new ArrayList<>();
-    addCount(rest, "failed", totals.failed());
-    addCount(rest, "interrupted", totals.interrupted());
-    addCount(rest, "dropped at the in-flight limit", totals.dropped().limit());
-    addCount(rest, "dropped by generator lag", totals.dropped().generator());
-    addCount(rest, "dropped by late commands", totals.dropped().late());
-    addCount(rest, "not reached", totals.notReached());
-    addCount(rest, "undelivered (no results received)", totals.undelivered());
+    if (totals.failed() > 0) {
+      rest.add("failed " + Formats.count(totals.failed()));
+    }
+    rest.addAll(RunTables.unfinished(totals));
     if (!rest.isEmpty()) {
       lines.add("  " + String.join("  ", rest));
     }
@@ -150,41 +147,6 @@ public final class Summary {
                 Formats.number(rates.started()),
                 Formats.number(rates.throughput()),
                 Formats.threeDigits(rates.seconds())));
-  }
-
-  private static void addCount(List<String> to, String name, long count) {
-    if (count > 0) {
-      to.add(name + " " + Formats.count(count));
-    }
-  }
-
-  private void addLatency() {
-    List<LatencyRow> rows = LatencyRow.of(report);
-    if (rows.isEmpty()) {
-      return;
-    }
-    title("latency in ms (successful only)");
-    TextTable table =
-        new TextTable(
-                capabilities,
-                "",
-                "",
-                "count",
-                "per s",
-                "errors",
-                "p50",
-                "p90",
-                "p95",
-                "p99",
-                "p99.9",
-                "max")
-            .left(0, 1);
-    List<LatencyRow> shown = LatencyRow.slowest(rows, MAX_ROWS);
-    shown.forEach(row -> row.addTo(table, capabilities));
-    lines.addAll(table.lines());
-    if (rows.size() > MAX_ROWS) {
-      lines.add("  and %s more in result.json".formatted(rows.size() - MAX_ROWS));
-    }
   }
 
   private void addWarnings(List<String> others) {

@@ -1,6 +1,7 @@
 package io.orcastrike.report.internal.text;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.DroneResult.State;
@@ -9,7 +10,6 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.TimeShare;
 import io.orcastrike.result.Validity;
-import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,7 +27,8 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
     lines.add(
         "%s  %s  run %s  %s s, %s"
             .formatted(
-                paint(report.verdict()).on(report.verdict().name().replace('_', ' '), capabilities),
+                TextStyle.of(StatusStyle.of(report.verdict()))
+                    .on(report.verdict().name().replace('_', ' '), capabilities),
                 TerminalText.harmless(report.info().plan()),
                 report.info().runId(),
                 Formats.threeDigits(report.elapsed().toNanos() / 1e9),
@@ -151,13 +152,5 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
       separator = capabilities.text(" · ", " | ");
     }
     return separator.isEmpty() ? List.of() : List.of(line.toString());
-  }
-
-  private static TextStyle paint(Verdict verdict) {
-    return switch (verdict) {
-      case PASSED -> TextStyle.GOOD;
-      case INTERNAL_ERROR, USAGE, NO_QUORUM, NOT_PREPARED, NOT_COMPLETED, FAILED -> TextStyle.BAD;
-      case INVALID, INCONCLUSIVE, INTERRUPTED, TERMINATED -> TextStyle.DOUBTFUL;
-    };
   }
 }

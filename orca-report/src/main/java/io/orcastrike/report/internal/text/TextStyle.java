@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.text;
 
+import io.orcastrike.report.internal.format.StatusStyle;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
@@ -22,6 +23,14 @@ public enum TextStyle {
 
   private static String select(int code) {
     return "\u001b[" + code + "m";
+  }
+
+  static TextStyle of(StatusStyle status) {
+    return switch (status) {
+      case GOOD -> GOOD;
+      case BAD -> BAD;
+      case DOUBTFUL -> DOUBTFUL;
+    };
   }
 
   public String on(String text, TerminalCapabilities capabilities) {

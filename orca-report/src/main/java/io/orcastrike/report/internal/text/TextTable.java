@@ -1,10 +1,18 @@
 package io.orcastrike.report.internal.text;
 
+import io.orcastrike.report.internal.table.Cell;
+import io.orcastrike.report.internal.table.Column;
+import io.orcastrike.report.internal.table.Table;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Text in columns as wide as they need to be; numbers to the right.
@@ -26,6 +34,57 @@ public final class TextTable {
     if (Arrays.stream(titles).anyMatch(title -> !title.isEmpty())) {
       row(TextStyle.DIM, titles);
     }
+  }
+
+  /**
+   * Lays out a table, without titles above its names.
+   *
+   * @param maxText the width at which a terminal truncates a text
+   */
+  static <R> List<String> layOut(
+      Table<R> table,
+      TerminalCapabilities capabilities,
+      int maxText,
+      Function<R, TextStyle> style) {
+    return layOut(table, capabilities, maxText, style, (row, text) -> {});
+  }
+
+  /** Lays out a table, and lets the caller add lines below each row. */
+  static <R> List<String> layOut(
+      Table<R> table,
+      TerminalCapabilities capabilities,
+      int maxText,
+      Function<R, TextStyle> style,
+      BiConsumer<R, TextTable> below) {
+    if (table.rows().isEmpty()) {
+      return List.of();
+    }
+    List<Column<R>> columns = table.columns();
+    TextTable text =
+        new TextTable(capabilities, columns.stream().map(TextTable::title).toArray(String[]::new));
+    text.left(
+        IntStream.range(0, columns.size()).filter(i -> !columns.get(i).isNumeric()).toArray());
+    for (R row : table.rows()) {
+      Stream<String> cells =
+          columns.stream()
+              .map(column -> column.cell(row))
+              .map(
+                  cell ->
+                      cell instanceof Cell.Text
+                          ? capabilities.brief(cell.text(), maxText)
+                          : cell.text());
+      text.row(style.apply(row), cells.toArray(String[]::new));
+      below.accept(row, text);
+    }
+    List<String> lines = new ArrayList<>(text.lines());
+    if (!table.omitted().isEmpty()) {
+      lines.add("  and " + table.omitted());
+    }
+    return lines;
+  }
+
+  private static String title(Column<?> column) {
+    return column.kind() == Column.Kind.NAME ? "" : column.title().toLowerCase(Locale.ROOT);
   }
 
   /** Sets columns flush left. */

@@ -1,12 +1,10 @@
 package io.orcastrike.report.internal.text;
 
+import io.orcastrike.report.internal.table.ThresholdRow;
 import io.orcastrike.result.ThresholdResult;
 
 /** How a terminal shows whether a threshold passed. */
 public record ThresholdMark(ThresholdResult result) {
-  public String observed() {
-    return result.observedText();
-  }
 
   public String mark(TerminalCapabilities capabilities) {
     return switch (result.state()) {
@@ -18,10 +16,6 @@ public record ThresholdMark(ThresholdResult result) {
   }
 
   public TextStyle paint() {
-    return switch (result.state()) {
-      case PASSED -> TextStyle.GOOD;
-      case FAILED -> TextStyle.BAD;
-      case NO_DATA, UNDECIDED, INCONCLUSIVE -> TextStyle.DOUBTFUL;
-    };
+    return TextStyle.of(new ThresholdRow(result).tone());
   }
 }

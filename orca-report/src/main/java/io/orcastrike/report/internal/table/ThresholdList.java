@@ -1,4 +1,4 @@
-package io.orcastrike.report.internal.format;
+package io.orcastrike.report.internal.table;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.ThresholdResult;

@@ -1,21 +1,11 @@
-package io.orcastrike.report.internal.format;
+package io.orcastrike.report.internal.table;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.result.ThresholdResult;
 
-/** Formats a threshold's values in the unit of its bound. */
-public record ThresholdFormatter(ThresholdResult result) {
-  public String observed() {
-    return result.observedText();
-  }
-
-  String bound() {
-    return result.text(result.bound());
-  }
-
-  public String marginText() {
-    return result.marginText();
-  }
+/** The state of a threshold and when it first failed, as every output shows them. */
+public record ThresholdRow(ThresholdResult result) {
 
   /** Returns when it first failed, such as {@code 00:41 (120/s)}; empty if that is not known. */
   public String breach() {

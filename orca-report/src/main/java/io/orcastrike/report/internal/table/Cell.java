@@ -1,0 +1,37 @@
+package io.orcastrike.report.internal.table;
+
+import io.orcastrike.api.internal.Formats;
+import java.util.List;
+
+/** A cell of a table. An output that has only plain text shows {@link #text()}. */
+public sealed interface Cell {
+  Cell BLANK = new Text("");
+
+  String text();
+
+  /** Words, which may come from a test or a target. */
+  record Text(String text) implements Cell {}
+
+  /** A formatted number, and the value by which it is sorted. */
+  record Figure(String text, double value) implements Cell {}
+
+  /** A share, 0 to 1, which stands out if it is high. */
+  record Share(double value, boolean isHigh) implements Cell {
+    @Override
+    public String text() {
+      return Formats.percent(value);
+    }
+  }
+
+  /**
+   * Words with more behind them.
+   *
+   * @param quote shown verbatim below the text; may be empty
+   * @param noun what one of the items is
+   * @param items shown on request
+   */
+  record Expandable(String text, String quote, String noun, List<String> items) implements Cell {}
+
+  /** The id of an iteration, and the command that repeats it. */
+  record Repeatable(String text, long number, String command) implements Cell {}
+}

@@ -1,0 +1,84 @@
+package io.orcastrike.report.internal.table;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.compare.Comparison.Change;
+import io.orcastrike.report.compare.Comparison.Difference;
+import io.orcastrike.report.internal.table.Column.Kind;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The tables of a comparison of two runs. */
+public final class ComparisonTables {
+  private ComparisonTables() {}
+
+  /** Returns the latencies of each scenario that either run has. */
+  public static Table<SeriesKey> latencies(RunReport before, RunReport after, int max) {
+    List<SeriesKey> scenarios =
+        Stream.concat(before.series().stream(), after.series().stream())
+            .map(SeriesStats::key)
+            .filter(key -> key.isIteration() && !key.warmUp())
+            .map(key -> key.with(IterationOutcome.SUCCEEDED, false))
+            .distinct()
+            .limit(max)
+            .toList();
+    Table<SeriesKey> table = Table.of(scenarios).text("latency in ms", SeriesKey::scenario);
+    for (double percent : List.of(50.0, 95.0)) {
+      table
+          .number(
+              Table.title(percent) + " before",
+              key -> millis(before, key, percent),
+              Formats::threeDigits)
+          .number("after", key -> millis(after, key, percent), Formats::threeDigits);
+    }
+    return table;
+  }
+
+  /** Returns how each figure changed. */
+  public static Table<Change> changes(List<Change> changes) {
+    return Table.of(changes)
+        .name("scenario", change -> change.key().scenario())
+        .name("step", change -> change.key().step())
+        .text("figure", Change::figure)
+        .column("before", Kind.NUMBER, change -> figure(change.before(), change.unit()))
+        .column("after", Kind.NUMBER, change -> figure(change.after(), change.unit()))
+        .number(
+            "change %",
+            change -> (change.after() - change.before()) / change.before(),
+            share ->
+                (share > 0 && Double.isFinite(share) ? "+" : "") + Formats.percentNumber(share))
+        .text("is", change -> words(change.outcome()));
+  }
+
+  /** Returns what differs in the setup of the runs. */
+  public static Table<Difference> setUp(List<Difference> differences) {
+    return Table.of(differences)
+        .name("what", Difference::what)
+        .text("before", each -> each.before().isEmpty() ? Formats.NONE : each.before())
+        .text("after", each -> each.after().isEmpty() ? Formats.NONE : each.after());
+  }
+
+  public static String words(Comparison.Outcome outcome) {
+    return switch (outcome) {
+      case BETTER -> "better";
+      case WORSE -> "worse";
+      case NOISE -> "not significant";
+      case NOT_COMPARABLE -> "not comparable";
+    };
+  }
+
+  private static double millis(RunReport run, SeriesKey key, double percent) {
+    return Table.millisAt(
+        percent, run.find(key).map(SeriesStats::judged).orElse(Distribution.EMPTY));
+  }
+
+  private static Cell figure(double value, String unit) {
+    return new Cell.Figure(
+        unit.equals("%") ? Formats.percent(value) : Formats.threeDigits(value) + " " + unit, value);
+  }
+}

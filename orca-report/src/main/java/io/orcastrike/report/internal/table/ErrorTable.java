@@ -1,0 +1,77 @@
+package io.orcastrike.report.internal.table;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.table.Column.Kind;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesStats;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** The errors of a run, the most frequent first. */
+public final class ErrorTable {
+  private ErrorTable() {}
+
+  /**
+   * Returns all that is known of each error.
+   *
+   * @param run the series of the run
+   * @param command returns the command that repeats the iteration with an id
+   */
+  public static Table<ErrorGroup> full(
+      List<ErrorGroup> errors, List<SeriesStats> run, UnaryOperator<String> command, int max) {
+    return counted(errors, "count", max)
+        .share("of calls", group -> group.share(run))
+        .name("scenario", group -> group.key().scenario())
+        .name("step", group -> group.key().step())
+        .text("line", group -> group.key().place())
+        .column("message and response", Kind.TEXT, ErrorTable::message)
+        .clock("first seen", ErrorGroup::firstSecond)
+        .clock("last seen", ErrorGroup::lastSecond)
+        .column("iteration", Kind.NUMBER, group -> example(group, command));
+  }
+
+  /** Returns how often, when and where; the messages are left for lines of their own. */
+  public static Table<ErrorGroup> brief(RunReport report, int max) {
+    boolean hasExamples = report.errors().stream().anyMatch(group -> !group.examples().isEmpty());
+    return counted(report.errors(), "count", max)
+        .share("of calls", group -> group.share(report.series()))
+        .text(
+            "seen",
+            group -> Formats.clock(group.firstSecond()) + "-" + Formats.clock(group.lastSecond()))
+        .text("where", group -> where(group.key()))
+        .column(hasExamples ? "iteration" : "", Kind.TEXT, group -> example(group, id -> ""));
+  }
+
+  /** Returns how often and where, with the first message. */
+  public static Table<ErrorGroup> messages(List<ErrorGroup> errors, int max) {
+    return counted(errors, "errors", max)
+        .name("where", group -> StepTable.place(group.key().scenario(), group.key().step()))
+        .column("message", Kind.TEXT, ErrorTable::message)
+        .text("line", group -> group.key().place());
+  }
+
+  /** Returns where in a test errors came from. */
+  public static String where(ErrorKey key) {
+    return StepTable.place(key.scenario(), key.step())
+        + (key.place().isEmpty() ? "" : ", " + key.place());
+  }
+
+  private static Table<ErrorGroup> counted(List<ErrorGroup> errors, String title, int max) {
+    return Table.first(max, errors, "more error types").count(title, ErrorGroup::count);
+  }
+
+  private static Cell message(ErrorGroup group) {
+    List<String> others = group.samples().stream().skip(1).toList();
+    return new Cell.Expandable(group.message(), group.response(), "other message", others);
+  }
+
+  private static Cell example(ErrorGroup group, UnaryOperator<String> command) {
+    if (group.examples().isEmpty()) {
+      return Cell.BLANK;
+    }
+    ErrorGroup.Example first = group.examples().getFirst();
+    return new Cell.Repeatable(first.id(), first.number(), command.apply(first.id()));
+  }
+}

@@ -1,0 +1,144 @@
+package io.orcastrike.report.internal.table;
+
+import static java.util.stream.Collectors.joining;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Totals;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The smaller tables of a run: load, checks, custom metrics and drones. */
+public final class RunTables {
+  private static final List<Double> PERCENTS = List.of(50.0, 95.0, 99.0, 100.0);
+
+  /** Incomplete drones first, then those with the most lag. */
+  private static final Comparator<DroneResult> NOTABLE =
+      Comparator.comparing(DroneResult::state, Comparator.reverseOrder())
+          .thenComparingLong(drone -> -drone.lagMicros(99));
+
+  /** A counter or, with values, a distribution. */
+  public record CustomMetric(String name, long count, Optional<Distribution> values) {
+    /** Returns the count of a counter, or the percentiles of a distribution. */
+    public String summary() {
+      return values.isEmpty()
+          ? Formats.count(count)
+          : PERCENTS.stream()
+              .map(percent -> Table.title(percent) + " " + Formats.count(at(percent)))
+              .collect(joining("  "));
+    }
+
+    private long at(double percent) {
+      return values.orElseThrow().percentile(percent);
+    }
+  }
+
+  private RunTables() {}
+
+  /** Returns what became of the planned iterations, as one row. */
+  public static Table<Totals> load(Totals run) {
+    return Table.of(List.of(run))
+        .count("planned", Totals::planned)
+        .count("started", Totals::started)
+        .count("succeeded", Totals::succeeded)
+        .count("failed", Totals::failed)
+        .count("interrupted", Totals::interrupted)
+        .count("dropped", totals -> totals.dropped().total())
+        .count("not reached", Totals::notReached)
+        .count("undelivered", Totals::undelivered);
+  }
+
+  /** Lists why iterations did not finish, such as {@code interrupted 12}. */
+  public static List<String> unfinished(Totals totals) {
+    return Stream.of(
+            Map.entry("interrupted", totals.interrupted()),
+            Map.entry("dropped at the in-flight limit", totals.dropped().limit()),
+            Map.entry("dropped by generator lag", totals.dropped().generator()),
+            Map.entry("dropped by late commands", totals.dropped().late()),
+            Map.entry("not reached", totals.notReached()),
+            Map.entry("undelivered (no results received)", totals.undelivered()))
+        .filter(count -> count.getValue() > 0)
+        .map(count -> count.getKey() + " " + Formats.count(count.getValue()))
+        .toList();
+  }
+
+  /**
+   * Returns the counts of checks.
+   *
+   * @param more what to call those that are left out
+   */
+  public static Table<CheckResult> checks(List<CheckResult> checks, int max, String more) {
+    return Table.first(max, checks, more)
+        .name("scenario", CheckResult::scenario)
+        .name("check", CheckResult::name)
+        .count("passed", CheckResult::passed)
+        .count("failed", CheckResult::failed)
+        .errorRate(
+            "failed",
+            check -> (double) check.failed() / Math.max(1, check.passed() + check.failed()))
+        .detail();
+  }
+
+  /** Returns the counters and then the distributions, by name. */
+  public static Table<CustomMetric> customMetrics(RunReport report, int max) {
+    List<CustomMetric> rows = new ArrayList<>();
+    new TreeMap<>(report.counters())
+        .forEach((name, count) -> rows.add(new CustomMetric(name, count, Optional.empty())));
+    new TreeMap<>(report.distributions())
+        .forEach(
+            (name, values) ->
+                rows.add(new CustomMetric(name, values.count(), Optional.of(values))));
+    Table<CustomMetric> table =
+        Table.first(max, rows, "more")
+            .name("name", CustomMetric::name)
+            .count("count", CustomMetric::count);
+    for (double percent : PERCENTS) {
+      table
+          .count(Table.title(percent), metric -> metric.at(percent))
+          .blankIf(metric -> metric.values.isEmpty());
+    }
+    return table;
+  }
+
+  /** Returns the drones; if there are too many, the most notable ones. */
+  public static Table<DroneResult> drones(List<DroneResult> drones, int max) {
+    return Table.first(
+            max, drones.size() > max ? drones.stream().sorted(NOTABLE).toList() : drones, "more")
+        .name("drone", DroneResult::name)
+        .word("data", DroneResult::state)
+        .detail()
+        .count("started", drone -> drone.totals().started())
+        .count("failed", drone -> drone.totals().failed())
+        .detail()
+        .count("dropped by drone", drone -> drone.totals().dropped().generator())
+        .detail()
+        .millis("lag p99 ms", drone -> drone.lagMicros(99))
+        .millis("lag max ms", drone -> drone.lagMicros(100))
+        .millis("start skew ms", DroneResult::startSkewMicros)
+        .detail()
+        .share("CPU max", drone -> drone.health().cpuShare())
+        .share("GC max", drone -> drone.health().gcShare())
+        .count("heap MB", drone -> drone.health().heapMegabytes())
+        .detail();
+  }
+
+  /** Returns the drones of a run that is in progress. */
+  public static Table<Progress.DroneStatus> liveDrones(List<Progress.DroneStatus> drones) {
+    return Table.of(drones)
+        .name("drone", Progress.DroneStatus::name)
+        .text("is", drone -> !drone.working() ? "silent" : drone.late() ? "late" : "working")
+        .count("in flight", Progress.DroneStatus::inFlight)
+        .millis("lag p99 ms", Progress.DroneStatus::lagP99Micros)
+        .share("CPU", drone -> drone.health().cpuShare())
+        .share("GC", drone -> drone.health().gcShare());
+  }
+}

@@ -1,0 +1,81 @@
+package io.orcastrike.report.internal.table;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.table.Column.Kind;
+import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SlowIteration;
+import io.orcastrike.result.SlowIteration.Step;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** The slowest iterations of a run, with their steps. */
+public final class SlowIterationTable {
+  private SlowIterationTable() {}
+
+  /**
+   * Returns the table.
+   *
+   * @param command returns the command that repeats the iteration with an id
+   */
+  public static Table<SlowIteration> of(RunReport report, UnaryOperator<String> command, int max) {
+    return Table.first(max, report.slowest(), "more")
+        .name("scenario", SlowIteration::scenario)
+        .millis("response ms", SlowIteration::responseMicros)
+        .millis("service ms", SlowIteration::serviceMicros)
+        .word("outcome", SlowIteration::outcome)
+        .clock("started at", slow -> slow.beganMicros() / 1_000_000)
+        .column(
+            "iteration",
+            Kind.NUMBER,
+            slow -> new Cell.Repeatable(slow.id(), slow.number(), command.apply(slow.id())))
+        .count("user", SlowIteration::user)
+        .text("drone", slow -> drone(report.drones(), slow.drone()))
+        .column("longest step (expand for all)", Kind.TEXT, SlowIterationTable::steps)
+        .text(
+            "trace",
+            slow ->
+                slow.trace().isEmpty() ? longest(slow).map(Step::trace).orElse("") : slow.trace());
+  }
+
+  private static String drone(List<DroneResult> drones, int number) {
+    return drones.stream()
+        .filter(drone -> drone.number() == number)
+        .map(DroneResult::name)
+        .findFirst()
+        .orElse("");
+  }
+
+  private static Optional<Step> longest(SlowIteration slow) {
+    return slow.steps().stream().max(Comparator.comparingLong(Step::tookMicros));
+  }
+
+  private static Cell steps(SlowIteration slow) {
+    List<String> all = new ArrayList<>();
+    slow.steps().forEach(step -> all.add(text(step)));
+    if (slow.moreSteps() > 0) {
+      all.add(Formats.plural(slow.moreSteps(), "more step") + ", none longer");
+    }
+    return new Cell.Expandable(
+        longest(slow).map(SlowIterationTable::brief).orElse(""), "", "step", all);
+  }
+
+  private static String brief(Step step) {
+    return "%s %s ms".formatted(step.name(), Formats.millis(step.tookMicros()));
+  }
+
+  private static String text(Step step) {
+    String failed =
+        step.outcome() == IterationOutcome.SUCCEEDED
+            ? ""
+            : ", " + step.outcome().name().toLowerCase(Locale.ROOT);
+    String trace = step.trace().isEmpty() ? "" : ", trace " + step.trace();
+    return "at %s ms: %s%s%s"
+        .formatted(Formats.millis(step.beganMicros()), brief(step), failed, trace);
+  }
+}

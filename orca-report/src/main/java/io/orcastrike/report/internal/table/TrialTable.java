@@ -1,0 +1,26 @@
+package io.orcastrike.report.internal.table;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.capacity.Capacity.Trial;
+
+/** The trials of a capacity search. */
+public final class TrialTable {
+  private TrialTable() {}
+
+  /** Adds the columns of a trial to a table of trials. */
+  public static Table<Trial> addTo(Table<Trial> trials) {
+    return trials
+        .number("rate/s", Trial::rate, Formats::number)
+        .number("achieved/s", Trial::achieved, Formats::threeDigits)
+        .errorRate("errors", Trial::errorRate)
+        .millis("p50 ms", Trial::p50Micros)
+        .millis("p95 ms", Trial::p95Micros)
+        .millis("p99 ms", Trial::p99Micros)
+        .word("thresholds", Trial::outcome)
+        .detail()
+        .text("why", Trial::reason)
+        .detail()
+        .text("run", Trial::runId)
+        .detail();
+  }
+}
