@@ -141,6 +141,8 @@ class ArchitectureTest {
           elasticsearch         | elasticsearch.kibana
           importer.internal.read | importer.internal.code
           importer.internal.code | importer.internal.read
+          report.internal.table | report.internal.text
+          report.internal.table | report.html
           """)
   void packageDoesNotUse(String from, String to) {
     assertThat(graph.packages()).contains(ORCA + from, ORCA + to);
@@ -263,6 +265,7 @@ class ArchitectureTest {
           nativetls | BoringSsl
           otlp | OtlpSink Builder
           report.html | ReportPage HtmlReportSink LivePage Steering Answer
+          cli | Main
           """)
   void packageExposesOnly(String name, String types) {
     assertThat(in(name))

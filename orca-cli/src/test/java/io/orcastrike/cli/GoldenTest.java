@@ -1,7 +1,8 @@
 package io.orcastrike.cli;
 
+import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.cli.terminal.LiveBlock;
-import io.orcastrike.report.internal.text.Summary;
+import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
@@ -95,13 +96,12 @@ class GoldenTest {
   private static void summary(String file, RunReport report, String capabilities) throws Exception {
     Golden.assertIs(
         file,
-        Summary.text(
-                report,
-                LOOKS.get(capabilities),
-                List.of("a file could not be written"),
-                "why\n  because",
-                List.of(Path.of("out/result.json")),
-                "orca run shop.jar --seed 42")
+        Console.styled(TextSummary.of(report), LOOKS.get(capabilities))
+            .warnings(List.of("a file could not be written"))
+            .explanation("why\n  because")
+            .files(List.of(Path.of("out/result.json")))
+            .next("orca run shop.jar --seed 42")
+            .text()
             .replace(System.lineSeparator(), "\n"));
   }
 

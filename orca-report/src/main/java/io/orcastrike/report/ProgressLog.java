@@ -1,6 +1,8 @@
 package io.orcastrike.report;
 
+import io.orcastrike.api.Rate;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.internal.text.ProgressSummary;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.Distribution;
@@ -8,6 +10,7 @@ import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
+import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
@@ -67,6 +70,24 @@ public final class ProgressLog implements ResultSink {
     // left to the summary
   }
 
+  /** Returns the result of a trial of a capacity search as one line of {@code key=value}. */
+  public static String line(int number, Capacity.Trial trial) {
+    String line =
+        "trial=%s rate=%s %s achieved=%s err=%s p50=%s p95=%s p99=%s"
+            .formatted(
+                number,
+                new Rate(trial.rate()),
+                trial.outcome().name().toLowerCase(Locale.ROOT),
+                rate(trial.achieved()),
+                Formats.percent(trial.errorRate()),
+                millis(trial.p50Micros()),
+                millis(trial.p95Micros()),
+                millis(trial.p99Micros()));
+    return trial.reason().isEmpty()
+        ? line
+        : line + " reason=\"%s\"".formatted(TerminalText.harmless(trial.reason()));
+  }
+
   private static String line(Progress progress) {
     ProgressSummary now = new ProgressSummary(progress);
     Distribution response = now.response();
@@ -108,9 +129,11 @@ public final class ProgressLog implements ResultSink {
   }
 
   private static String millis(Distribution distribution, double percent) {
-    return distribution.isEmpty()
-        ? "-"
-        : Formats.ungrouped(Formats.millis(distribution.percentile(percent))) + "ms";
+    return distribution.isEmpty() ? Formats.NONE : millis(distribution.percentile(percent));
+  }
+
+  private static String millis(long micros) {
+    return Formats.ungrouped(Formats.millis(micros)) + "ms";
   }
 
   private static String value(String text) {

@@ -1,22 +1,28 @@
 package io.orcastrike.report;
 
+import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.internal.text.CapacityText;
+import io.orcastrike.report.internal.text.ComparisonText;
+import io.orcastrike.report.internal.text.RunText;
 import io.orcastrike.report.internal.text.Summary;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
+import io.orcastrike.report.internal.text.TextPage;
 import io.orcastrike.result.RunReport;
 import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A run's result as text: verdict, thresholds, load, latency and errors.
+ * The result of a run, a comparison or a capacity search as text, as the command line prints it.
  *
  * <pre>{@code
  * System.out.print(TextSummary.of(report).text());
  * }</pre>
  *
- * <p>The text is for people, and its layout may change. Used by one thread at a time.
+ * <p>The text is for people, and its layout may change. By default it has no colors and only ASCII
+ * symbols. Used by one thread at a time.
  */
 public final class TextSummary {
-  private final RunReport report;
+  private final Summary subject;
   private boolean color;
   private boolean unicode;
   private boolean truncate;
@@ -25,13 +31,23 @@ public final class TextSummary {
   private String explanation = "";
   private String next = "";
 
-  private TextSummary(RunReport report) {
-    this.report = report;
+  private TextSummary(Summary subject) {
+    this.subject = subject;
   }
 
-  /** Returns the summary of a run, without colors or symbols outside ASCII. */
+  /** Returns the summary of a run: verdict, thresholds, load, latency and errors. */
   public static TextSummary of(RunReport report) {
-    return new TextSummary(report);
+    return new TextSummary(new RunText(report));
+  }
+
+  /** Returns the summary of a comparison of two runs: the outcome, and what changed. */
+  public static TextSummary of(RunReport before, RunReport after, Comparison comparison) {
+    return new TextSummary(new ComparisonText(before, after, comparison));
+  }
+
+  /** Returns the summary of a capacity search: the rate that was found, and the trials. */
+  public static TextSummary of(CapacityFinder.Result found) {
+    return new TextSummary(new CapacityText(found.search(), found.failed(), found.warnings()));
   }
 
   /** Sets whether the text has ANSI colors. */
@@ -52,7 +68,7 @@ public final class TextSummary {
     return this;
   }
 
-  /** Sets warnings to show after those of the report. */
+  /** Sets warnings to show after those of the result. */
   public TextSummary warnings(List<String> others) {
     warnings = List.copyOf(others);
     return this;
@@ -78,15 +94,28 @@ public final class TextSummary {
 
   /** Returns the whole summary, ending with a line break. */
   public String text() {
-    return Summary.text(report, capabilities(), warnings, explanation, files, next);
+    TextPage page = outcome();
+    subject.addDetails(page, warnings);
+    if (!explanation.isEmpty()) {
+      List<String> lines = explanation.lines().toList();
+      page.title(lines.getFirst());
+      page.add(lines.subList(1, lines.size()));
+    }
+    page.section("files", files.stream().map(file -> "  " + file).toList());
+    page.section("next", next.isEmpty() ? List.of() : List.of("  " + next));
+    return page.text();
   }
 
-  /** Returns only the verdict, its reasons and the files. */
+  /** Returns only the outcome, such as a run's verdict with its reasons, and the files. */
   public String brief() {
-    return Summary.brief(report, capabilities(), files);
+    TextPage page = outcome();
+    page.add(files.stream().map(Path::toString).toList());
+    return page.text();
   }
 
-  private TerminalCapabilities capabilities() {
-    return new TerminalCapabilities(truncate, color, unicode);
+  private TextPage outcome() {
+    TextPage page = new TextPage(new TerminalCapabilities(truncate, color, unicode));
+    subject.addOutcome(page);
+    return page;
   }
 }

@@ -10,6 +10,8 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.Script;
 import io.orcastrike.report.capacity.Capacity;
+import io.orcastrike.report.compare.CompareSettings;
+import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.report.compare.SimulatedRun;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -64,6 +66,19 @@ class EmbeddingTest {
   }
 
   @Test
+  void summarizesComparisonAsText() {
+    RunReport before = new SimulatedRun(1).report();
+    RunReport after = new SimulatedRun(2).slower(2).report();
+    TextSummary summary =
+        TextSummary.of(before, after, RunComparer.runs(before, after, CompareSettings.DEFAULT));
+
+    assertThat(summary.brief()).startsWith("WORSE").hasLineCount(1);
+    assertThat(summary.text())
+        .startsWith(summary.brief())
+        .containsSubsequence("p95 before", "browse is slower");
+  }
+
+  @Test
   void baselineStoresFirstRunAndRejectsSlowerRun() {
     Baseline baseline = Baseline.in(folder);
 
@@ -94,6 +109,11 @@ class EmbeddingTest {
         .containsExactly(20.0, 40.0);
     assertThat(result.capacity().low()).hasValue(40);
     assertThat(result.files()).isEmpty();
+    assertThat(TextSummary.of(result).text())
+        .startsWith("NEVER FAILED")
+        .containsSubsequence("passes its thresholds up to 40/s", "trials, by rate", "rate/s");
+    assertThat(ProgressLog.line(2, result.capacity().trials().getLast()))
+        .startsWith("trial=2 rate=40/s passed achieved=");
   }
 
   @Test

@@ -2,10 +2,10 @@ package io.orcastrike.cli.command;
 
 import io.orcastrike.cli.option.OutputOptions;
 import io.orcastrike.cli.process.ShellQuoting;
-import io.orcastrike.cli.terminal.ComparisonText;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.cli.terminal.GitHubAnnotations;
 import io.orcastrike.report.Baseline;
+import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Outcome;
@@ -54,8 +54,9 @@ final class BaselineCheck {
       RunReport before, RunReport report, Comparison comparison, Path files) {
     TerminalCapabilities capabilities =
         output.json ? console.screenCapabilities() : console.outCapabilities();
-    ComparisonText text = new ComparisonText(before, report, comparison, capabilities);
-    print(output.quiet ? text.headline() : "%n%s".formatted(text.text().stripTrailing()));
+    TextSummary summary = Console.styled(TextSummary.of(before, report, comparison), capabilities);
+    String text = output.quiet ? summary.brief() : System.lineSeparator() + summary.text();
+    print(GitHubAnnotations.inert(text).stripTrailing());
     if (GitHubAnnotations.runs(console.environment())) {
       GitHubAnnotations.annotation(report, comparison).ifPresent(console.screen()::line);
     }

@@ -4,8 +4,9 @@ import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.CompareOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.LogbackSetup;
-import io.orcastrike.cli.terminal.ComparisonText;
 import io.orcastrike.cli.terminal.Console;
+import io.orcastrike.cli.terminal.GitHubAnnotations;
+import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.RunComparer;
@@ -82,7 +83,8 @@ public final class CompareCommand implements Callable<Integer> {
     console.print(
         json
             ? ComparisonJson.text(first, second, comparison)
-            : new ComparisonText(first, second, comparison, console.outCapabilities()).text());
+            : GitHubAnnotations.inert(
+                console.styled(TextSummary.of(first, second, comparison)).text()));
     return comparison.outcome().exitCode();
   }
 }

@@ -20,10 +20,8 @@ import io.orcastrike.cli.process.TestErrorExplainer;
 import io.orcastrike.cli.source.BundleSaver;
 import io.orcastrike.cli.source.SwarmTestArgument;
 import io.orcastrike.cli.source.TestArgument;
-import io.orcastrike.cli.terminal.CapacityText;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.cli.terminal.LiveTerminal;
-import io.orcastrike.cli.terminal.TrialText;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.TestEnvironment;
@@ -32,18 +30,17 @@ import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.report.CapacityFinder;
 import io.orcastrike.report.InvalidSearchException;
+import io.orcastrike.report.ProgressLog;
+import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.capacity.Capacity;
-import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.file.CapacityJson;
-import io.orcastrike.result.RunReport;
+import io.orcastrike.report.internal.text.CapacityText;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
 import io.orcastrike.spi.Transport;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -245,7 +242,7 @@ public final class FindCommand implements Callable<Integer> {
 
     @Override
     public void finished(int number, Capacity.Trial trial) {
-      console.screen().line(TrialText.line(number, trial));
+      console.screen().line(ProgressLog.line(number, trial));
     }
 
     @Override
@@ -260,21 +257,19 @@ public final class FindCommand implements Callable<Integer> {
   }
 
   private void printResult(CapacityFinder.Result found, Optional<String> warning) {
-    CapacitySearchResult result = found.search();
-    Optional<String> ended = found.failed().map(FindCommand::text);
-    List<Path> files = found.files().stream().map(this::shown).toList();
+    TextSummary summary =
+        console
+            .styled(TextSummary.of(found))
+            .files(found.files().stream().map(this::shown).toList());
     if (output.json) {
-      console.print(CapacityJson.text(result));
-      ended.ifPresent(console.screen()::line);
+      console.print(CapacityJson.text(found.search()));
+      found.failed().map(CapacityText::endedBy).ifPresent(console.screen()::line);
       found.warnings().forEach(trouble -> console.screen().line("warning: " + trouble));
     } else if (output.quiet) {
-      console.print(CapacityText.brief(result, console.outCapabilities(), ended, files));
+      console.print(summary.brief());
       found.warnings().forEach(trouble -> console.screen().line("warning: " + trouble));
     } else {
-      List<String> warnings = new ArrayList<>(found.warnings());
-      warning.ifPresent(warnings::add);
-      console.print(
-          CapacityText.whole(result, console.outCapabilities(), ended, warnings, files, next()));
+      console.print(summary.warnings(warning.stream().toList()).next(next()).text());
     }
   }
 
@@ -283,15 +278,6 @@ public final class FindCommand implements Callable<Integer> {
     return output.out == null
         ? console.directory().relativize(file)
         : output.out.resolve(file.getFileName());
-  }
-
-  /** Says which run ended the search. */
-  private static String text(RunReport report) {
-    return "run %s ended the search: %s%s"
-        .formatted(
-            report.info().runId(),
-            report.verdict().name().replace('_', ' '),
-            report.reasons().isEmpty() ? "" : ", " + report.reasons().get(0));
   }
 
   private String next() {

@@ -16,6 +16,7 @@ import io.orcastrike.cli.source.JavaSource;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.maven.Coordinates;
 import io.orcastrike.report.ResultFiles;
+import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -279,7 +280,13 @@ public final class KubernetesCommand {
                       + probes.flags(),
                   load.flags(report.info().seed()));
       String repeat = RepeatHint.text(report, ShellQuoting.quote(test) + maven.flags(), folder);
-      console.print(console.summary(report).explanation(repeat).files(files).next(next).text());
+      console.print(
+          console
+              .styled(TextSummary.of(report))
+              .explanation(repeat)
+              .files(files)
+              .next(next)
+              .text());
     }
   }
 }

@@ -145,7 +145,7 @@ final class Runner {
     } else {
       TextSummary summary =
           console
-              .summary(report)
+              .styled(TextSummary.of(report))
               .warnings(files.troubles())
               .explanation(lesson)
               .files(files.written(report.info().runId()))

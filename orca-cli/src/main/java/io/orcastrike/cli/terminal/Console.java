@@ -3,7 +3,6 @@ package io.orcastrike.cli.terminal;
 import io.orcastrike.core.internal.bundle.Platform;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
-import io.orcastrike.result.RunReport;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -68,12 +67,17 @@ public record Console(
         : this;
   }
 
-  /** Returns a run's summary in the style that {@code out} supports. */
-  public TextSummary summary(RunReport report) {
-    return TextSummary.of(report)
-        .color(outCapabilities.color())
-        .unicode(outCapabilities.unicode())
-        .truncate(outCapabilities.terminal());
+  /** Gives a summary the style that {@code out} supports. */
+  public TextSummary styled(TextSummary summary) {
+    return styled(summary, outCapabilities);
+  }
+
+  /** Gives a summary the style that a stream supports. */
+  public static TextSummary styled(TextSummary summary, TerminalCapabilities capabilities) {
+    return summary
+        .color(capabilities.color())
+        .unicode(capabilities.unicode())
+        .truncate(capabilities.terminal());
   }
 
   /** Prints a result. Write errors are checked at the end. */

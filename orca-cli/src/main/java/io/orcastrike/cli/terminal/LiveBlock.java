@@ -1,7 +1,7 @@
 package io.orcastrike.cli.terminal;
 
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.cli.terminal.TextChart.Bar;
+import io.orcastrike.report.internal.text.Bar;
 import io.orcastrike.report.internal.text.ProgressSummary;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TerminalLine;

@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.core.RandomCases;
 import io.orcastrike.core.internal.verdict.model.Judge;
 import io.orcastrike.core.internal.verdict.model.ModelRun;
+import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.RunComparer;
-import io.orcastrike.report.internal.text.Summary;
-import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.result.RunReport;
-import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,7 +27,7 @@ class ModelSummaryTest {
     ModelRun run = ModelRun.of(seed);
     RunReport report = run.report();
 
-    String summary = Summary.text(report, TerminalCapabilities.PLAIN, List.of(), "", List.of(), "");
+    String summary = TextSummary.of(report).text();
 
     assertThat(Judge.checkText(summary)).as("%s%n%s", run, summary).isEmpty();
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.cli.Examples;
-import io.orcastrike.report.internal.text.Summary;
+import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Notice;
@@ -105,7 +105,10 @@ class SummaryTest {
   @Test
   void printsOnlyVerdictAndFilesWhenQuiet() {
     assertThat(
-            Summary.brief(Examples.report(), UNICODE, List.of(Path.of("out/result.json"))).lines())
+            TextSummary.of(Examples.report())
+                .files(List.of(Path.of("out/result.json")))
+                .brief()
+                .lines())
         .containsExactly(
             "FAILED  shop  run 20261122-150000-7f3a  72.1 s, 2 drones",
             "  threshold p99.9 < 200 ms failed",
@@ -142,12 +145,11 @@ class SummaryTest {
   }
 
   private static String text(RunReport report, TerminalCapabilities capabilities) {
-    return Summary.text(
-        report,
-        capabilities,
-        List.of("a file could not be written"),
-        "why\n  because",
-        List.of(Path.of("out/result.json")),
-        "orca run shop.jar --seed 42");
+    return Console.styled(TextSummary.of(report), capabilities)
+        .warnings(List.of("a file could not be written"))
+        .explanation("why\n  because")
+        .files(List.of(Path.of("out/result.json")))
+        .next("orca run shop.jar --seed 42")
+        .text();
   }
 }

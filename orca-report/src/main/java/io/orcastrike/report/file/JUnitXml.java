@@ -1,8 +1,8 @@
 package io.orcastrike.report.file;
 
 import io.orcastrike.report.internal.file.AtomicFile;
-import io.orcastrike.result.Notice;
 import io.orcastrike.report.internal.table.ThresholdRow;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;

@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
+import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.internal.chart.Lanes;
-import io.orcastrike.report.internal.text.Summary;
-import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.result.TargetSeries;
@@ -80,7 +79,7 @@ class TargetSeriesTest {
             "from &lt;main&gt; <a href=\"#chart-lane-4\">",
             "first failed at 00:30 (120/s)",
             "<figure id=\"chart-lane-4\">");
-    assertThat(Summary.text(REPORT, TerminalCapabilities.PLAIN, List.of(), "", List.of(), ""))
+    assertThat(TextSummary.of(REPORT).text())
         .containsSubsequence("target  " + ProbedRun.FINDING, "first failed at 00:30 (120/s)");
   }
 }

@@ -1,0 +1,132 @@
+package io.orcastrike.report.internal.text;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.table.RunTables;
+import io.orcastrike.report.internal.table.ThresholdList;
+import io.orcastrike.report.internal.table.ThresholdRow;
+import io.orcastrike.result.Delivery;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.Rates;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Totals;
+import io.orcastrike.result.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A run's result as text. */
+public record RunText(RunReport report) implements Summary {
+  @Override
+  public void addOutcome(TextPage page) {
+    page.add(new SummaryHead(report, page.capabilities()).verdict());
+  }
+
+  @Override
+  public void addDetails(TextPage page, List<String> warnings) {
+    TerminalCapabilities capabilities = page.capabilities();
+    SummaryHead head = new SummaryHead(report, capabilities);
+    page.add(head.findings());
+    page.add(head.drones());
+    page.add(head.setup());
+    page.add(head.timeShares());
+    SummaryTables tables = new SummaryTables(report, capabilities);
+    page.section("thresholds", thresholds(head, capabilities));
+    page.section("ledgers", tables.ledgers());
+    page.section("load", load());
+    page.section("latency in ms (successful only)", tables.latency());
+    page.section("errors", tables.errors());
+    page.section("checks", tables.checks());
+    page.section("custom metrics", tables.customMetrics());
+    page.section("drones", tables.drones());
+    page.section("warnings", warnings(warnings, capabilities));
+    page.section("sinks", deliveries(capabilities));
+  }
+
+  private List<String> thresholds(SummaryHead head, TerminalCapabilities capabilities) {
+    TextTable table = new TextTable(capabilities, "", "", "", "").left(1, 3);
+    ThresholdList thresholds = new ThresholdList(report.thresholds());
+    for (ThresholdResult threshold : thresholds.shown()) {
+      ThresholdMark mark = new ThresholdMark(threshold);
+      String breach = new ThresholdRow(threshold).breachText();
+      table.row(
+          style(mark),
+          mark.mark(capabilities),
+          capabilities.brief(threshold.expression(), 72),
+          threshold.observedText(),
+          joined(threshold.marginText(), breach));
+      if (!head.explains(threshold)) {
+        head.wrapped(threshold.explanation()).forEach(line -> table.row(style(mark), "   " + line));
+      }
+    }
+    if (!thresholds.folded().isEmpty()) {
+      ThresholdMark passed = new ThresholdMark(thresholds.folded().getFirst());
+      table.row(style(passed), passed.mark(capabilities), thresholds.foldedText(), "", "");
+    }
+    return table.lines();
+  }
+
+  private TextStyle style(ThresholdMark mark) {
+    return report.verdict() == Verdict.INVALID ? TextStyle.DIM : mark.paint();
+  }
+
+  private List<String> load() {
+    Totals totals = report.totals();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "  planned %s  started %s  finished %s  dropped %s"
+            .formatted(
+                Formats.count(totals.planned()),
+                Formats.count(totals.started()),
+                Formats.count(totals.succeeded() + totals.failed()),
+                Formats.count(totals.dropped().total())));
+    List<String> rest = new ArrayList<>();
+    if (totals.failed() > 0) {
+      rest.add("failed " + Formats.count(totals.failed()));
+    }
+    rest.addAll(RunTables.unfinished(totals));
+    if (!rest.isEmpty()) {
+      lines.add("  " + String.join("  ", rest));
+    }
+    if (report.rates().seconds() > 0) {
+      lines.add(rates(report.rates()));
+    }
+    return lines;
+  }
+
+  private static String rates(Rates rates) {
+    return "  planned %s/s  started %s/s  throughput %s/s, over %s s of measured load"
+        .formatted(
+            Formats.number(rates.planned()),
+            Formats.number(rates.started()),
+            Formats.number(rates.throughput()),
+            Formats.threeDigits(rates.seconds()));
+  }
+
+  private List<String> warnings(List<String> others, TerminalCapabilities capabilities) {
+    List<String> all =
+        new ArrayList<>(report.otherWarnings().stream().map(Notice::toString).toList());
+    all.addAll(others);
+    return SummaryHead.texts(all, TextStyle.DOUBTFUL, capabilities);
+  }
+
+  private List<String> deliveries(TerminalCapabilities capabilities) {
+    List<String> lines = new ArrayList<>();
+    for (Delivery delivery : report.deliveries()) {
+      boolean isReason =
+          !delivery.complete()
+              && report.reasons().stream()
+                  .anyMatch(reason -> reason.isAbout(Notice.Kind.SINK, delivery.sink()));
+      TextStyle paint = delivery.complete() ? TextStyle.PLAIN : TextStyle.DOUBTFUL;
+      String text = isReason ? "is missing data: see the verdict" : delivery.text();
+      lines.add(
+          "  "
+              + paint.on(
+                  "%s  %s".formatted(delivery.sink(), TerminalText.harmless(text)), capabilities));
+    }
+    return lines;
+  }
+
+  private static String joined(String... texts) {
+    return String.join("  ", List.of(texts).stream().filter(text -> !text.isEmpty()).toList());
+  }
+}
