@@ -113,6 +113,14 @@ public final class Distribution {
 
   /** Returns the fraction of values, 0 to 1, at or below the given value; 0 when empty. */
   public double shareAtOrBelow(long value) {
+    if (few != null && !isEmpty()) {
+      long highest = PRECISION.highestEquivalentValue(value);
+      int below = 0;
+      while (below < few.length && few[below] <= highest) {
+        below++;
+      }
+      return (double) below / few.length;
+    }
     return isEmpty() ? 0 : histogram().getPercentileAtOrBelowValue(value) / 100;
   }
 

@@ -108,6 +108,22 @@ class DistributionTest {
   }
 
   @Test
+  void computesShareOfFewValuesAsAHistogramDoes() {
+    DistributionBuilder few = new DistributionBuilder();
+    DistributionBuilder histogram = new DistributionBuilder();
+    for (long value : new long[] {0, 7, 7, 100_000, 100_030, 100_100}) {
+      few.record(value);
+      histogram.record(value, 1);
+    }
+    for (long limit :
+        new long[] {0, 6, 7, 99_967, 99_968, 100_000, 100_095, 100_096, Long.MAX_VALUE}) {
+      assertThat(few.build().shareAtOrBelow(limit))
+          .as("at or below %s", limit)
+          .isCloseTo(histogram.build().shareAtOrBelow(limit), within(1e-9));
+    }
+  }
+
+  @Test
   void hasAscendingBucketsThatSumToCount() {
     DistributionBuilder builder = new DistributionBuilder();
     SplittableRandom random = new SplittableRandom(8);
