@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.probes.internal.prometheus.Endpoint;
 import io.orcastrike.probes.internal.prometheus.Scraper;
-import io.orcastrike.probes.internal.prometheus.Selector;
+import io.orcastrike.probes.internal.prometheus.SeriesSelector;
 import io.orcastrike.spi.Probe;
 import java.time.Duration;
 import java.util.Base64;
@@ -33,9 +33,9 @@ public final class PrometheusProbe implements Probe {
   private static final String VARIABLES = "ORCA_METRICS_";
 
   private final Endpoint endpoint;
-  private final List<Selector> series;
+  private final List<SeriesSelector> series;
 
-  private PrometheusProbe(Endpoint endpoint, List<Selector> series) {
+  private PrometheusProbe(Endpoint endpoint, List<SeriesSelector> series) {
     this.endpoint = endpoint;
     this.series = series;
   }
@@ -58,7 +58,8 @@ public final class PrometheusProbe implements Probe {
    */
   public PrometheusProbe series(String... selectors) {
     return new PrometheusProbe(
-        endpoint, Stream.concat(series.stream(), Stream.of(selectors).map(Selector::of)).toList());
+        endpoint,
+        Stream.concat(series.stream(), Stream.of(selectors).map(SeriesSelector::of)).toList());
   }
 
   /** Authenticates with a user and password. */

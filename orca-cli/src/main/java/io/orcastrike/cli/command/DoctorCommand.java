@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.cli.doctor.CheckList;
-import io.orcastrike.cli.doctor.Finding;
+import io.orcastrike.cli.doctor.Diagnosis;
 import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.option.MavenOptions;
@@ -14,7 +14,7 @@ import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.source.AllowedSources;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.cli.terminal.FindingsText;
+import io.orcastrike.cli.terminal.DiagnosisText;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.IntervalSink;
@@ -93,13 +93,14 @@ public final class DoctorCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CliException, InterruptedException {
     LogbackSetup.verbose(common.verbose);
-    List<Finding> found = checks().run();
-    boolean trouble = found.stream().anyMatch(finding -> finding.level() == Finding.Level.TROUBLE);
+    List<Diagnosis> found = checks().run();
+    boolean trouble =
+        found.stream().anyMatch(diagnosis -> diagnosis.level() == Diagnosis.Level.TROUBLE);
     console.print(
         json
             ? document(found, trouble) + System.lineSeparator()
             : String.join(
-                    System.lineSeparator(), FindingsText.lines(found, console.outCapabilities()))
+                    System.lineSeparator(), DiagnosisText.lines(found, console.outCapabilities()))
                 + System.lineSeparator());
     return (trouble ? Verdict.NO_QUORUM : Verdict.PASSED).exitCode();
   }
@@ -131,16 +132,16 @@ public final class DoctorCommand implements Callable<Integer> {
     }
   }
 
-  private static String document(List<Finding> found, boolean trouble) {
+  private static String document(List<Diagnosis> found, boolean trouble) {
     ObjectNode document = new ObjectMapper().createObjectNode().put("ok", !trouble);
     ArrayNode checks = document.putArray("checks");
-    for (Finding finding : found) {
+    for (Diagnosis diagnosis : found) {
       checks
           .addObject()
-          .put("check", finding.check())
-          .put("level", finding.level().name().toLowerCase(Locale.ROOT))
-          .put("figure", finding.figure())
-          .put("remedy", finding.remedy());
+          .put("check", diagnosis.check())
+          .put("level", diagnosis.level().name().toLowerCase(Locale.ROOT))
+          .put("figure", diagnosis.figure())
+          .put("remedy", diagnosis.remedy());
     }
     return document.toPrettyString();
   }

@@ -7,8 +7,8 @@ import java.util.List;
 public interface Check {
 
   /**
-   * Runs the check. Problems are returned as findings, not thrown. Called once, on any thread;
+   * Runs the check. Problems are returned as diagnoses, not thrown. Called once, on any thread;
    * blocks for seconds at most.
    */
-  List<Finding> run() throws InterruptedException;
+  List<Diagnosis> run() throws InterruptedException;
 }

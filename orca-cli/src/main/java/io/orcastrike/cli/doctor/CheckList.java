@@ -93,8 +93,8 @@ public final class CheckList {
   }
 
   /** Runs all checks in order. */
-  public List<Finding> run() throws InterruptedException {
-    List<Finding> found = new ArrayList<>();
+  public List<Diagnosis> run() throws InterruptedException {
+    List<Diagnosis> found = new ArrayList<>();
     for (Check check : all) {
       found.addAll(check.run());
     }

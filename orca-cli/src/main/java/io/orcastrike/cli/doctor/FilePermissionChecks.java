@@ -18,7 +18,7 @@ record FilePermissionChecks(Path file, boolean secret) implements Check {
       Set.of(PosixFilePermission.OTHERS_READ, PosixFilePermission.GROUP_READ);
 
   @Override
-  public List<Finding> run() {
+  public List<Diagnosis> run() {
     String check = secret ? "signing key" : "trusted key";
     try {
       String kind =
@@ -27,14 +27,14 @@ record FilePermissionChecks(Path file, boolean secret) implements Check {
               + file;
       return List.of(
           secret && isOpen()
-              ? Finding.warning(
+              ? Diagnosis.warning(
                   check,
                   kind + " is readable by other users",
                   "chmod 600 " + file + ", or generate a new key pair")
-              : Finding.ok(check, kind));
+              : Diagnosis.ok(check, kind));
     } catch (IOException e) {
       return List.of(
-          Finding.trouble(
+          Diagnosis.trouble(
               check, String.valueOf(e.getMessage()), "generate a key pair with orca keys leader"));
     }
   }
@@ -51,20 +51,21 @@ record FilePermissionChecks(Path file, boolean secret) implements Check {
   record PolicyCheck(Path allowed) implements Check {
 
     @Override
-    public List<Finding> run() {
+    public List<Diagnosis> run() {
       try {
         return List.of(
             Files.getPosixFilePermissions(allowed).contains(PosixFilePermission.OTHERS_WRITE)
-                ? Finding.warning(
+                ? Diagnosis.warning(
                     "allowed tests",
                     allowed + " is world-writable",
                     "anyone could make the drone run their code: chmod o-w " + allowed)
-                : Finding.ok("allowed tests", allowed.toString()));
+                : Diagnosis.ok("allowed tests", allowed.toString()));
       } catch (UnsupportedOperationException e) {
-        return List.of(Finding.ok("allowed tests", allowed.toString()));
+        return List.of(Diagnosis.ok("allowed tests", allowed.toString()));
       } catch (IOException e) {
         return List.of(
-            Finding.trouble("allowed tests", allowed + " is not accessible", "ls -ld " + allowed));
+            Diagnosis.trouble(
+                "allowed tests", allowed + " is not accessible", "ls -ld " + allowed));
       }
     }
   }

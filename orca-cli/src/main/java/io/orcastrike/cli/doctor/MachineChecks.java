@@ -22,18 +22,18 @@ record MachineChecks(long heap, long memory) implements Check {
   private static final double MAX_SHARE = 0.9;
 
   @Override
-  public List<Finding> run() {
+  public List<Diagnosis> run() {
     String figure =
         String.format(Locale.ROOT, "%,d MB, max heap %,d MB", memory / MEGABYTE, heap / MEGABYTE);
     if (heap < MIN_HEAP) {
       return List.of(
-          Finding.warning(
+          Diagnosis.warning(
               "memory", figure, "add memory, or raise the heap size with ORCA_JAVA_OPTS=-Xmx…"));
     }
     return List.of(
         heap <= memory * MAX_SHARE
-            ? Finding.ok("memory", figure)
-            : Finding.warning(
+            ? Diagnosis.ok("memory", figure)
+            : Diagnosis.warning(
                 "memory", figure, "leave 10% for sockets and stacks: ORCA_JAVA_OPTS=-Xmx…"));
   }
 
@@ -47,11 +47,11 @@ record MachineChecks(long heap, long memory) implements Check {
     private static final int ADVISED = 25;
 
     @Override
-    public List<Finding> run() {
+    public List<Diagnosis> run() {
       return List.of(
           feature >= ADVISED
-              ? Finding.ok("java", version)
-              : Finding.warning(
+              ? Diagnosis.ok("java", version)
+              : Diagnosis.warning(
                   "java",
                   version,
                   "Java 25 is recommended: before Java 24, blocking in synchronized code pins"
@@ -74,18 +74,18 @@ record MachineChecks(long heap, long memory) implements Check {
             + " nofile=65536 for a container";
 
     @Override
-    public List<Finding> run() {
+    public List<Diagnosis> run() {
       if (limit < 0) {
-        return List.of(Finding.ok("open files", "unknown on this system"));
+        return List.of(Diagnosis.ok("open files", "unknown on this system"));
       }
       String figure = String.format(Locale.ROOT, "limit %,d", limit);
       if (limit >= ENOUGH) {
-        return List.of(Finding.ok("open files", figure));
+        return List.of(Diagnosis.ok("open files", figure));
       }
       return List.of(
           limit < MIN_FILES
-              ? Finding.trouble("open files", figure, REMEDY)
-              : Finding.warning("open files", figure, REMEDY));
+              ? Diagnosis.trouble("open files", figure, REMEDY)
+              : Diagnosis.warning("open files", figure, REMEDY));
     }
   }
 
@@ -98,17 +98,17 @@ record MachineChecks(long heap, long memory) implements Check {
     private static final int ENOUGH = 20_000;
 
     @Override
-    public List<Finding> run() {
+    public List<Diagnosis> run() {
       String[] ends = range.orElse("").strip().split("\\s+", -1);
       if (ends.length != 2 || !ends[0].matches("\\d{1,5}") || !ends[1].matches("\\d{1,5}")) {
-        return List.of(Finding.ok("ports", "unknown on this system"));
+        return List.of(Diagnosis.ok("ports", "unknown on this system"));
       }
       int count = Integer.parseInt(ends[1]) - Integer.parseInt(ends[0]) + 1;
       String figure = String.format(Locale.ROOT, "%,d per target address", count);
       return List.of(
           count >= ENOUGH
-              ? Finding.ok("ports", figure)
-              : Finding.warning(
+              ? Diagnosis.ok("ports", figure)
+              : Diagnosis.warning(
                   "ports",
                   figure,
                   "a closed connection holds its port for a minute: sysctl -w"
@@ -125,7 +125,7 @@ record MachineChecks(long heap, long memory) implements Check {
   record ProcessorsCheck(int processors, Optional<String> cpuMax) implements Check {
 
     @Override
-    public List<Finding> run() {
+    public List<Diagnosis> run() {
       Optional<Double> quota = cpuMax.flatMap(ProcessorsCheck::quota);
       String figure =
           "%s%s"
@@ -133,7 +133,7 @@ record MachineChecks(long heap, long memory) implements Check {
                   processors, quota.map(max -> ", CPU quota " + Formats.number(max)).orElse(""));
       if (quota.filter(max -> max < processors).isPresent()) {
         return List.of(
-            Finding.warning(
+            Diagnosis.warning(
                 "processors",
                 figure,
                 "CPU throttling pauses all threads and delays the load: assign whole CPUs, or use a"
@@ -141,8 +141,8 @@ record MachineChecks(long heap, long memory) implements Check {
       }
       return List.of(
           processors > 1
-              ? Finding.ok("processors", figure)
-              : Finding.warning(
+              ? Diagnosis.ok("processors", figure)
+              : Diagnosis.warning(
                   "processors",
                   figure,
                   "use at least two CPUs per drone: with one, garbage collection delays the load"));
@@ -167,26 +167,27 @@ record MachineChecks(long heap, long memory) implements Check {
         "choose another folder with ORCA_JAVA_OPTS=-Djava.io.tmpdir=…";
 
     @Override
-    public List<Finding> run() {
+    public List<Diagnosis> run() {
       try {
         Path file = Files.createTempFile(folder, "orca-doctor", "");
         Files.delete(file);
         return List.of(found(Files.getFileStore(folder).getUsableSpace()));
       } catch (IOException e) {
-        return List.of(Finding.trouble("temporary files", "cannot write to " + folder, ELSEWHERE));
+        return List.of(
+            Diagnosis.trouble("temporary files", "cannot write to " + folder, ELSEWHERE));
       }
     }
 
-    Finding found(long free) {
+    Diagnosis found(long free) {
       String figure = String.format(Locale.ROOT, "%s, %,d MB free", folder, free >> 20);
       if (free >= ENOUGH) {
-        return Finding.ok("temporary files", figure);
+        return Diagnosis.ok("temporary files", figure);
       }
       String remedy =
           "tests and their libraries are unpacked there: free up space, or " + ELSEWHERE;
       return free < MIN_BYTES
-          ? Finding.trouble("temporary files", figure, remedy)
-          : Finding.warning("temporary files", figure, remedy);
+          ? Diagnosis.trouble("temporary files", figure, remedy)
+          : Diagnosis.warning("temporary files", figure, remedy);
     }
   }
 }

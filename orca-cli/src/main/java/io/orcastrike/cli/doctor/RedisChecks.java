@@ -20,10 +20,10 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
   private static final int CLOCKS = 5;
 
   @Override
-  public List<Finding> run() {
-    List<Finding> found = new ArrayList<>();
+  public List<Diagnosis> run() {
+    List<Diagnosis> found = new ArrayList<>();
     try (RedisProbe probe = RedisProbe.connect(address)) {
-      found.add(Finding.ok("redis", "%s, version %s".formatted(address, probe.version())));
+      found.add(Diagnosis.ok("redis", "%s, version %s".formatted(address, probe.version())));
       found.addAll(new RoundTripCheck(probe.roundTrips(PINGS)).run());
       found.addAll(new RightsCheck(role, namespace, probe.forbidden(role, namespace)).run());
       found.addAll(new ClockCheck(probe.clock(CLOCKS)).run());
@@ -31,7 +31,7 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
       found.addAll(new BufferCheck(probe.setting("client-output-buffer-limit")).run());
     } catch (IOException e) {
       found.add(
-          Finding.trouble(
+          Diagnosis.trouble(
               "redis",
               String.valueOf(e.getMessage()),
               address.diagnosticCommand() + "; see docs/redis.md for addresses, users and TLS"));
@@ -51,11 +51,11 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
     private static final long ENOUGH = 32L << 20;
 
     @Override
-    public List<Finding> run() {
+    public List<Diagnosis> run() {
       Matcher parts = PUBSUB.matcher(limits.orElse(""));
       if (!parts.find()) {
         return List.of(
-            Finding.ok("buffers", "unknown (no permission for CONFIG); the default is 32 MB"));
+            Diagnosis.ok("buffers", "unknown (no permission for CONFIG); the default is 32 MB"));
       }
       long hard = Long.parseLong(parts.group(1));
       String figure =
@@ -63,8 +63,8 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
               .formatted(size(hard), size(Long.parseLong(parts.group(2))), parts.group(3));
       return List.of(
           hard == 0 || hard >= ENOUGH
-              ? Finding.ok("buffers", figure)
-              : Finding.warning(
+              ? Diagnosis.ok("buffers", figure)
+              : Diagnosis.warning(
                   "buffers",
                   figure,
                   "CONFIG SET client-output-buffer-limit \"pubsub 128mb 32mb 60\""));
@@ -88,9 +88,9 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
         "synchronize the clocks of both machines: chronyc tracking";
 
     @Override
-    public List<Finding> run() {
+    public List<Diagnosis> run() {
       if (clock.isEmpty()) {
-        return List.of(Finding.ok("clock", "unknown (no permission for TIME)"));
+        return List.of(Diagnosis.ok("clock", "unknown (no permission for TIME)"));
       }
       Duration off = clock.get().ahead().abs();
       String figure =
@@ -101,13 +101,13 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
                   Formats.millis(clock.get().within().toNanos() / 1e3));
       Duration surely = off.minus(clock.get().within());
       if (surely.compareTo(VISIBLE) <= 0) {
-        return List.of(Finding.ok("clock", figure));
+        return List.of(Diagnosis.ok("clock", figure));
       }
       return List.of(
           surely.compareTo(TOO_FAR) > 0
-              ? Finding.trouble(
+              ? Diagnosis.trouble(
                   "clock", figure, REMEDY + "; drones will reject announcements as expired")
-              : Finding.warning("clock", figure, REMEDY + "; timestamps in results will be off"));
+              : Diagnosis.warning("clock", figure, REMEDY + "; timestamps in results will be off"));
     }
   }
 
@@ -120,10 +120,10 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
   record PersistenceCheck(Optional<List<String>> info, Optional<String> save) implements Check {
 
     @Override
-    public List<Finding> run() {
+    public List<Diagnosis> run() {
       if (info.isEmpty()) {
         return List.of(
-            Finding.ok(
+            Diagnosis.ok(
                 "persistence",
                 "unknown (no permission for INFO); should be off, see docs/redis.md"));
       }
@@ -131,14 +131,14 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
       boolean snapshots = save.filter(times -> !times.isBlank()).isPresent();
       if (!appends && !snapshots) {
         return List.of(
-            Finding.ok(
+            Diagnosis.ok(
                 "persistence",
                 save.isPresent()
                     ? "off"
                     : "no append-only file; no permission to read the save setting"));
       }
       return List.of(
-          Finding.warning(
+          Diagnosis.warning(
               "persistence",
               appends ? "append-only file" : "snapshots, save " + save.orElse(""),
               "disable it unless other clients need it: CONFIG SET save \"\" and appendonly no; a"
@@ -155,15 +155,15 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
       implements Check {
 
     @Override
-    public List<Finding> run() {
+    public List<Diagnosis> run() {
       String name = role.name().toLowerCase(Locale.ROOT);
       if (forbidden.isEmpty()) {
         return List.of(
-            Finding.ok(
+            Diagnosis.ok(
                 "rights", "sufficient for a %s in namespace \"%s\"".formatted(name, namespace)));
       }
       return List.of(
-          Finding.trouble(
+          Diagnosis.trouble(
               "rights",
               "this user may not " + String.join(", ", forbidden),
               "orca acl --role %s --namespace %s prints the required rule"
@@ -180,7 +180,7 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
     private static final Duration STALLED = Duration.ofMillis(500);
 
     @Override
-    public List<Finding> run() {
+    public List<Diagnosis> run() {
       List<Duration> sorted = times.stream().sorted().toList();
       Duration median = sorted.get(sorted.size() / 2);
       Duration max = sorted.getLast();
@@ -191,10 +191,10 @@ record RedisChecks(RedisAddress address, RedisAcl.Role role, String namespace) i
                   Formats.millis(max.toNanos() / 1e3),
                   sorted.size());
       if (median.compareTo(SLOW) <= 0 && max.compareTo(STALLED) <= 0) {
-        return List.of(Finding.ok("round trip", figure));
+        return List.of(Diagnosis.ok("round trip", figure));
       }
       return List.of(
-          Finding.warning(
+          Diagnosis.warning(
               "round trip",
               figure,
               "use a closer or less busy Redis: redis-cli --latency, SLOWLOG GET"));

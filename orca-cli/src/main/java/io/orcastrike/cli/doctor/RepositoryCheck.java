@@ -16,13 +16,13 @@ record RepositoryCheck(String id, URI url) implements Check {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   @Override
-  public List<Finding> run() throws InterruptedException {
+  public List<Diagnosis> run() throws InterruptedException {
     String check = "repository " + id;
     if ("file".equals(url.getScheme())) {
       return List.of(
           Files.isDirectory(Path.of(url))
-              ? Finding.ok(check, "local folder " + Path.of(url))
-              : Finding.trouble(check, "folder not found: " + Path.of(url), "check the URL"));
+              ? Diagnosis.ok(check, "local folder " + Path.of(url))
+              : Diagnosis.trouble(check, "folder not found: " + Path.of(url), "check the URL"));
     }
     try (HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
       HttpRequest request =
@@ -36,21 +36,21 @@ record RepositoryCheck(String id, URI url) implements Check {
       String reason =
           ConnectionError.of(e).map(ConnectionError::text).orElse(e.getClass().getSimpleName());
       return List.of(
-          Finding.trouble(
+          Diagnosis.trouble(
               check,
               "%s cannot be reached (%s)".formatted(url, reason),
               "check the URL and the network, or configure a mirror in settings.xml"));
     }
   }
 
-  private Finding found(String check, int status) {
+  private Diagnosis found(String check, int status) {
     String figure = "%s returned %s".formatted(url, status);
     if (status >= 500) {
-      return Finding.trouble(check, figure, "check the repository's log");
+      return Diagnosis.trouble(check, figure, "check the repository's log");
     }
     return status == 401 || status == 403
-        ? Finding.warning(
+        ? Diagnosis.warning(
             check, figure, "authentication required: add a <server> to settings.xml with id " + id)
-        : Finding.ok(check, figure);
+        : Diagnosis.ok(check, figure);
   }
 }

@@ -11,15 +11,15 @@ import java.util.List;
 record SinkCheck(String address, IntervalSink sink) implements Check {
 
   @Override
-  public List<Finding> run() throws InterruptedException {
+  public List<Diagnosis> run() throws InterruptedException {
     try (sink) {
       sink.check();
-      return List.of(Finding.ok("sink", address + " is set up and accessible"));
+      return List.of(Diagnosis.ok("sink", address + " is set up and accessible"));
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
       return List.of(
-          Finding.trouble(
+          Diagnosis.trouble(
               "sink",
               String.valueOf(e.getMessage()),
               "orca es setup; see docs/elasticsearch.md for the required privileges"));

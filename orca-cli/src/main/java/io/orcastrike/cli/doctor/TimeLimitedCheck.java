@@ -15,19 +15,19 @@ import java.util.concurrent.TimeoutException;
 record TimeLimitedCheck(String name, Duration max, Check check) implements Check {
 
   @Override
-  public List<Finding> run() throws InterruptedException {
-    FutureTask<List<Finding>> task = new FutureTask<>(check::run);
+  public List<Diagnosis> run() throws InterruptedException {
+    FutureTask<List<Diagnosis>> task = new FutureTask<>(check::run);
     Thread.ofPlatform().daemon().name("orca-doctor-" + name).start(task);
     try {
       return task.get(max.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       return List.of(
-          Finding.trouble(
+          Diagnosis.trouble(
               name,
               "timed out after %s s".formatted(max.toSeconds()),
               "check the network and the server's load"));
     } catch (ExecutionException e) {
-      return List.of(Finding.trouble(name, String.valueOf(e.getCause()), "report this as a bug"));
+      return List.of(Diagnosis.trouble(name, String.valueOf(e.getCause()), "report this as a bug"));
     } finally {
       task.cancel(true);
     }

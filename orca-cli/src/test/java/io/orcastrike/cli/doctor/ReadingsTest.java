@@ -3,8 +3,8 @@ package io.orcastrike.cli.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.orcastrike.cli.doctor.Diagnosis.Level;
 import io.orcastrike.cli.doctor.FilePermissionChecks.PolicyCheck;
-import io.orcastrike.cli.doctor.Finding.Level;
 import io.orcastrike.cli.doctor.MachineChecks.JavaCheck;
 import io.orcastrike.cli.doctor.MachineChecks.OpenFilesCheck;
 import io.orcastrike.cli.doctor.MachineChecks.PortsCheck;
@@ -41,10 +41,10 @@ class ReadingsTest {
     assertThat(check.run())
         .singleElement()
         .satisfies(
-            finding -> {
-              assertThat(finding.level()).as("%s", finding).isEqualTo(level);
-              assertThat(finding.figure()).contains(figure);
-              assertThat(finding.remedy().isEmpty()).isEqualTo(level == Level.OK);
+            diagnosis -> {
+              assertThat(diagnosis.level()).as("%s", diagnosis).isEqualTo(level);
+              assertThat(diagnosis.figure()).contains(figure);
+              assertThat(diagnosis.remedy().isEmpty()).isEqualTo(level == Level.OK);
             });
   }
 
@@ -89,7 +89,7 @@ class ReadingsTest {
   void checksTemporaryFolder() throws Exception {
     assertThat(new TemporaryFolderCheck(folder).run())
         .singleElement()
-        .extracting(Finding::level)
+        .extracting(Diagnosis::level)
         .isNotEqualTo(Level.TROUBLE);
     assertThat(folder).isEmptyDirectory();
     found(new TemporaryFolderCheck(folder.resolve("gone")), Level.TROUBLE, "cannot write");

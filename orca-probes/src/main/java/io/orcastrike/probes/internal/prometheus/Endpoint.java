@@ -124,7 +124,7 @@ public final class Endpoint {
       boolean isZipped =
           response.headers().firstValue("Content-Encoding").orElse("").equalsIgnoreCase("gzip");
       try (InputStream plain = isZipped ? new GZIPInputStream(body) : body) {
-        return new Scrape(Page.parse(text(plain), metrics), time);
+        return new Scrape(MetricsPage.parse(text(plain), metrics), time);
       }
     }
   }

@@ -46,11 +46,11 @@ final class Readings {
           EXECUTOR_ACTIVE,
           EXECUTOR_SIZE);
 
-  private static final Selector HEAP = Selector.of(MEMORY + "{area=\"heap\"}");
+  private static final SeriesSelector HEAP = SeriesSelector.of(MEMORY + "{area=\"heap\"}");
 
   /** Older versions of Micrometer list the concurrent cycles of ZGC and Shenandoah as pauses. */
-  private static final Selector PAUSES =
-      Selector.of(GC_PAUSE + "{action!=\"end of GC cycle\",gc!~\".*Cycles\"}");
+  private static final SeriesSelector PAUSES =
+      SeriesSelector.of(GC_PAUSE + "{action!=\"end of GC cycle\",gc!~\".*Cycles\"}");
 
   /**
    * One value.
@@ -63,7 +63,7 @@ final class Readings {
   private final String source;
   private final Scrape scrape;
   private final @Nullable Scrape earlier;
-  private final Page page;
+  private final MetricsPage page;
   private final Map<String, Reading> byName = new LinkedHashMap<>();
 
   private Readings(String source, Scrape scrape, @Nullable Scrape earlier) {
@@ -75,7 +75,7 @@ final class Readings {
 
   /** Returns the readings. Rates are unknown without an earlier scrape. */
   static Collection<Reading> of(
-      String source, Scrape scrape, @Nullable Scrape earlier, List<Selector> named) {
+      String source, Scrape scrape, @Nullable Scrape earlier, List<SeriesSelector> named) {
     Readings readings = new Readings(source, scrape, earlier);
     readings.addProcess();
     readings.addGcPauses();
@@ -159,7 +159,7 @@ final class Readings {
     }
   }
 
-  private void addNamed(Selector selector) {
+  private void addNamed(SeriesSelector selector) {
     List<SeriesName> selected = page.series(selector);
     if (selector.combines() && !selected.isEmpty()) {
       addCombined(selector.text(), selected);

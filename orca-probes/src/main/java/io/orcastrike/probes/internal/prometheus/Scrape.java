@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** A page, and when its response began to arrive. */
-record Scrape(Page page, Instant time) {
+record Scrape(MetricsPage page, Instant time) {
   static final String START_TIME = "process_start_time_seconds";
 
   /**

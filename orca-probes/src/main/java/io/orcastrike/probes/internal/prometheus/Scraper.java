@@ -38,7 +38,7 @@ public final class Scraper implements AutoCloseable {
   private final Recorder recorder;
   private final Duration interval;
   private final Duration timeout;
-  private final List<Selector> selectors;
+  private final List<SeriesSelector> selectors;
   private final Set<String> metrics = new HashSet<>(Readings.KNOWN);
   private final HttpClient client;
   private final CountDownLatch tried = new CountDownLatch(1);
@@ -46,7 +46,7 @@ public final class Scraper implements AutoCloseable {
   private final Thread thread = Thread.ofVirtual().name("orca-metrics").unstarted(this::run);
 
   // Used by that thread only.
-  private final List<Selector> unseen;
+  private final List<SeriesSelector> unseen;
   private final Set<String> seen = new HashSet<>();
   private Instant started = Instant.EPOCH;
   private @Nullable Scrape previous;
@@ -63,7 +63,7 @@ public final class Scraper implements AutoCloseable {
    */
   public Scraper(
       Endpoint endpoint,
-      List<Selector> named,
+      List<SeriesSelector> named,
       Recorder recorder,
       Duration interval,
       Duration timeout) {
@@ -81,7 +81,7 @@ public final class Scraper implements AutoCloseable {
 
   private void require(String name) {
     try {
-      selectors.add(Selector.of(name));
+      selectors.add(SeriesSelector.of(name));
     } catch (IllegalArgumentException e) {
       // It may be another probe's. If not, the threshold reports that it has no data.
     }
@@ -210,7 +210,7 @@ public final class Scraper implements AutoCloseable {
               failure));
     }
     if (!unseen.isEmpty()) {
-      List<String> names = unseen.stream().map(Selector::text).toList();
+      List<String> names = unseen.stream().map(SeriesSelector::text).toList();
       recorder.warn(
           "the page has no series %s; compare the names and labels with the page"
               .formatted(String.join(", ", names)));

@@ -170,7 +170,8 @@ class ReadingsTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "jvm.threads", "a{b=c}", "a{b=\"c", "a{b=~\"(\"}", "rate(a)", "a{"})
   void rejectsInvalidSelector(String text) {
-    assertThatThrownBy(() -> Selector.of(text)).hasMessageStartingWith("invalid series " + text);
+    assertThatThrownBy(() -> SeriesSelector.of(text))
+        .hasMessageStartingWith("invalid series " + text);
   }
 
   private void gauge(String name, double value, String... tags) {
@@ -188,13 +189,13 @@ class ReadingsTest {
 
   /** Reads two pages that are four seconds apart. */
   private static Collection<Reading> read(String before, String after, String... named) {
-    List<Selector> selectors = Stream.of(named).map(Selector::of).toList();
+    List<SeriesSelector> selectors = Stream.of(named).map(SeriesSelector::of).toList();
     Set<String> metrics = new HashSet<>(Readings.KNOWN);
     selectors.forEach(selector -> metrics.add(selector.metric()));
     return Readings.of(
         "shop",
-        new Scrape(Page.parse(after, metrics), Instant.ofEpochSecond(4)),
-        new Scrape(Page.parse(before, metrics), Instant.EPOCH),
+        new Scrape(MetricsPage.parse(after, metrics), Instant.ofEpochSecond(4)),
+        new Scrape(MetricsPage.parse(before, metrics), Instant.EPOCH),
         selectors);
   }
 }

@@ -9,12 +9,12 @@ import java.util.regex.Pattern;
  *
  * <p>Immutable.
  */
-public final class Selector {
+public final class SeriesSelector {
   private final String text;
   private final String metric;
   private final List<Predicate<SeriesName>> conditions;
 
-  private Selector(String text, String metric, List<Predicate<SeriesName>> conditions) {
+  private SeriesSelector(String text, String metric, List<Predicate<SeriesName>> conditions) {
     this.text = text;
     this.metric = metric;
     this.conditions = conditions;
@@ -25,16 +25,16 @@ public final class Selector {
    *
    * @throws IllegalArgumentException with the position of the error
    */
-  public static Selector of(String text) {
+  public static SeriesSelector of(String text) {
     try {
       LineScanner scanner = new LineScanner(text);
       String metric = scanner.name();
       if (metric.isEmpty()) {
         throw new IllegalArgumentException("expected a name");
       }
-      var conditions = scanner.labels().stream().map(Selector::condition).toList();
+      var conditions = scanner.labels().stream().map(SeriesSelector::condition).toList();
       scanner.end();
-      return new Selector(text, metric, conditions);
+      return new SeriesSelector(text, metric, conditions);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
           ("invalid series %s: %s; write it as on the metrics page, such as"

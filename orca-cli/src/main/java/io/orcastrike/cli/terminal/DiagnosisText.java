@@ -1,6 +1,6 @@
 package io.orcastrike.cli.terminal;
 
-import io.orcastrike.cli.doctor.Finding;
+import io.orcastrike.cli.doctor.Diagnosis;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.report.internal.text.TextStyle;
@@ -8,30 +8,30 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Formats the findings of {@code orca doctor}. */
-public final class FindingsText {
+/** Formats the diagnoses of {@code orca doctor}. */
+public final class DiagnosisText {
   private static final int WIDTH = 80;
   private static final int LEVEL = 9;
   private static final int CHECK = 17;
   private static final int MAX_LINES = 6;
 
-  private FindingsText() {}
+  private DiagnosisText() {}
 
-  public static List<String> lines(List<Finding> findings, TerminalCapabilities capabilities) {
+  public static List<String> lines(List<Diagnosis> diagnoses, TerminalCapabilities capabilities) {
     List<String> lines = new ArrayList<>();
-    for (Finding finding : findings) {
-      String level = finding.level().name().toLowerCase(Locale.ROOT);
+    for (Diagnosis diagnosis : diagnoses) {
+      String level = diagnosis.level().name().toLowerCase(Locale.ROOT);
       String head =
           "  "
-              + paint(finding.level()).on(level, capabilities)
+              + paint(diagnosis.level()).on(level, capabilities)
               + " ".repeat(LEVEL - level.length())
-              + padded(TerminalText.harmless(finding.check()));
-      indented(head, TextStyle.PLAIN, finding.figure(), capabilities, lines);
-      if (!finding.remedy().isEmpty()) {
+              + padded(TerminalText.harmless(diagnosis.check()));
+      indented(head, TextStyle.PLAIN, diagnosis.figure(), capabilities, lines);
+      if (!diagnosis.remedy().isEmpty()) {
         indented(
             " ".repeat(2 + LEVEL) + padded(capabilities.text("→", "->")),
             TextStyle.BOLD,
-            finding.remedy(),
+            diagnosis.remedy(),
             capabilities,
             lines);
       }
@@ -57,7 +57,7 @@ public final class FindingsText {
     return text + " ".repeat(Math.max(1, CHECK - TerminalText.columns(text)));
   }
 
-  private static TextStyle paint(Finding.Level level) {
+  private static TextStyle paint(Diagnosis.Level level) {
     return switch (level) {
       case OK -> TextStyle.GOOD;
       case WARNING -> TextStyle.DOUBTFUL;

@@ -10,18 +10,18 @@ import java.util.Set;
  * The wanted samples of one page in the Prometheus text format or OpenMetrics. Timestamps and
  * exemplars are ignored.
  */
-final class Page {
+final class MetricsPage {
   private static final List<String> CUMULATIVE = List.of("_total", "_count", "_sum", "_bucket");
   private static final Set<String> CUMULATIVE_TYPES = Set.of("counter", "summary", "histogram");
 
   private final Map<String, Map<SeriesName, Double>> samples = new HashMap<>();
   private final Map<String, String> types = new HashMap<>();
 
-  private Page() {}
+  private MetricsPage() {}
 
   /** Reads the samples of the given metrics, and skips malformed lines. */
-  static Page parse(String text, Set<String> metrics) {
-    Page page = new Page();
+  static MetricsPage parse(String text, Set<String> metrics) {
+    MetricsPage page = new MetricsPage();
     text.lines().forEach(line -> page.read(line, metrics));
     return page;
   }
@@ -54,7 +54,7 @@ final class Page {
     return List.copyOf(samples.getOrDefault(metric, Map.of()).keySet());
   }
 
-  List<SeriesName> series(Selector selector) {
+  List<SeriesName> series(SeriesSelector selector) {
     return series(selector.metric()).stream().filter(selector::matches).toList();
   }
 
