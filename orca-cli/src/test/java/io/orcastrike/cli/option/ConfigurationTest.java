@@ -58,7 +58,7 @@ class ConfigurationTest {
             "note|from the file|load.yaml",
             "json|false|default",
             "max-duration|90s|ORCA_MAX_DURATION",
-            "max-lag|PT0.0005S|ORCA_MAX_LAG",
+            "max-lag|0.5ms|ORCA_MAX_LAG",
             "param street|Main|flag",
             "param rate|200|ORCA_PARAM_rate",
             "param city|Bonn|load.yaml");

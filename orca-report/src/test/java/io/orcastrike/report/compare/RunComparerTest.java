@@ -186,7 +186,7 @@ class RunComparerTest {
   void reportsSmallestDetectableChange() {
     RunReport run = new SimulatedRun(1).rate(5).report();
     assertThat(compare(run, run).smallest())
-        .matches("errors 0\\.\\d+%, check .*, throughput 1\\d\\.\\d%, p50 .*, p95 .*, p99 .*");
+        .matches("errors 0\\.\\d+%, check .*, throughput 1\\d%, p50 .*, p95 .*, p99 .*");
     Change p50 = change(compare(run, run), "p50");
     double more = 1 + p50.smallest();
     assertThat(compare(run, new SimulatedRun(1).rate(5).slower(1.05 * more).report()).outcome())
