@@ -31,6 +31,8 @@ module io.orcastrike.core {
       io.orcastrike.redis;
   exports io.orcastrike.core.internal.protocol to
       io.orcastrike.report, io.orcastrike.testkit;
+  exports io.orcastrike.result.internal to
+      io.orcastrike.report, io.orcastrike.testkit;
 
   // The codec, and what writes results, read records by reflection.
   opens io.orcastrike.core.config to
@@ -46,5 +48,7 @@ module io.orcastrike.core {
   opens io.orcastrike.core.internal.protocol to
       com.fasterxml.jackson.databind;
   opens io.orcastrike.result to
+      com.fasterxml.jackson.databind;
+  opens io.orcastrike.result.internal to
       com.fasterxml.jackson.databind;
 }

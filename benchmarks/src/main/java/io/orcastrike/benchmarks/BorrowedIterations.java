@@ -6,7 +6,7 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.core.internal.drone.DroneLoad;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
-import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.internal.DroneHealthData;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
@@ -63,7 +63,7 @@ public class BorrowedIterations {
   private void cut() {
     int passed = second + 1;
     second = passed;
-    recorder.cut(passed, DroneHealth.UNKNOWN, 0, 0);
+    recorder.cut(passed, DroneHealthData.UNKNOWN, 0, 0);
   }
 
   /** Returns a time within the second under way, without reading the clock. */

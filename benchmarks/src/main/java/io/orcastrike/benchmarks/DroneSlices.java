@@ -5,8 +5,8 @@ import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
-import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.internal.DroneHealthData;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Locale;
@@ -53,7 +53,7 @@ public final class DroneSlices {
     for (int i = 0; i < seconds; i++) {
       second.record(recorder, i * SECOND);
       long begin = cpuNanos();
-      MetricsSnapshot snapshot = recorder.cut(i + 1, DroneHealth.UNKNOWN, 0, 0);
+      MetricsSnapshot snapshot = recorder.cut(i + 1, DroneHealthData.UNKNOWN, 0, 0);
       sums.add(snapshot);
       bytes += LeaderMerge.encoded(codec, new Message.Batch(1, 1, snapshot, true, null)).length;
       long between = cpuNanos();

@@ -10,8 +10,8 @@ import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.internal.DroneHealthData;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,7 +151,8 @@ public final class LeaderMerge {
   static byte[] batch(Codec codec, int drone, int series) {
     MetricsRecorder recorder = Loads.recorder(0);
     new RecordedSecond(series, new SplittableRandom(drone)).record(recorder, 0);
-    Message batch = new Message.Batch(1, 1, recorder.cutAll(1, DroneHealth.UNKNOWN), true, null);
+    Message batch =
+        new Message.Batch(1, 1, recorder.cutAll(1, DroneHealthData.UNKNOWN), true, null);
     return encoded(codec, batch);
   }
 

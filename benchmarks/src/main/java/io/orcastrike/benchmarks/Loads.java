@@ -10,7 +10,7 @@ import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
-import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.spi.Clock;
 import java.util.Optional;
 import java.util.Set;
@@ -61,9 +61,9 @@ final class Loads {
       int second = (int) ((now - t0) / SECOND);
       if (second > cut) {
         cut = second;
-        snapshots.accept(recorder.cut(second, DroneHealth.UNKNOWN, load.inFlight(), 0));
+        snapshots.accept(recorder.cut(second, DroneHealthData.UNKNOWN, load.inFlight(), 0));
       }
     }
-    snapshots.accept(recorder.cutAll(cut + 1, DroneHealth.UNKNOWN));
+    snapshots.accept(recorder.cutAll(cut + 1, DroneHealthData.UNKNOWN));
   }
 }

@@ -3,14 +3,16 @@ package io.orcastrike.benchmarks;
 import io.orcastrike.core.internal.metrics.RunAggregator;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
-import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Totals;
-import io.orcastrike.result.TotalsBuilder;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.DroneHealthData;
+import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.TotalsBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,11 +41,11 @@ final class RecordedRun {
     int second = 0;
     for (KnownTarget.Answer answer : answers) {
       for (; end(answer) >= (second + 1) * SECOND; second++) {
-        aggregation.add(0, recorder.cut(second + 1, DroneHealth.UNKNOWN, 0, 0), true);
+        aggregation.add(0, recorder.cut(second + 1, DroneHealthData.UNKNOWN, 0, 0), true);
       }
       record(scenario, answer);
     }
-    aggregation.add(0, recorder.cutAll(second + 1, DroneHealth.UNKNOWN), true);
+    aggregation.add(0, recorder.cutAll(second + 1, DroneHealthData.UNKNOWN), true);
     return report(aggregation, length, (long) rate * seconds, seed);
   }
 
@@ -71,7 +73,7 @@ final class RecordedRun {
             .dropped(Totals.Dropped.ZERO)
             .build();
     RunInfo info =
-        RunInfo.builder("run-" + seed, "errors")
+        RunInfoData.builder("run-" + seed, "errors")
             .test("CompareErrors")
             .planned(length)
             .seed(seed)
@@ -79,12 +81,12 @@ final class RecordedRun {
             .build();
     double seconds = length.toSeconds();
     double rate = planned / seconds;
-    return RunReport.builder(info, Verdict.PASSED)
+    return RunReportData.builder(info, Verdict.PASSED)
         .elapsed(length)
         .complete(true)
         .totals(totals)
         .workloads(Map.of("load", totals))
-        .rates(new Rates(seconds, Map.of("load", seconds), rate, rate, rate))
+        .rates(new RatesData(seconds, Map.of("load", seconds), rate, rate, rate))
         .series(aggregation.series())
         .timeline(aggregation.intervals())
         .timeSeries(aggregation.timeSeries())

@@ -19,7 +19,7 @@ import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.redis.RedisAddress;
 import io.orcastrike.redis.RedisTransport;
-import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
@@ -129,7 +129,7 @@ final class SimulatedDrones {
     private MetricsSnapshot snapshot(int to) {
       recorded.record(recorder, t0 + (to - 1) * SECOND);
       cut = to;
-      MetricsSnapshot snapshot = recorder.cut(to, new DroneHealth(0, 0, 0), 0, 0);
+      MetricsSnapshot snapshot = recorder.cut(to, new DroneHealthData(0, 0, 0), 0, 0);
       sums.add(snapshot);
       return snapshot;
     }

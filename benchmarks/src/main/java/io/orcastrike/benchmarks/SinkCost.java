@@ -7,17 +7,20 @@ import io.orcastrike.elasticsearch.ElasticsearchSetup;
 import io.orcastrike.elasticsearch.ElasticsearchSink;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneInterval;
-import io.orcastrike.result.DroneIntervalBuilder;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Progress;
-import io.orcastrike.result.ProgressBuilder;
-import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.DroneHealthData;
+import io.orcastrike.result.internal.DroneIntervalDataBuilder;
+import io.orcastrike.result.internal.DroneStatsData;
+import io.orcastrike.result.internal.ProgressDataBuilder;
+import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.SeriesStatsData;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -159,13 +162,13 @@ public final class SinkCost {
     for (int i = 0; i < SERIES; i++) {
       String step = i % 2 == 0 ? "" : "step";
       series.add(
-          new SeriesStats(
+          new SeriesStatsData(
               new SeriesKey("load", "scenario-" + i, step, IterationOutcome.SUCCEEDED, false),
               step.isEmpty() ? times(each) : Distribution.EMPTY,
               times(each),
               0));
     }
-    return DroneIntervalBuilder.builder()
+    return DroneIntervalDataBuilder.builder()
         .drone(drone)
         .name("drone-" + drone)
         .process("process-" + drone)
@@ -175,7 +178,7 @@ public final class SinkCost {
         .series(series)
         .totals(Totals.ZERO)
         .closes(true)
-        .stats(new DroneInterval.Stats(times(100), times(100), DroneHealth.UNKNOWN, 5))
+        .stats(new DroneStatsData(times(100), times(100), DroneHealthData.UNKNOWN, 5))
         .build();
   }
 
@@ -191,19 +194,19 @@ public final class SinkCost {
   }
 
   private static Progress nothing() {
-    return ProgressBuilder.builder()
+    return ProgressDataBuilder.builder()
         .elapsed(Duration.ZERO)
         .planned(Duration.ZERO)
         .state(Progress.State.RUNNING)
         .steering(Progress.Steering.PLANNED)
         .totals(Totals.ZERO)
-        .rates(Rates.NONE)
+        .rates(RatesData.NONE)
         .oldestRunning(Duration.ZERO)
         .build();
   }
 
   private RunInfo info(Instant begin) {
-    return RunInfo.builder(namespace, "bench")
+    return RunInfoData.builder(namespace, "bench")
         .test("bench")
         .startedAt(begin)
         .planned(Duration.ofSeconds(SECONDS))

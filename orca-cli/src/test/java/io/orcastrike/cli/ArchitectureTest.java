@@ -4,6 +4,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.ArchConfiguration;
@@ -15,12 +16,15 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.properties.HasModifiers;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.orcastrike.result.internal.ResultRecords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Date;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -272,6 +276,37 @@ class ArchitectureTest {
         .filteredOn(ArchitectureTest::isExposed)
         .extracting(JavaClass::getSimpleName)
         .containsExactlyInAnyOrder(types.split(" "));
+  }
+
+  /** These are frozen: a new component would break users of a record's constructor or pattern. */
+  @Test
+  void resultsAreInterfacesUnlessTheyAreComplete() {
+    assertThat(in("result"))
+        .filteredOn(type -> isExposed(type) && !type.isInterface() && !type.isEnum())
+        .extracting(JavaClass::getSimpleName)
+        .containsOnly(
+            """
+            AffectedWrites ExampleWrite Period CheckResult Delivery Distribution Bucket \
+            DistributionBuilder DroneLoss Example ErrorKey GeneratorDelay LockedFile Notice Steering \
+            SeriesKey SteeringEvent TargetMetric TargetSeries TimeSeries Point TimeShare Totals Dropped \
+            Step Check Exchange Trace Pause Write Count Value\
+            """
+                .split(" "));
+  }
+
+  @Test
+  void everyResultInterfaceHasOneListedRecord() {
+    Map<String, List<String>> listed = new TreeMap<>();
+    ResultRecords.forEach((type, record) -> listed.put(type.getName(), List.of(record.getName())));
+
+    assertThat(
+            in("result").stream()
+                .filter(type -> type.isInterface() && isExposed(type) && !type.reflect().isSealed())
+                .collect(
+                    toMap(
+                        JavaClass::getName,
+                        type -> type.getSubclasses().stream().map(JavaClass::getName).toList())))
+        .isEqualTo(listed);
   }
 
   @ParameterizedTest

@@ -4,31 +4,39 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.DroneResultBuilder;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.IntervalBuilder;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
-import io.orcastrike.result.Progress.DroneStatus;
-import io.orcastrike.result.ProgressBuilder;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
-import io.orcastrike.result.SlowIterationBuilder;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Totals;
-import io.orcastrike.result.TotalsBuilder;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.DroneHealthData;
+import io.orcastrike.result.internal.DroneResultDataBuilder;
+import io.orcastrike.result.internal.DroneStatusData;
+import io.orcastrike.result.internal.ErrorGroupData;
+import io.orcastrike.result.internal.IntervalDataBuilder;
+import io.orcastrike.result.internal.ProgressData;
+import io.orcastrike.result.internal.ProgressDataBuilder;
+import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.result.internal.SlowIterationDataBuilder;
+import io.orcastrike.result.internal.SlowStepData;
+import io.orcastrike.result.internal.ThresholdResultData;
+import io.orcastrike.result.internal.TotalsBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,7 +51,7 @@ public final class Examples {
   private Examples() {}
 
   public static final RunInfo INFO =
-      RunInfo.builder("20261122-150000-7f3a", "shop")
+      RunInfoData.builder("20261122-150000-7f3a", "shop")
           .test("shop.jar")
           .startedAt(Instant.parse("2026-11-22T15:00:00Z"))
           .planned(Duration.ofMinutes(5))
@@ -55,20 +63,20 @@ public final class Examples {
 
   static final List<ThresholdResult> THRESHOLDS =
       List.of(
-          ThresholdResult.builder(Threshold.parse("p99 < 250 ms"), Origin.PLAN, State.PASSED)
+          ThresholdResultData.builder(Threshold.parse("p99 < 250 ms"), Origin.PLAN, State.PASSED)
               .observed(OptionalDouble.of(96))
               .build(),
-          ThresholdResult.builder(Threshold.parse("p99.9 < 200 ms"), Origin.PLAN, State.FAILED)
+          ThresholdResultData.builder(Threshold.parse("p99.9 < 200 ms"), Origin.PLAN, State.FAILED)
               .observed(OptionalDouble.of(212))
               .firstBreach(OptionalLong.of(41))
               .build(),
-          ThresholdResult.builder(
+          ThresholdResultData.builder(
                   Threshold.parse("errorRate < 1% over 30 s or abort"), Origin.PLAN, State.NO_DATA)
               .build());
 
   private static final List<ErrorGroup> ERRORS =
       List.of(
-          new ErrorGroup(
+          new ErrorGroupData(
               new ErrorKey("pay", "card", "java.io.IOException", 0, "ShopTest.java:42"),
               201,
               3,
@@ -76,7 +84,7 @@ public final class Examples {
               List.of("IOException: timeout after 10 s", "IOException: reset"),
               "",
               List.of(new ErrorGroup.Example("buyers", 48_213, 13))),
-          new ErrorGroup(
+          new ErrorGroupData(
               new ErrorKey("browse", "", "io.orcastrike.http.HttpStatusException", 503, ""),
               87,
               5,
@@ -88,7 +96,7 @@ public final class Examples {
 
   private static final List<SlowIteration> SLOWEST =
       List.of(
-          SlowIterationBuilder.builder()
+          SlowIterationDataBuilder.builder()
               .workload("shoppers")
               .scenario("pay")
               .number(8_120)
@@ -100,7 +108,7 @@ public final class Examples {
               .trace("")
               .steps(
                   List.of(
-                      new SlowIteration.Step(
+                      new SlowStepData(
                           "card", IterationOutcome.FAILED, 20_000, 1_810_000, "4bf92f35")))
               .build());
 
@@ -127,7 +135,7 @@ public final class Examples {
       String scenario, String step, IterationOutcome outcome, long millis) {
     SeriesKey key = new SeriesKey("shoppers", scenario, step, outcome, false);
     Distribution response = step.isEmpty() ? upTo(millis) : Distribution.EMPTY;
-    return new SeriesStats(key, response, upTo(step.isEmpty() ? millis / 2 : millis), 0);
+    return new SeriesStatsData(key, response, upTo(step.isEmpty() ? millis / 2 : millis), 0);
   }
 
   private static final Totals TOTALS =
@@ -141,14 +149,14 @@ public final class Examples {
           .build();
 
   private static final Rates RATES =
-      new Rates(72, Map.of("shoppers", 72.0), 144_300 / 72.0, 2_000, 1_996);
+      new RatesData(72, Map.of("shoppers", 72.0), 144_300 / 72.0, 2_000, 1_996);
 
   public static Progress progress() {
     List<Interval> recent = new ArrayList<>();
     for (int second = 0; second < 10; second++) {
       long rate = second == 9 ? 1_998 : second * 200L;
       recent.add(
-          IntervalBuilder.builder()
+          IntervalDataBuilder.builder()
               .fromSecond(second)
               .toSecond(second + 1)
               .target(2_000)
@@ -159,7 +167,7 @@ public final class Examples {
               .service(upTo(4))
               .build());
     }
-    return ProgressBuilder.builder()
+    return ProgressDataBuilder.builder()
         .elapsed(Duration.ofSeconds(72))
         .planned(Duration.ofMinutes(5))
         .state(Progress.State.RUNNING)
@@ -173,15 +181,17 @@ public final class Examples {
         .errors(ERRORS)
         .drones(
             List.of(
-                new DroneStatus("d1", true, false, 206, new DroneHealth(0.61, 0.003, 100), 400),
-                new DroneStatus("d2", true, false, 206, new DroneHealth(0.4, 0.001, 90), 300)))
+                new DroneStatusData(
+                    "d1", true, false, 206, new DroneHealthData(0.61, 0.003, 100), 400),
+                new DroneStatusData(
+                    "d2", true, false, 206, new DroneHealthData(0.4, 0.001, 90), 300)))
         .build();
   }
 
   /** As crowded as it gets: many thresholds, long reasons, an iteration that hangs. */
   public static Progress crowded() {
     Progress plain = progress();
-    return ProgressBuilder.builder(plain)
+    return ProgressData.toBuilder(plain)
         .oldestRunning(Duration.ofMinutes(3))
         .thresholds(Collections.nCopies(40, THRESHOLDS.get(1)))
         .invalid(
@@ -193,7 +203,7 @@ public final class Examples {
   }
 
   public static RunReport report() {
-    return RunReport.builder(INFO, Verdict.FAILED)
+    return RunReportData.builder(INFO, Verdict.FAILED)
         .reasons(List.of(Notice.of(Notice.Kind.THRESHOLD, "threshold p99.9 < 200 ms failed")))
         .elapsed(Duration.ofMillis(72_100))
         .complete(true)
@@ -208,14 +218,14 @@ public final class Examples {
         .counters(Map.of("orders", 1_234L))
         .drones(
             List.of(
-                DroneResultBuilder.builder()
+                DroneResultDataBuilder.builder()
                     .name("d1")
                     .process("p")
                     .state(DroneResult.State.INCOMPLETE)
                     .totals(TOTALS)
                     .lag(upTo(1))
                     .probe(upTo(1))
-                    .health(new DroneHealth(0.61, 0.003, 100))
+                    .health(new DroneHealthData(0.61, 0.003, 100))
                     .build()))
         .timeline(progress().recent())
         .warnings(List.of(Notice.of(Notice.Kind.DRONE, "the clock of d1 was stepped")))

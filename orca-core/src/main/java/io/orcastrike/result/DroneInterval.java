@@ -1,6 +1,5 @@
 package io.orcastrike.result;
 
-import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /**
@@ -8,45 +7,47 @@ import java.util.List;
  * interval of one drone, so the intervals add up to the run's totals.
  *
  * <p>Immutable.
- *
- * @param drone its index in the team, from 0
- * @param name the display name
- * @param process the id of the drone process, new for each start
- * @param number identifies the interval within the process; all its parts share it. It is negative
- *     for the iterations that were cut off at the end of a grace period.
- * @param fromSecond of the run
- * @param toSecond of the run, exclusive
- * @param series the iterations and steps that ended
- * @param totals iterations that were due, begun, dropped and ended
- * @param closes whether it is the last part of an interval with very many series
- * @param stats the drone's own statistics; only set in the last part
  */
-@RecordBuilder
-public record DroneInterval(
-    int drone,
-    String name,
-    String process,
-    long number,
-    int fromSecond,
-    int toSecond,
-    List<SeriesStats> series,
-    Totals totals,
-    boolean closes,
-    Stats stats)
-    implements RecordedInterval {
+public non-sealed interface DroneInterval extends RecordedInterval {
+  /** Returns the drone's index in the team, from 0. */
+  int drone();
 
-  /** Copies the series. */
-  public DroneInterval {
-    series = List.copyOf(series);
-  }
+  /** Returns the drone's display name. */
+  String name();
+
+  /** Returns the id of the drone process, new for each start. */
+  String process();
 
   /**
-   * A drone's own statistics.
-   *
-   * @param lag microseconds that iterations started late, excluding warm-up
-   * @param probe microseconds that a virtual thread woken every 10 ms woke late
-   * @param health the worst per-second values
-   * @param inFlight iterations running at the end
+   * Returns the number that identifies the interval within the process; all its parts share it. It
+   * is negative for the iterations that were cut off at the end of a grace period.
    */
-  public record Stats(Distribution lag, Distribution probe, DroneHealth health, long inFlight) {}
+  long number();
+
+  /** Returns the iterations and steps that ended. */
+  List<SeriesStats> series();
+
+  /** Returns the iterations that were due, begun, dropped and ended. */
+  Totals totals();
+
+  /** Tells whether it is the last part of an interval with very many series. */
+  boolean closes();
+
+  /** Returns the drone's own statistics; only set in the last part. */
+  Stats stats();
+
+  /** A drone's own statistics. */
+  interface Stats {
+    /** Returns the microseconds that iterations started late, excluding warm-up. */
+    Distribution lag();
+
+    /** Returns the microseconds that a virtual thread woken every 10 ms woke late. */
+    Distribution probe();
+
+    /** Returns the worst per-second values. */
+    DroneHealth health();
+
+    /** Returns how many iterations were running at the end. */
+    long inFlight();
+  }
 }

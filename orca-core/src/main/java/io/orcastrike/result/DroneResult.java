@@ -1,6 +1,5 @@
 package io.orcastrike.result;
 
-import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
 
@@ -8,53 +7,68 @@ import java.util.Map;
  * The result of one drone in the team.
  *
  * <p>Immutable.
- *
- * @param number its index in the team, from 0
- * @param name the display name
- * @param process the id of the drone process, new for each start
- * @param state how it ended
- * @param totals its iterations
- * @param lag microseconds that iterations started late because of the drone, excluding warm-up
- * @param probe microseconds that a virtual thread woken every 10 ms woke late
- * @param startSkewMicros how long after the agreed time its load started, by the leader's clock;
- *     negative if early
- * @param startSkewBoundMicros the skew's error bound, either way: half the shortest round trip used
- *     to compare the clocks
- * @param health the worst per-second values
- * @param results free-form results the test handed back
- * @param warnings problems that affect its numbers
  */
-@RecordBuilder
-public record DroneResult(
-    int number,
-    String name,
-    String process,
-    State state,
-    Totals totals,
-    Distribution lag,
-    Distribution probe,
-    long startSkewMicros,
-    long startSkewBoundMicros,
-    DroneHealth health,
-    Map<String, String> results,
-    List<String> warnings) {
+public interface DroneResult {
+  /** Returns its index in the team, from 0. */
+  int number();
+
+  /** Returns the display name. */
+  String name();
+
+  /** Returns the id of the drone process, new for each start. */
+  String process();
+
+  /** Returns how it ended. */
+  State state();
+
+  /** Returns its iteration counts. */
+  Totals totals();
+
+  /**
+   * Returns the microseconds that iterations started late because of the drone, excluding warm-up.
+   */
+  Distribution lag();
+
+  /** Returns the microseconds that a virtual thread woken every 10 ms woke late. */
+  Distribution probe();
+
+  /**
+   * Returns how long after the agreed time its load started, by the leader's clock; negative if
+   * early.
+   */
+  long startSkewMicros();
+
+  /**
+   * Returns the skew's error bound, either way: half the shortest round trip used to compare the
+   * clocks.
+   */
+  long startSkewBoundMicros();
+
+  /** Returns the worst per-second values. */
+  DroneHealth health();
+
+  /**
+   * Returns the settings that its clients reported, such as the protocol: the distinct values of
+   * each name, sorted.
+   */
+  Map<String, List<String>> setup();
+
+  /** Returns the free-form results that the test handed back. */
+  Map<String, String> results();
+
+  /** Returns the problems that affect its numbers. */
+  List<String> warnings();
 
   /** How a drone ended. */
-  public enum State {
+  enum State {
     /** All it recorded has arrived, and its totals agree. */
     COMPLETE,
     /** Its data is not complete. */
     INCOMPLETE
   }
 
-  /** Copies the collections. */
-  public DroneResult {
-    results = Map.copyOf(results);
-    warnings = List.copyOf(warnings);
-  }
-
   /** Returns how late the drone was at a percentile, in microseconds: starts or wake-ups. */
-  public long lagMicros(double percent) {
-    return Math.max(lag.percentile(percent), probe.percentile(percent));
+  default long lagMicros(double percent) {
+    return Math.max(lag().percentile(percent), probe().percentile(percent));
   }
 }

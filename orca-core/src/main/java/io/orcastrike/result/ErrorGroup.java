@@ -7,44 +7,34 @@ import java.util.List;
  * Errors that are counted together.
  *
  * <p>Immutable.
- *
- * @param key what they have in common
- * @param count how often
- * @param firstSecond of the run
- * @param lastSecond of the run
- * @param samples the first message, verbatim, and up to two that differ from it in more than
- *     numbers and ids
- * @param response the beginning of one response, its status line first; empty: none is known
- * @param examples up to three iterations that had this error, lowest number first
  */
-public record ErrorGroup(
-    ErrorKey key,
-    long count,
-    long firstSecond,
-    long lastSecond,
-    List<String> samples,
-    String response,
-    List<Example> examples) {
+public interface ErrorGroup {
+  /** Returns what the errors have in common. */
+  ErrorKey key();
+
+  /** Returns how often they occurred. */
+  long count();
+
+  /** Returns the second of the run in which the first occurred. */
+  long firstSecond();
+
+  /** Returns the second of the run in which the last occurred. */
+  long lastSecond();
+
+  /**
+   * Returns the first message, verbatim, and up to two that differ from it in more than numbers and
+   * ids.
+   */
+  List<String> samples();
+
+  /** Returns the beginning of one response, its status line first; empty: none is known. */
+  String response();
+
+  /** Returns up to three iterations that had this error, lowest number first. */
+  List<Example> examples();
 
   /** The maximum number of examples in a group. */
-  public static final int MAX_EXAMPLES = 3;
-
-  /** Copies the lists. */
-  public ErrorGroup {
-    samples = List.copyOf(samples);
-    examples = List.copyOf(examples);
-  }
-
-  /** Creates a group without examples. */
-  public ErrorGroup(
-      ErrorKey key,
-      long count,
-      long firstSecond,
-      long lastSecond,
-      List<String> samples,
-      String response) {
-    this(key, count, firstSecond, lastSecond, samples, response, List.of());
-  }
+  int MAX_EXAMPLES = 3;
 
   /**
    * An iteration that had an error.
@@ -55,7 +45,7 @@ public record ErrorGroup(
    * @param number of the iteration in its workload
    * @param user that ran it
    */
-  public record Example(String workload, long number, long user) {
+  record Example(String workload, long number, long user) {
 
     /** The lowest number first. */
     public static final Comparator<Example> ORDER =
@@ -75,20 +65,21 @@ public record ErrorGroup(
    *
    * @param run the series of the run
    */
-  public double share(List<SeriesStats> run) {
+  default double share(List<SeriesStats> run) {
     long calls =
         run.stream()
             .filter(
                 series ->
-                    key.equals(ErrorKey.OTHER) || series.key().scenario().equals(key.scenario()))
-            .filter(series -> series.key().step().equals(key.step()))
+                    key().equals(ErrorKey.OTHER)
+                        || series.key().scenario().equals(key().scenario()))
+            .filter(series -> series.key().step().equals(key().step()))
             .mapToLong(SeriesStats::count)
             .sum();
-    return (double) count / Math.max(1, Math.max(count, calls));
+    return (double) count() / Math.max(1, Math.max(count(), calls));
   }
 
   /** Returns the first message. */
-  public String message() {
-    return samples.isEmpty() ? key.type() : samples.get(0);
+  default String message() {
+    return samples().isEmpty() ? key().type() : samples().get(0);
   }
 }

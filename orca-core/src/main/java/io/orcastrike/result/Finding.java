@@ -4,9 +4,14 @@ package io.orcastrike.result;
  * Something in the system under test that coincided with slow responses. It need not be the cause.
  *
  * <p>Immutable.
- *
- * @param text one sentence with the evidence
- * @param metric the series that shows it
- * @param share how much of the waiting time it could account for, 0 to 1
  */
-public record Finding(String text, TargetMetric metric, double share) {}
+public interface Finding {
+  /** Returns one sentence with the evidence. */
+  String text();
+
+  /** Returns the series that shows it. */
+  TargetMetric metric();
+
+  /** Returns how much of the waiting time it could account for, 0 to 1. */
+  double share();
+}

@@ -1,63 +1,50 @@
 package io.orcastrike.result;
 
-import io.soabase.recordbuilder.core.RecordBuilder;
-
 /**
  * One interval of the run's timeline. Starts are counted when they actually happen, and outcomes
  * and latencies when the iteration ends.
  *
  * <p>Immutable.
- *
- * @param fromSecond of the run
- * @param toSecond of the run, exclusive
- * @param target iterations that were due
- * @param started iterations begun
- * @param succeeded iterations
- * @param failed iterations
- * @param dropped iterations, whatever the cause
- * @param inFlight iterations running at the end of the interval
- * @param response microseconds, of successful iterations
- * @param service microseconds, of successful iterations
  */
-@RecordBuilder
-public record Interval(
-    int fromSecond,
-    int toSecond,
-    long target,
-    long started,
-    long succeeded,
-    long failed,
-    long dropped,
-    long inFlight,
-    Distribution response,
-    Distribution service) {
+public interface Interval {
+  /** Returns the interval's first second of the run. */
+  int fromSecond();
+
+  /** Returns the interval's end second, exclusive. */
+  int toSecond();
+
+  /** Returns how many iterations were due. */
+  long target();
+
+  /** Returns how many iterations began. */
+  long started();
+
+  /** Returns how many iterations succeeded. */
+  long succeeded();
+
+  /** Returns how many iterations failed. */
+  long failed();
+
+  /** Returns how many iterations were dropped, whatever the cause. */
+  long dropped();
+
+  /** Returns how many iterations were running at the end of the interval. */
+  long inFlight();
+
+  /** Returns the response times of successful iterations, in microseconds. */
+  Distribution response();
+
+  /** Returns the service times of successful iterations, in microseconds. */
+  Distribution service();
 
   /** Merges this interval with a later one. */
-  public Interval join(Interval later) {
-    return IntervalBuilder.builder()
-        .fromSecond(fromSecond)
-        .toSecond(later.toSecond)
-        .target(target + later.target)
-        .started(started + later.started)
-        .succeeded(succeeded + later.succeeded)
-        .failed(failed + later.failed)
-        .dropped(dropped + later.dropped)
-        .inFlight(later.inFlight)
-        .response(response.plus(later.response))
-        .service(service.plus(later.service))
-        .build();
-  }
+  Interval join(Interval later);
 
   /** Returns an equal interval whose distributions are {@linkplain Distribution#packed packed}. */
-  public Interval packed() {
-    return IntervalBuilder.builder(this)
-        .response(response.packed())
-        .service(service.packed())
-        .build();
-  }
+  Interval packed();
 
   /** Returns how many seconds it spans. */
-  public int seconds() {
-    return toSecond - fromSecond;
+  default int seconds() {
+    return toSecond() - fromSecond();
   }
 }

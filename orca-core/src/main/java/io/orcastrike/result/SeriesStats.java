@@ -7,14 +7,19 @@ import java.util.List;
  * The counts and distributions of a series.
  *
  * <p>Immutable.
- *
- * @param key which series
- * @param response microseconds from due to end, pauses taken out; empty for steps
- * @param service microseconds from actual start to end, pauses taken out
- * @param pausedMicros the time spent in pauses, summed over all
  */
-public record SeriesStats(
-    SeriesKey key, Distribution response, Distribution service, long pausedMicros) {
+public interface SeriesStats {
+  /** Returns which series this is. */
+  SeriesKey key();
+
+  /** Returns the microseconds from due to end, pauses taken out; empty for steps. */
+  Distribution response();
+
+  /** Returns the microseconds from actual start to end, pauses taken out. */
+  Distribution service();
+
+  /** Returns the time spent in pauses, summed over all. */
+  long pausedMicros();
 
   /**
    * Returns the successful steps with the highest 99th percentile, slowest first. Returns scenarios
@@ -22,29 +27,29 @@ public record SeriesStats(
    *
    * @param max how many at most
    */
-  public static List<SeriesStats> slowest(List<SeriesStats> all, int max) {
+  static List<SeriesStats> slowest(List<SeriesStats> all, int max) {
     List<SeriesStats> succeeded =
         all.stream()
             .filter(
                 series ->
-                    series.key.outcome() == IterationOutcome.SUCCEEDED && !series.key.warmUp())
-            .filter(series -> series.count() > 0 && !series.key.isPart())
+                    series.key().outcome() == IterationOutcome.SUCCEEDED && !series.key().warmUp())
+            .filter(series -> series.count() > 0 && !series.key().isPart())
             .toList();
-    boolean steps = succeeded.stream().anyMatch(series -> !series.key.isIteration());
+    boolean steps = succeeded.stream().anyMatch(series -> !series.key().isIteration());
     return succeeded.stream()
-        .filter(series -> series.key.isIteration() != steps)
+        .filter(series -> series.key().isIteration() != steps)
         .sorted(Comparator.comparingLong((SeriesStats series) -> -series.judged().percentile(99)))
         .limit(max)
         .toList();
   }
 
   /** Returns how many ended. */
-  public long count() {
-    return service.count();
+  default long count() {
+    return service().count();
   }
 
   /** Returns the times that latency thresholds use: response for iterations, service for steps. */
-  public Distribution judged() {
-    return key.isIteration() ? response : service;
+  default Distribution judged() {
+    return key().isIteration() ? response() : service();
   }
 }

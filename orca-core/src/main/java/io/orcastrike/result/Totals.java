@@ -1,7 +1,5 @@
 package io.orcastrike.result;
 
-import io.soabase.recordbuilder.core.RecordBuilder;
-
 /**
  * Iteration counts, including warm-up. They always balance: planned = started + dropped +
  * notReached + undelivered. At the end, started = succeeded + failed + interrupted.
@@ -23,7 +21,6 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param notReached not yet due when the run ended
  * @param undelivered planned for a lost drone, with unknown outcome
  */
-@RecordBuilder
 public record Totals(
     long planned,
     long started,
@@ -35,7 +32,7 @@ public record Totals(
     long undelivered) {
 
   /** Nothing counted. */
-  public static final Totals ZERO = TotalsBuilder.builder().dropped(Dropped.ZERO).build();
+  public static final Totals ZERO = new Totals(0, 0, 0, 0, 0, Dropped.ZERO, 0, 0);
 
   /**
    * Iterations that were due and not begun, by cause.
@@ -61,16 +58,15 @@ public record Totals(
 
   /** Returns the sum of both. */
   public Totals plus(Totals other) {
-    return TotalsBuilder.builder()
-        .planned(planned + other.planned)
-        .started(started + other.started)
-        .succeeded(succeeded + other.succeeded)
-        .failed(failed + other.failed)
-        .interrupted(interrupted + other.interrupted)
-        .dropped(dropped.plus(other.dropped))
-        .notReached(notReached + other.notReached)
-        .undelivered(undelivered + other.undelivered)
-        .build();
+    return new Totals(
+        planned + other.planned,
+        started + other.started,
+        succeeded + other.succeeded,
+        failed + other.failed,
+        interrupted + other.interrupted,
+        dropped.plus(other.dropped),
+        notReached + other.notReached,
+        undelivered + other.undelivered);
   }
 
   /** Returns how many ended, in whatever way. */

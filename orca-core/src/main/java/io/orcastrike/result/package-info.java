@@ -1,4 +1,11 @@
-/** The results of a run as plain immutable data, for sinks and embedding programs. */
+/**
+ * The results of a run, for sinks and embedding programs. All results are immutable and have value
+ * equality.
+ *
+ * <p>A result that later versions may extend is an interface, such as {@link
+ * io.orcastrike.result.RunReport}. Only Orca implements these interfaces; for tests, orca-testkit
+ * builds reports. A value that is complete as it is, such as a key or a point, is a record.
+ */
 @NullMarked
 package io.orcastrike.result;
 

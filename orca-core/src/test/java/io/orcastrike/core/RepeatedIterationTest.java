@@ -16,9 +16,9 @@ import io.orcastrike.api.Scenario;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.RunReportData;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -213,7 +213,7 @@ class RepeatedIterationTest {
         "load:1",
         "the result is of plan \"tiny\", but the test's plan is \"shop\"");
     RunReport neverBegan =
-        RunReportBuilder.builder(report).workloads(Map.of()).slowest(List.of()).build();
+        RunReportData.toBuilder(report).workloads(Map.of()).slowest(List.of()).build();
     assertRejected(script, neverBegan, "load:0", "never ran");
     assertThat(script.calls()).isEmpty();
 

@@ -2,6 +2,7 @@ package io.orcastrike.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.result.internal.SeriesStatsData;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,7 +12,7 @@ class GeneratorDelayTest {
       new SeriesKey("load", "checkout", "", IterationOutcome.SUCCEEDED, false);
 
   private final List<SeriesStats> series =
-      List.of(new SeriesStats(CHECKOUT, micros(23_900), micros(12_000), 0));
+      List.of(new SeriesStatsData(CHECKOUT, micros(23_900), micros(12_000), 0));
   private final GeneratorDelay delay = new GeneratorDelay(micros(11_900), Distribution.EMPTY);
 
   @Test

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.ThresholdResultData;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ThresholdResultTest {
   private static ThresholdResult result(String rule, Origin origin) {
-    return ThresholdResult.builder(Threshold.parse(rule), origin, State.FAILED).build();
+    return ThresholdResultData.builder(Threshold.parse(rule), origin, State.FAILED).build();
   }
 
   @ParameterizedTest

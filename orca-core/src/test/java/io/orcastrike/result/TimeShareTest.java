@@ -3,6 +3,7 @@ package io.orcastrike.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.orcastrike.result.internal.SeriesStatsData;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,7 @@ class TimeShareTest {
             List.of(
                 series("pay", "", IterationOutcome.FAILED, 1, 40_000),
                 series("pay", "card", IterationOutcome.FAILED, 1, 40_000),
-                new SeriesStats(warm, Distribution.EMPTY, of(50, 90_000), 0),
+                new SeriesStatsData(warm, Distribution.EMPTY, of(50, 90_000), 0),
                 series("browse", "", IterationOutcome.SUCCEEDED, 1, 10_000)));
     assertThat(shares).extracting(TimeShare::step).containsExactly("card", "");
     assertThat(shares.get(0).share()).isCloseTo(0.8, within(1e-3));
@@ -68,7 +69,7 @@ class TimeShareTest {
   private static SeriesStats series(
       String scenario, String step, IterationOutcome outcome, int count, long micros) {
     Distribution times = of(count, micros);
-    return new SeriesStats(
+    return new SeriesStatsData(
         new SeriesKey("load", scenario, step, outcome, false),
         step.isEmpty() ? times : Distribution.EMPTY,
         times,

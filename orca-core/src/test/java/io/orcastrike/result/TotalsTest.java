@@ -2,6 +2,7 @@ package io.orcastrike.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.result.internal.TotalsBuilder;
 import org.junit.jupiter.api.Test;
 
 class TotalsTest {

@@ -2,19 +2,20 @@ package io.orcastrike.elasticsearch;
 
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.protocol.JournalReader;
-import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneInterval;
-import io.orcastrike.result.DroneIntervalBuilder;
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.Finding;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.RecordedInterval;
-import io.orcastrike.result.RunInfoBuilder;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.RunReportBuilder;
-import io.orcastrike.result.SwarmInterval;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
+import io.orcastrike.result.internal.DroneHealthData;
+import io.orcastrike.result.internal.DroneIntervalDataBuilder;
+import io.orcastrike.result.internal.DroneStatsData;
+import io.orcastrike.result.internal.FindingData;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.SwarmIntervalData;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,12 +47,12 @@ final class Deliveries {
   static RunReport probed(RunReport report) {
     List<TargetSeries.Point> points =
         List.of(new TargetSeries.Point(0, 2, 3, 4), new TargetSeries.Point(8, 9, 0.25, 0.25));
-    return RunReportBuilder.builder(report)
+    return RunReportData.toBuilder(report)
         .targetSeries(
             List.of(
                 new TargetSeries(pending("shop:8080"), points),
                 new TargetSeries(pending("shop:8081"), points)))
-        .findings(List.of(new Finding("4 threads were waiting", pending("shop:8080"), 0.75)))
+        .findings(List.of(new FindingData("4 threads were waiting", pending("shop:8080"), 0.75)))
         .build();
   }
 
@@ -60,8 +61,8 @@ final class Deliveries {
   }
 
   private static RunReport with(RunReport report, String runId, Map<String, String> tags) {
-    return RunReportBuilder.builder(report)
-        .info(RunInfoBuilder.builder(report.info()).runId(runId).tags(tags).build())
+    return RunReportData.toBuilder(report)
+        .info(RunInfoData.toBuilder(report.info()).runId(runId).tags(tags).build())
         .build();
   }
 
@@ -76,13 +77,13 @@ final class Deliveries {
       for (Interval next : report.timeline().subList(from + 1, from + 10)) {
         whole = whole.join(next);
       }
-      all.add(new SwarmInterval(whole, report.drones().size(), 0));
+      all.add(new SwarmIntervalData(whole, report.drones().size(), 0));
     }
     return all;
   }
 
   private static DroneInterval interval(RunReport report, DroneResult drone, int from) {
-    return DroneIntervalBuilder.builder()
+    return DroneIntervalDataBuilder.builder()
         .drone(drone.number())
         .name(drone.name())
         .process(drone.process())
@@ -92,7 +93,7 @@ final class Deliveries {
         .series(report.series())
         .totals(drone.totals())
         .closes(true)
-        .stats(new DroneInterval.Stats(drone.lag(), drone.probe(), new DroneHealth(0.5, 0, 64), 2))
+        .stats(new DroneStatsData(drone.lag(), drone.probe(), new DroneHealthData(0.5, 0, 64), 2))
         .build();
   }
 

@@ -5,15 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.DroneHealth;
-import io.orcastrike.result.DroneInterval;
-import io.orcastrike.result.DroneIntervalBuilder;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.DroneHealthData;
+import io.orcastrike.result.internal.DroneIntervalDataBuilder;
+import io.orcastrike.result.internal.DroneStatsData;
+import io.orcastrike.result.internal.SeriesStatsData;
 import io.orcastrike.testkit.SampleReports;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -94,17 +95,17 @@ class HostileNamesTest {
     List<SeriesStats> series = new ArrayList<>();
     for (String name : NAMES) {
       SeriesKey key = new SeriesKey(name, name, name, IterationOutcome.SUCCEEDED, false);
-      series.add(new SeriesStats(key, Distribution.EMPTY, one, 0));
+      series.add(new SeriesStatsData(key, Distribution.EMPTY, one, 0));
     }
     return List.of(
-        DroneIntervalBuilder.builder()
+        DroneIntervalDataBuilder.builder()
             .name(SampleReports.HOSTILE)
             .process(SampleReports.HOSTILE)
             .toSecond(10)
             .series(series)
             .totals(Totals.ZERO)
             .closes(true)
-            .stats(new DroneInterval.Stats(one, one, new DroneHealth(0.1, 0, 1), 0))
+            .stats(new DroneStatsData(one, one, new DroneHealthData(0.1, 0, 1), 0))
             .build());
   }
 }

@@ -49,12 +49,12 @@ class Http2NegotiationTest {
         Http http = client(target.url())) {
       String location = other + "://localhost:" + old.port();
       target.on("/moved", exchange -> Target.answer(exchange, 302, "", "Location", location));
-      assertThat(drone.results()).containsEntry("setup.protocol", "HTTP/2");
+      assertThat(drone.setup("protocol")).containsExactly("HTTP/2");
 
       for (int i = 0; i < 2; i++) {
         assertThat(http.user(it).get("/moved").text()).isEqualTo("HTTP/1.1");
       }
-      assertThat(drone.results().get("setup.protocol")).contains("HTTP/1.1");
+      assertThat(drone.setup("protocol")).contains("HTTP/1.1");
     }
   }
 

@@ -8,12 +8,13 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.ProgressBuilder;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.internal.ProgressData;
+import io.orcastrike.result.internal.ProgressDataBuilder;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.testkit.ResultSinkContract;
 import io.orcastrike.testkit.SampleReports;
@@ -99,8 +100,8 @@ class MicrometerSinkTest extends ResultSinkContract {
     TargetMetric heap = new TargetMetric("shop:8080", "heap", TargetMetric.Kind.BYTES, "heap used");
     List<TargetSeries.Point> points =
         List.of(new TargetSeries.Point(1, 2, 7, 7), new TargetSeries.Point(4, 5, 0, 0));
-    ProgressBuilder progress =
-        ProgressBuilder.builder(SampleReports.progress(report, 5))
+    ProgressDataBuilder progress =
+        ProgressData.toBuilder(SampleReports.progress(report, 5))
             .targetSeries(List.of(new TargetSeries(heap, points)));
     MicrometerSink sink = MicrometerSink.to(registry);
     sink.started(report.info());

@@ -114,7 +114,7 @@ class CertificatesTest extends BothProviders {
   static String reported(HttpBuilder client) {
     FakeDrone drone = new FakeDrone();
     client.open(drone).close();
-    return drone.results().get("setup.TLS");
+    return String.join(", ", drone.setup("TLS"));
   }
 
   private static void tellSni(Line line) throws IOException {

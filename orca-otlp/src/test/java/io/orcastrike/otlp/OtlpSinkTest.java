@@ -9,15 +9,17 @@ import io.orcastrike.otlp.FakeCollector.Request;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.Finding;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.internal.FindingData;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.RunReportDataBuilder;
+import io.orcastrike.result.internal.SeriesStatsData;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.testkit.ResultSinkContract;
 import io.orcastrike.testkit.SampleReports;
@@ -108,10 +110,11 @@ class OtlpSinkTest extends ResultSinkContract {
             .sorted()
             .toArray();
     Distribution times = distribution(micros);
-    SeriesStats warmUp = new SeriesStats(BUY.with(BUY.outcome(), true), distribution(1), times, 0);
-    List<SeriesStats> series = List.of(new SeriesStats(BUY, times, times, 0), warmUp);
+    SeriesStats warmUp =
+        new SeriesStatsData(BUY.with(BUY.outcome(), true), distribution(1), times, 0);
+    List<SeriesStats> series = List.of(new SeriesStatsData(BUY, times, times, 0), warmUp);
 
-    Request request = export(RunReportBuilder.builder(REPORT).series(series));
+    Request request = export(RunReportData.toBuilder(REPORT).series(series));
 
     String name = "orca.iterations.response.duration";
     assertThat(request.metric(name).getUnit()).isEqualTo("s");
@@ -136,7 +139,7 @@ class OtlpSinkTest extends ResultSinkContract {
   void countsZerosApartAndKeepsBoundsInclusive() throws Exception {
     Map<String, Distribution> sizes = Map.of("cart size", distribution(0, 0, 1, 2, 1024));
     var point =
-        export(RunReportBuilder.builder(REPORT).distributions(sizes))
+        export(RunReportData.toBuilder(REPORT).distributions(sizes))
             .histograms("orca.custom.distribution")
             .getFirst();
 
@@ -150,7 +153,7 @@ class OtlpSinkTest extends ResultSinkContract {
   void exportsChecksCountersAndThresholds() throws Exception {
     Request request =
         export(
-            RunReportBuilder.builder(REPORT)
+            RunReportData.toBuilder(REPORT)
                 .checks(List.of(new CheckResult("buy", "has total", 7, 2)))
                 .counters(Map.of("orders placed", 12L)));
 
@@ -174,10 +177,10 @@ class OtlpSinkTest extends ResultSinkContract {
         List.of(new TargetSeries.Point(0, 3, 2, 5), new TargetSeries.Point(9, 10, 10, 10));
     Request request =
         export(
-            RunReportBuilder.builder(REPORT)
+            RunReportData.toBuilder(REPORT)
                 .targetSeries(
                     List.of(new TargetSeries(pool, points), new TargetSeries(silent, List.of())))
-                .findings(List.of(new Finding("10 threads waited", pool, 0.8))));
+                .findings(List.of(new FindingData("10 threads waited", pool, 0.8))));
 
     assertThat(request.values("orca.target.mean", Map.of("metric", "pending")))
         .containsExactly(4.0);
@@ -233,7 +236,7 @@ class OtlpSinkTest extends ResultSinkContract {
         .hasMessageEndingWith("no answer within 300 ms");
   }
 
-  private Request export(RunReportBuilder report) throws Exception {
+  private Request export(RunReportDataBuilder report) throws Exception {
     sink().ended(report.build());
     return collector.last();
   }

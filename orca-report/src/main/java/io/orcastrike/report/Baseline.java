@@ -4,10 +4,10 @@ import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.result.RunInfo;
-import io.orcastrike.result.RunInfoBuilder;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -131,8 +131,8 @@ public final class Baseline {
   /** Keeps ignored parameters from counting as a different load. All others are equal already. */
   private static RunReport withParametersOf(RunReport report, RunReport before) {
     RunInfo info =
-        RunInfoBuilder.builder(before.info()).parameters(report.info().parameters()).build();
-    return RunReportBuilder.builder(before).info(info).build();
+        RunInfoData.toBuilder(before.info()).parameters(report.info().parameters()).build();
+    return RunReportData.toBuilder(before).info(info).build();
   }
 
   /** Returns the prefix of the names of a plan's files. Deleting them resets its baseline. */

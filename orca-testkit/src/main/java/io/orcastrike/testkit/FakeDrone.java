@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ public final class FakeDrone implements DroneContext {
   private final Map<String, String> values;
   private volatile @Nullable Set<Target> permitted;
   private final Map<String, String> results = new ConcurrentHashMap<>();
+  private final Map<String, Set<String>> setup = new ConcurrentHashMap<>();
   private final Map<String, Long> counters = new ConcurrentHashMap<>();
   private final Map<String, Queue<Long>> recorded = new ConcurrentHashMap<>();
   private final String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
@@ -118,6 +120,11 @@ public final class FakeDrone implements DroneContext {
     return new TreeMap<>(results);
   }
 
+  /** Returns the distinct values that clients reported for a name of the setup, sorted. */
+  public List<String> setup(String name) {
+    return List.copyOf(setup.getOrDefault(name, Set.of()));
+  }
+
   /**
    * Returns a context that asks for no warm-up iterations, runs none, and watches no event loops.
    */
@@ -148,7 +155,7 @@ public final class FakeDrone implements DroneContext {
 
     @Override
     public void reportSetup(String name, String value) {
-      result("setup." + name, value);
+      setup.computeIfAbsent(name, first -> new ConcurrentSkipListSet<>()).add(value);
     }
   }
 }

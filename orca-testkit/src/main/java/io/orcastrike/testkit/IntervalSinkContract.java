@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.result.DroneInterval;
-import io.orcastrike.result.DroneIntervalBuilder;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.SwarmInterval;
+import io.orcastrike.result.internal.DroneIntervalDataBuilder;
+import io.orcastrike.result.internal.DroneStatsData;
+import io.orcastrike.result.internal.SwarmIntervalData;
 import io.orcastrike.spi.IntervalSink;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,7 +112,7 @@ public abstract class IntervalSinkContract extends ResultSinkContract {
         intervals.add(of(report, drone, from));
       }
       intervals.add(
-          new SwarmInterval(
+          new SwarmIntervalData(
               report.timeline().subList(from, from + 10).stream()
                   .reduce((one, next) -> one.join(next))
                   .orElseThrow(),
@@ -122,7 +123,7 @@ public abstract class IntervalSinkContract extends ResultSinkContract {
   }
 
   private static DroneInterval of(RunReport report, DroneResult drone, int from) {
-    return DroneIntervalBuilder.builder()
+    return DroneIntervalDataBuilder.builder()
         .drone(drone.number())
         .name(drone.name())
         .process(drone.process())
@@ -132,7 +133,7 @@ public abstract class IntervalSinkContract extends ResultSinkContract {
         .series(report.series())
         .totals(drone.totals())
         .closes(true)
-        .stats(new DroneInterval.Stats(drone.lag(), drone.probe(), drone.health(), 2))
+        .stats(new DroneStatsData(drone.lag(), drone.probe(), drone.health(), 2))
         .build();
   }
 }

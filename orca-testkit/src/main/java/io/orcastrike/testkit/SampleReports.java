@@ -4,35 +4,43 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.DroneResultBuilder;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.IntervalBuilder;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.Progress;
-import io.orcastrike.result.ProgressBuilder;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
-import io.orcastrike.result.SlowIterationBuilder;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
-import io.orcastrike.result.TotalsBuilder;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.DroneHealthData;
+import io.orcastrike.result.internal.DroneResultDataBuilder;
+import io.orcastrike.result.internal.DroneStatusData;
+import io.orcastrike.result.internal.ErrorGroupData;
+import io.orcastrike.result.internal.IntervalDataBuilder;
+import io.orcastrike.result.internal.ProgressDataBuilder;
+import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.result.internal.SlowIterationDataBuilder;
+import io.orcastrike.result.internal.SlowStepData;
+import io.orcastrike.result.internal.ThresholdResultData;
+import io.orcastrike.result.internal.TotalsBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -50,6 +58,11 @@ public final class SampleReports {
   private static final int SECONDS = 20;
 
   private SampleReports() {}
+
+  /** Returns a builder for a report of the named plan, with contents of your choice. */
+  public static SampleReportBuilder builder(String plan) {
+    return new SampleReportBuilder(plan);
+  }
 
   /** Returns a run of three drones that passed every threshold. */
   public static RunReport passed() {
@@ -90,7 +103,7 @@ public final class SampleReports {
   public static Progress progress(RunReport report, int second) {
     List<Interval> recent =
         report.timeline().stream().filter(interval -> interval.toSecond() <= second).toList();
-    return ProgressBuilder.builder()
+    return ProgressDataBuilder.builder()
         .elapsed(Duration.ofSeconds(second))
         .planned(report.info().planned())
         .state(
@@ -111,7 +124,7 @@ public final class SampleReports {
   }
 
   private static Progress.DroneStatus status(DroneResult drone) {
-    return new Progress.DroneStatus(drone.name(), true, false, 2, drone.health(), 90);
+    return new DroneStatusData(drone.name(), true, false, 2, drone.health(), 90);
   }
 
   /**
@@ -127,7 +140,7 @@ public final class SampleReports {
     private Rates rates() {
       Totals totals = totals(1);
       double time = seconds;
-      return new Rates(
+      return new RatesData(
           time,
           Map.of(name, time),
           totals.planned() / time,
@@ -137,11 +150,11 @@ public final class SampleReports {
 
     RunReport report(Verdict verdict, List<Notice> reasons) {
       boolean began = drones > 0;
-      return RunReport.builder(info(), verdict)
+      return RunReportData.builder(info(), verdict)
           .reasons(reasons)
           .elapsed(Duration.ofMillis(seconds * 1_000L + 7))
           .complete(began)
-          .rates(began ? rates() : Rates.NONE)
+          .rates(began ? rates() : RatesData.NONE)
           .totals(totals(1))
           .workloads(began ? Map.of(name, totals(1)) : Map.of())
           .series(IntStream.range(0, scenarios).boxed().flatMap(i -> series(i).stream()).toList())
@@ -165,7 +178,7 @@ public final class SampleReports {
     }
 
     private RunInfo info() {
-      return RunInfo.builder("20260101-000000-7f3a", name)
+      return RunInfoData.builder("20260101-000000-7f3a", name)
           .targets(List.of(name))
           .test(name)
           .lock(List.of(new LockedFile(name, "ab".repeat(32))))
@@ -197,9 +210,9 @@ public final class SampleReports {
     private List<SeriesStats> series(int scenario) {
       Distribution service = times(EACH, 4_000 + 10L * scenario);
       return List.of(
-          new SeriesStats(
+          new SeriesStatsData(
               key(scenario, "", IterationOutcome.SUCCEEDED), times(EACH, 5_000), service, 300_000),
-          new SeriesStats(
+          new SeriesStatsData(
               key(scenario, name, IterationOutcome.FAILED), Distribution.EMPTY, service, 0));
     }
 
@@ -234,11 +247,12 @@ public final class SampleReports {
       State state = verdict == Verdict.FAILED ? State.FAILED : State.PASSED;
       OptionalLong breach = state == State.FAILED ? OptionalLong.of(3) : OptionalLong.empty();
       return List.of(
-          ThresholdResult.builder(Metric.p95(name).below(Duration.ofMillis(5)), Origin.PLAN, state)
+          ThresholdResultData.builder(
+                  Metric.p95(name).below(Duration.ofMillis(5)), Origin.PLAN, state)
               .observed(OptionalDouble.of(9.5))
               .firstBreach(breach)
               .build(),
-          ThresholdResult.builder(Metric.counter(name).below(0.01), Origin.PLAN, State.PASSED)
+          ThresholdResultData.builder(Metric.counter(name).below(0.01), Origin.PLAN, State.PASSED)
               .expression(name)
               .observed(OptionalDouble.of(0))
               .explanation(name)
@@ -247,11 +261,11 @@ public final class SampleReports {
 
     private ErrorGroup error(int kind) {
       ErrorKey key = new ErrorKey(name + "-0", name, name + kind, 503, name);
-      return new ErrorGroup(key, 1, 1, 9, List.of(name + " " + kind), name);
+      return new ErrorGroupData(key, 1, 1, 9, List.of(name + " " + kind), name);
     }
 
     private SlowIteration slow(int scenario) {
-      return SlowIterationBuilder.builder()
+      return SlowIterationDataBuilder.builder()
           .workload(name)
           .scenario(name + "-" + scenario)
           .number(42)
@@ -262,9 +276,7 @@ public final class SampleReports {
           .outcome(IterationOutcome.SUCCEEDED)
           .trace(clipped())
           .steps(
-              List.of(
-                  new SlowIteration.Step(
-                      clipped(), IterationOutcome.FAILED, 100, 7_000, clipped())))
+              List.of(new SlowStepData(clipped(), IterationOutcome.FAILED, 100, 7_000, clipped())))
           .build();
     }
 
@@ -274,7 +286,7 @@ public final class SampleReports {
     }
 
     private DroneResult drone(int number) {
-      return DroneResultBuilder.builder()
+      return DroneResultDataBuilder.builder()
           .number(number)
           .name(name + "-" + number)
           .process("process-" + number)
@@ -284,14 +296,14 @@ public final class SampleReports {
           .probe(times(100, 60))
           .startSkewMicros(12)
           .startSkewBoundMicros(3)
-          .health(new DroneHealth(0.4, 0.01, 64))
+          .health(new DroneHealthData(0.4, 0.01, 64))
           .results(Map.of(name, name))
           .warnings(List.of(name))
           .build();
     }
 
     private static Interval interval(int second) {
-      return IntervalBuilder.builder()
+      return IntervalDataBuilder.builder()
           .fromSecond(second)
           .toSecond(second + 1)
           .target(101)

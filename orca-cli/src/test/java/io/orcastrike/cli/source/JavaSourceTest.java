@@ -90,7 +90,8 @@ class JavaSourceTest {
     }
     assertThat(folder.resolve("out/result.json"))
         .content()
-        .contains("setup.protocol", "does not speak HTTP/2");
+        .contains("does not speak HTTP/2")
+        .containsPattern("\"setup\" : \\{\\s+\"protocol\"");
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.testkit.SampleReports;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +28,11 @@ class GitHubAnnotationsTest {
   @Test
   void showsReasonInsteadOfMetricsForInvalidRun() {
     RunReport report =
-        Examples.report()
-            .withVerdict(
-                Verdict.INVALID,
-                List.of(
-                    Notice.of(Kind.DRONE, "d1 was late"), Notice.of(Kind.DRONE, "d2 was late")));
+        RunReportData.toBuilder(Examples.report())
+            .verdict(Verdict.INVALID)
+            .reasons(
+                List.of(Notice.of(Kind.DRONE, "d1 was late"), Notice.of(Kind.DRONE, "d2 was late")))
+            .build();
     assertThat(GitHubAnnotations.annotations(report))
         .first()
         .isEqualTo("::error title=Orca%3A shop%3A INVALID::d1 was late%0Ad2 was late");
@@ -41,28 +42,30 @@ class GitHubAnnotationsTest {
   @Test
   void showsFailedDeliveries() {
     RunReport report =
-        SampleReports.passed()
-            .withWarnings(List.of())
-            .withDeliveries(
-                List.of(new Delivery("es", false, "9 of 10"), new Delivery("db", true, "all")));
+        RunReportData.toBuilder(SampleReports.passed())
+            .warnings(List.of())
+            .deliveries(
+                List.of(new Delivery("es", false, "9 of 10"), new Delivery("db", true, "all")))
+            .build();
     assertThat(GitHubAnnotations.annotations(report))
         .containsExactly("::warning title=Orca%3A shop::es is missing data: 9 of 10");
   }
 
   @Test
   void printsNothingForPassedRun() {
-    assertThat(GitHubAnnotations.annotations(SampleReports.passed().withWarnings(List.of())))
+    assertThat(
+            GitHubAnnotations.annotations(
+                RunReportData.toBuilder(SampleReports.passed()).warnings(List.of()).build()))
         .isEmpty();
   }
 
   @Test
   void showsAtMostTenWorstFirst() {
     RunReport report =
-        Examples.report()
-            .withWarnings(
-                IntStream.range(0, 40)
-                    .mapToObj(i -> Notice.of(Kind.TEST, "warning " + i))
-                    .toList());
+        RunReportData.toBuilder(Examples.report())
+            .warnings(
+                IntStream.range(0, 40).mapToObj(i -> Notice.of(Kind.TEST, "warning " + i)).toList())
+            .build();
     List<String> lines = GitHubAnnotations.annotations(report);
     assertThat(lines).hasSize(10);
     assertThat(lines.get(0)).startsWith("::error");
@@ -72,9 +75,11 @@ class GitHubAnnotationsTest {
   @Test
   void escapesWorkflowCommandsInNames() {
     RunReport report =
-        SampleReports.named("a,title=b::c%\r\n::stop-commands::x\n##[add-mask]y")
-            .withVerdict(
-                Verdict.FAILED, List.of(Notice.of(Kind.TEST, "::error::z\n::stop-commands::x")));
+        RunReportData.toBuilder(
+                SampleReports.named("a,title=b::c%\r\n::stop-commands::x\n##[add-mask]y"))
+            .verdict(Verdict.FAILED)
+            .reasons(List.of(Notice.of(Kind.TEST, "::error::z\n::stop-commands::x")))
+            .build();
     assertThat(GitHubAnnotations.annotations(report))
         .isNotEmpty()
         .allMatch(line -> line.startsWith("::error title=") || line.startsWith("::warning title="))

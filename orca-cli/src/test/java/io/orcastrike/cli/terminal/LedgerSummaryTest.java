@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.result.AffectedWrites;
-import io.orcastrike.result.LedgerResultBuilder;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.LedgerResultDataBuilder;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.testkit.SampleReports;
 import java.util.List;
 import java.util.OptionalDouble;
@@ -23,8 +24,8 @@ class LedgerSummaryTest {
           + " abcdefghij-a0-301";
   private static final String REASON = "threshold failed: lost(orders) was 2 (limit 0)";
 
-  private static LedgerResultBuilder ledger(String name) {
-    return LedgerResultBuilder.builder()
+  private static LedgerResultDataBuilder ledger(String name) {
+    return LedgerResultDataBuilder.builder()
         .name(name)
         .attempted(1_200)
         .acknowledged(1_190)
@@ -38,11 +39,11 @@ class LedgerSummaryTest {
 
   private static RunReport report(int limit, State state, Notice... reasons) {
     ThresholdResult lost =
-        ThresholdResult.builder(Threshold.parse("lost(orders) <= " + limit), Origin.PLAN, state)
+        ThresholdResultData.builder(Threshold.parse("lost(orders) <= " + limit), Origin.PLAN, state)
             .observed(OptionalDouble.of(2))
             .explanation(MISSING)
             .build();
-    return RunReportBuilder.builder(SampleReports.passed())
+    return RunReportData.toBuilder(SampleReports.passed())
         .reasons(List.of(reasons))
         .thresholds(List.of(lost))
         .ledgers(

@@ -6,7 +6,7 @@ import io.orcastrike.cli.Examples;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.Progress;
-import io.orcastrike.result.ProgressBuilder;
+import io.orcastrike.result.internal.ProgressData;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class LiveBlockTest {
   @Test
   void stopsTheClockAtThePlannedTimeWhileFinishing() {
     Progress finishing =
-        ProgressBuilder.builder(Examples.progress())
+        ProgressData.toBuilder(Examples.progress())
             .elapsed(Duration.ofSeconds(306))
             .state(Progress.State.FINISHING)
             .build();
@@ -41,7 +41,7 @@ class LiveBlockTest {
   @Test
   void showsNoRatesWhileVerifying() {
     Progress verifying =
-        ProgressBuilder.builder(Examples.progress()).state(Progress.State.VERIFYING).build();
+        ProgressData.toBuilder(Examples.progress()).state(Progress.State.VERIFYING).build();
     List<String> lines = LiveBlock.lines(Examples.INFO, verifying, UNICODE, 80);
     assertThat(lines.get(0)).endsWith("  verifying");
     assertThat(lines.get(1)).isEqualTo("load      ended; verifying what the target has stored");

@@ -6,7 +6,8 @@ import io.orcastrike.cli.Examples;
 import io.orcastrike.cli.TestConsole;
 import io.orcastrike.report.ProgressLog;
 import io.orcastrike.result.Progress;
-import io.orcastrike.result.ProgressBuilder;
+import io.orcastrike.result.internal.DroneStatusData;
+import io.orcastrike.result.internal.ProgressData;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,7 @@ class ProgressLogTest {
     List<String> lines = new ArrayList<>();
     ProgressLog log = new ProgressLog(lines::add);
     for (int second : new int[] {3, 14}) {
-      log.progressed(ProgressBuilder.builder(at(second)).state(Progress.State.VERIFYING).build());
+      log.progressed(ProgressData.toBuilder(at(second)).state(Progress.State.VERIFYING).build());
     }
     assertThat(lines).containsExactly("t=3s state=verifying");
   }
@@ -46,8 +47,8 @@ class ProgressLogTest {
   void reportsUnknownValidityWithoutDroneData() {
     List<Progress.DroneStatus> silent =
         Examples.progress().drones().stream()
-            .map(
-                drone -> new Progress.DroneStatus(drone.name(), false, false, 0, drone.health(), 0))
+            .<Progress.DroneStatus>map(
+                drone -> new DroneStatusData(drone.name(), false, false, 0, drone.health(), 0))
             .toList();
 
     assertThat(line(at(10, silent))).endsWith(" drones=0/2 valid=unknown note=\"no current data\"");
@@ -57,7 +58,7 @@ class ProgressLogTest {
   void showsNoRatesWhileOneDroneIsBehind() {
     Progress.DroneStatus first = Examples.progress().drones().getFirst();
     Progress progress =
-        at(10, List.of(first, new Progress.DroneStatus("d2", true, true, 0, first.health(), 0)));
+        at(10, List.of(first, new DroneStatusData("d2", true, true, 0, first.health(), 0)));
 
     assertThat(line(progress))
         .startsWith("t=10s target=- started=- ")
@@ -84,9 +85,6 @@ class ProgressLogTest {
 
   private static Progress at(int second, List<Progress.DroneStatus> drones) {
     Progress plain = Examples.progress();
-    return ProgressBuilder.builder(plain)
-        .elapsed(Duration.ofSeconds(second))
-        .drones(drones)
-        .build();
+    return ProgressData.toBuilder(plain).elapsed(Duration.ofSeconds(second)).drones(drones).build();
   }
 }

@@ -9,11 +9,12 @@ import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.testkit.SampleReports;
 import java.nio.file.Path;
 import java.util.List;
@@ -76,7 +77,7 @@ class SummaryTest {
   @Test
   void foldsPassedDefaultThresholdsIntoOneLine() {
     RunReport report =
-        RunReportBuilder.builder(Examples.report())
+        RunReportData.toBuilder(Examples.report())
             .thresholds(
                 List.of(
                     threshold("p99 < 250 ms", Origin.PLAN, State.PASSED),
@@ -118,12 +119,16 @@ class SummaryTest {
   @Test
   void reportsDeliveryOnce() {
     Delivery delivery = new Delivery("es", false, "9 of 10 arrived");
-    RunReport warned = Examples.report().withDeliveries(List.of(delivery));
+    RunReport warned =
+        RunReportData.toBuilder(Examples.report()).deliveries(List.of(delivery)).build();
     assertThat(text(warned, UNICODE)).containsOnlyOnce("9 of 10 arrived");
     RunReport decided =
-        warned.withVerdict(
-            Verdict.NOT_COMPLETED,
-            List.of(new Notice(Notice.Kind.SINK, "es", "es is missing data: 9 of 10 arrived", "")));
+        RunReportData.toBuilder(warned)
+            .verdict(Verdict.NOT_COMPLETED)
+            .reasons(
+                List.of(
+                    new Notice(Notice.Kind.SINK, "es", "es is missing data: 9 of 10 arrived", "")))
+            .build();
     assertThat(text(decided, UNICODE))
         .containsOnlyOnce("9 of 10 arrived")
         .contains("es  is missing data: see the verdict");
@@ -135,7 +140,7 @@ class SummaryTest {
   }
 
   private static ThresholdResult threshold(String rule, Origin origin, State state) {
-    return ThresholdResult.builder(Threshold.parse(rule), origin, state)
+    return ThresholdResultData.builder(Threshold.parse(rule), origin, state)
         .observed(OptionalDouble.of(0.01))
         .build();
   }

@@ -10,6 +10,7 @@ import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.SeriesStatsData;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -72,7 +73,7 @@ final class RunSamples {
 
   private SeriesStats series(SeriesKey key) {
     return series.getOrDefault(
-        key, new SeriesStats(key, Distribution.EMPTY, Distribution.EMPTY, 0));
+        key, new SeriesStatsData(key, Distribution.EMPTY, Distribution.EMPTY, 0));
   }
 
   boolean hasSucceeded(SeriesKey key) {

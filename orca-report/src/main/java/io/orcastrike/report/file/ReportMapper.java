@@ -31,9 +31,13 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.TimeSeries;
+import io.orcastrike.result.internal.ResultRecords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
@@ -43,6 +47,9 @@ import org.jspecify.annotations.Nullable;
  * Writes the records of a report as JSON, and reads them. A key is the name of the record's
  * component, with its unit: a duration is in seconds, and a distribution of times is in
  * milliseconds.
+ *
+ * <p>A list, a map or an optional value that is missing from a file is read as empty, so results
+ * can gain components of these types. Any other missing component is an error.
  *
  * <p>Safe for use by many threads.
  */
@@ -56,13 +63,17 @@ final class ReportMapper {
                   .addSerializer(new DistributionSerializer(1, true))
                   .addDeserializer(Distribution.class, new DistributionDeserializer())
                   .addKeySerializer(String.class, new KeySerializer()))
+          .addModule(resultRecords())
           .propertyNamingStrategy(new NamesWithUnits())
           .visibility(PropertyAccessor.ALL, Visibility.NONE)
           .visibility(PropertyAccessor.FIELD, Visibility.ANY)
           .visibility(PropertyAccessor.CREATOR, Visibility.ANY)
           .defaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
-          .withConfigOverride(OptionalDouble.class, ReportMapper::mayBeNull)
-          .withConfigOverride(OptionalLong.class, ReportMapper::mayBeNull)
+          .withConfigOverride(List.class, ReportMapper::mayBeMissing)
+          .withConfigOverride(Map.class, ReportMapper::mayBeMissing)
+          .withConfigOverride(Optional.class, ReportMapper::mayBeMissing)
+          .withConfigOverride(OptionalDouble.class, ReportMapper::mayBeMissing)
+          .withConfigOverride(OptionalLong.class, ReportMapper::mayBeMissing)
           .enable(SerializationFeature.INDENT_OUTPUT)
           .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
           .enable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
@@ -71,7 +82,6 @@ final class ReportMapper {
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-          .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .build();
 
@@ -79,8 +89,14 @@ final class ReportMapper {
 
   private ReportMapper() {}
 
-  private static void mayBeNull(MutableConfigOverride type) {
-    type.setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.SET));
+  private static SimpleModule resultRecords() {
+    SimpleModule records = new SimpleModule();
+    ResultRecords.forEach(records::addAbstractTypeMapping);
+    return records;
+  }
+
+  private static void mayBeMissing(MutableConfigOverride type) {
+    type.setSetterInfo(JsonSetter.Value.construct(Nulls.AS_EMPTY, Nulls.FAIL));
   }
 
   /** Begins a document with the version of its schema. */

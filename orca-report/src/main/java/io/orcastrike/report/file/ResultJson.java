@@ -54,7 +54,8 @@ public final class ResultJson implements ResultSink {
 
   /**
    * Reads a result. It equals the written report, except that unpaired surrogates in names become
-   * question marks.
+   * question marks. Unknown fields are ignored, and those that an earlier version did not write are
+   * empty.
    *
    * @throws IOException if there is no such file, it is larger than 256 MB, or holds no result of
    *     the version {@link #SCHEMA}; the message says what is wrong, and where
@@ -74,7 +75,6 @@ public final class ResultJson implements ResultSink {
               file));
     }
     JsonNode document = document(bytes, file);
-    addNewerKeys(document);
     try {
       return ReportMapper.JSON.treeToValue(document, RunReport.class);
     } catch (JsonMappingException e) {
@@ -88,25 +88,6 @@ public final class ResultJson implements ResultSink {
               + " by another Orca version: "
               + file,
           e);
-    }
-  }
-
-  /** Keeps earlier results readable, since they serve as baselines. */
-  private static void addNewerKeys(JsonNode document) {
-    if (document instanceof ObjectNode result) {
-      result.putIfAbsent("targetSeries", result.arrayNode());
-      result.putIfAbsent("findings", result.arrayNode());
-      result.putIfAbsent("ledgers", result.arrayNode());
-    }
-    for (JsonNode each : document.path("errors")) {
-      if (each instanceof ObjectNode error) {
-        error.putIfAbsent("examples", error.arrayNode());
-      }
-    }
-    for (JsonNode each : document.path("thresholds")) {
-      if (each instanceof ObjectNode threshold) {
-        threshold.putIfAbsent("loadAtBreach", threshold.textNode(""));
-      }
     }
   }
 

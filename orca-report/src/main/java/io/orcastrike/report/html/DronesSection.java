@@ -31,6 +31,11 @@ final class DronesSection {
       notes.add("%s was lost at %s: %s".formatted(loss.drone(), at, loss.reason()));
     }
     for (DroneResult drone : report.drones()) {
+      new TreeMap<>(drone.setup())
+          .forEach(
+              (name, values) ->
+                  notes.add(
+                      "%s: %s = %s".formatted(drone.name(), name, String.join(", ", values))));
       new TreeMap<>(drone.results())
           .forEach((name, value) -> notes.add("%s: %s = %s".formatted(drone.name(), name, value)));
     }

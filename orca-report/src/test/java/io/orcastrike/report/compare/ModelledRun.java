@@ -4,7 +4,6 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.IntervalBuilder;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunInfo;
@@ -13,8 +12,13 @@ import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
-import io.orcastrike.result.TotalsBuilder;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.IntervalDataBuilder;
+import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.result.internal.TotalsBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -141,7 +145,7 @@ final class ModelledRun {
     Map<String, Double> each = new HashMap<>();
     workloads.keySet().forEach(workload -> each.put(workload, seconds));
     double rate = workloads.values().stream().mapToLong(Totals::started).sum() / seconds;
-    return new Rates(seconds, each, rate, rate, rate);
+    return new RatesData(seconds, each, rate, rate, rate);
   }
 
   RunReport report() {
@@ -161,13 +165,13 @@ final class ModelledRun {
               });
           timeSeries.add(new TimeSeries(key, points));
           series.add(
-              new SeriesStats(
+              new SeriesStatsData(
                   key, all.response.build(), all.service.build(), paused.getOrDefault(key, 0L)));
         });
     List<Interval> timeline = new ArrayList<>();
     for (int at = 0; at < elapsed; at++) {
       timeline.add(
-          IntervalBuilder.builder()
+          IntervalDataBuilder.builder()
               .fromSecond(at)
               .toSecond(at + 1)
               .target(due.getOrDefault(at, 0L))
@@ -176,12 +180,12 @@ final class ModelledRun {
               .build());
     }
     RunInfo info =
-        RunInfo.builder("run", "shop")
+        RunInfoData.builder("run", "shop")
             .planned(Duration.ofSeconds((long) planned))
             .scale(scale)
             .parameters(parameters)
             .build();
-    return RunReport.builder(info, Verdict.PASSED)
+    return RunReportData.builder(info, Verdict.PASSED)
         .elapsed(Duration.ofNanos(Math.round(1e9 * elapsed)))
         .complete(true)
         .workloads(workloads)

@@ -8,11 +8,12 @@ import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Difference;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.DroneResultBuilder;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.DroneResultData;
+import io.orcastrike.result.internal.DroneResultDataBuilder;
+import io.orcastrike.result.internal.RunReportData;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -284,12 +285,17 @@ class RunComparerTest {
   }
 
   private static RunReport withTls(RunReport report, String... providers) {
-    DroneResultBuilder drone = DroneResultBuilder.builder(report.drones().getFirst());
+    DroneResultDataBuilder drone = DroneResultData.toBuilder(report.drones().getFirst());
     List<DroneResult> drones =
         Stream.of(providers)
-            .map(name -> drone.results(Map.of("setup.TLS", name, "orders", name)).build())
+            .<DroneResult>map(
+                name ->
+                    drone
+                        .setup(Map.of("TLS", List.of(name)))
+                        .results(Map.of("orders", name))
+                        .build())
             .toList();
-    return RunReportBuilder.builder(report).drones(drones).build();
+    return RunReportData.toBuilder(report).drones(drones).build();
   }
 
   private static Comparison compare(RunReport before, RunReport after) {

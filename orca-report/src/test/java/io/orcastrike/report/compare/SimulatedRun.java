@@ -4,9 +4,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.DroneResultBuilder;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.Notice;
@@ -21,6 +19,13 @@ import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.DroneHealthData;
+import io.orcastrike.result.internal.DroneResultDataBuilder;
+import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.result.internal.ThresholdResultData;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -284,9 +289,10 @@ public final class SimulatedRun {
           its.forEach(point -> sum.add(point.service()));
           Distribution service = sum.build();
           series.add(
-              new SeriesStats(key, key.isIteration() ? service : Distribution.EMPTY, service, 0));
+              new SeriesStatsData(
+                  key, key.isIteration() ? service : Distribution.EMPTY, service, 0));
         });
-    return RunReport.builder(info(), verdict)
+    return RunReportData.builder(info(), verdict)
         .reasons(
             verdict == Verdict.PASSED
                 ? List.of()
@@ -315,11 +321,11 @@ public final class SimulatedRun {
             each.key().outcome() == IterationOutcome.SUCCEEDED ? each.count() / measured : 0;
       }
     }
-    return new Rates(measured, Map.of("shoppers", measured), started, started, succeeded);
+    return new RatesData(measured, Map.of("shoppers", measured), started, started, succeeded);
   }
 
   private ThresholdResult threshold() {
-    return ThresholdResult.builder(
+    return ThresholdResultData.builder(
             Threshold.parse("p95(browse) < 80 ms"),
             Origin.PLAN,
             breaksThreshold ? ThresholdResult.State.FAILED : ThresholdResult.State.PASSED)
@@ -335,19 +341,19 @@ public final class SimulatedRun {
   private DroneResult drone() {
     DistributionBuilder wakeUps = new DistributionBuilder();
     wakeUps.record(Math.round(1e3 * lateMillis));
-    return DroneResultBuilder.builder()
+    return DroneResultDataBuilder.builder()
         .name("drone-1")
         .process("")
         .state(DroneResult.State.COMPLETE)
         .totals(Totals.ZERO)
         .lag(Distribution.EMPTY)
         .probe(wakeUps.build())
-        .health(DroneHealth.UNKNOWN)
+        .health(DroneHealthData.UNKNOWN)
         .build();
   }
 
   private RunInfo info() {
-    return RunInfo.builder(
+    return RunInfoData.builder(
             String.format(Locale.ROOT, "%03d-%04x", day, random.split().nextInt(1 << 16)), plan)
         .test("Shop.java")
         .lock(List.of(new LockedFile("Shop.java", file.repeat(32))))

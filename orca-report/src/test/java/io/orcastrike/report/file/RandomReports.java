@@ -6,33 +6,38 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.DroneResultBuilder;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.IntervalBuilder;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.LedgerResult;
-import io.orcastrike.result.LedgerResultBuilder;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.Notice;
-import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
-import io.orcastrike.result.SlowIterationBuilder;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.ThresholdResultBuilder;
 import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
-import io.orcastrike.result.TotalsBuilder;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.DroneHealthData;
+import io.orcastrike.result.internal.DroneResultDataBuilder;
+import io.orcastrike.result.internal.ErrorGroupData;
+import io.orcastrike.result.internal.IntervalDataBuilder;
+import io.orcastrike.result.internal.LedgerResultDataBuilder;
+import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.result.internal.SlowIterationDataBuilder;
+import io.orcastrike.result.internal.SlowStepData;
+import io.orcastrike.result.internal.ThresholdResultDataBuilder;
+import io.orcastrike.result.internal.TotalsBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -73,14 +78,14 @@ final class RandomReports {
 
   private RunReport report(Verdict verdict, boolean full) {
     List<DroneResult> drones = list(full ? max : random.nextInt(max + 1), this::drone);
-    return RunReport.builder(info(drones.stream().map(DroneResult::name).toList()), verdict)
+    return RunReportData.builder(info(drones.stream().map(DroneResult::name).toList()), verdict)
         .reasons(list(this::notice))
         .invalid(list(this::text))
         .elapsed(Duration.ofNanos(random.nextLong(1L << 52)))
         .complete(random.nextBoolean())
         .totals(totals())
         .workloads(map(this::totals))
-        .rates(new Rates(amount(), map(this::amount), amount(), amount(), amount()))
+        .rates(new RatesData(amount(), map(this::amount), amount(), amount(), amount()))
         .series(list(full ? max : random.nextInt(max + 1), this::series))
         .thresholds(list(this::threshold))
         .errors(list(full ? max : few(), this::error))
@@ -101,7 +106,7 @@ final class RandomReports {
   }
 
   private LedgerResult ledger() {
-    return LedgerResultBuilder.builder()
+    return LedgerResultDataBuilder.builder()
         .name(text())
         .prefix(text())
         .attempted(whole())
@@ -128,7 +133,7 @@ final class RandomReports {
   }
 
   private SlowIteration slow() {
-    return SlowIterationBuilder.builder()
+    return SlowIterationDataBuilder.builder()
         .workload(text())
         .scenario(text())
         .number(whole())
@@ -142,7 +147,7 @@ final class RandomReports {
         .steps(
             list(
                 () ->
-                    new SlowIteration.Step(
+                    new SlowStepData(
                         text(),
                         IterationOutcome.values()[random.nextInt(3)],
                         micros(),
@@ -161,7 +166,7 @@ final class RandomReports {
   }
 
   private RunInfo info(List<String> names) {
-    return RunInfo.builder(text(), text())
+    return RunInfoData.builder(text(), text())
         .targets(list(this::text))
         .test(text())
         .lock(list(() -> new LockedFile(text(), "ab".repeat(32))))
@@ -194,7 +199,7 @@ final class RandomReports {
 
   private SeriesStats series() {
     boolean iteration = random.nextBoolean();
-    return new SeriesStats(
+    return new SeriesStatsData(
         key(iteration),
         iteration ? distribution() : Distribution.EMPTY,
         distribution(),
@@ -202,7 +207,7 @@ final class RandomReports {
   }
 
   private ThresholdResult threshold() {
-    return ThresholdResultBuilder.builder()
+    return ThresholdResultDataBuilder.builder()
         .expression(text())
         .metric(text())
         .limit(text())
@@ -231,7 +236,7 @@ final class RandomReports {
 
   private ErrorGroup error() {
     ErrorKey key = new ErrorKey(text(), text(), text(), random.nextInt(600), text());
-    return new ErrorGroup(
+    return new ErrorGroupData(
         key,
         whole(),
         whole(),
@@ -242,7 +247,7 @@ final class RandomReports {
   }
 
   private DroneResult drone() {
-    return DroneResultBuilder.builder()
+    return DroneResultDataBuilder.builder()
         .number(random.nextInt(1_000))
         .name(text())
         .process(text())
@@ -253,8 +258,9 @@ final class RandomReports {
         .startSkewMicros(random.nextLong(-1_000_000_000, 1_000_000_000))
         .startSkewBoundMicros(random.nextLong(1_000_000_000))
         .health(
-            new DroneHealth(
+            new DroneHealthData(
                 random.nextInt(9) == 0 ? Double.NaN : random.nextDouble(), 0.25, whole()))
+        .setup(map(() -> List.of(text(), text())))
         .results(map(this::text))
         .warnings(list(this::text))
         .build();
@@ -284,7 +290,7 @@ final class RandomReports {
 
   private Interval interval() {
     int from = random.nextInt(1_000_000);
-    return IntervalBuilder.builder()
+    return IntervalDataBuilder.builder()
         .fromSecond(from)
         .toSecond(from + random.nextInt(100))
         .target(whole())

@@ -5,20 +5,21 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Totals;
-import io.orcastrike.result.TotalsBuilder;
+import io.orcastrike.result.internal.ErrorGroupData;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.result.internal.ThresholdResultData;
+import io.orcastrike.result.internal.TotalsBuilder;
 import io.orcastrike.testkit.SampleReports;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,7 @@ final class Reports {
             .dropped(new Totals.Dropped(1, 0, 0))
             .notReached(1)
             .build();
-    return RunReportBuilder.builder(SampleReports.failed())
+    return RunReportData.toBuilder(SampleReports.failed())
         .reasons(
             List.of(
                 Notice.of(Kind.THRESHOLD, "p95(pay) < 5 ms was 9 ms"),
@@ -58,9 +59,9 @@ final class Reports {
         .workloads(Map.of("shoppers", totals))
         .series(
             List.of(
-                new SeriesStats(
+                new SeriesStatsData(
                     key("", IterationOutcome.SUCCEEDED), millis(5, 7, 9), millis(4, 4, 5), 1500),
-                new SeriesStats(
+                new SeriesStatsData(
                     key("card", IterationOutcome.FAILED), Distribution.EMPTY, millis(3), 0)))
         .thresholds(
             List.of(
@@ -86,7 +87,7 @@ final class Reports {
                     OptionalLong.empty())))
         .errors(
             List.of(
-                new ErrorGroup(
+                new ErrorGroupData(
                     new ErrorKey("pay", "card", HOSTILE, 503, HOSTILE),
                     2,
                     1,
@@ -104,7 +105,7 @@ final class Reports {
 
   private static ThresholdResult threshold(
       Threshold rule, State state, OptionalDouble observed, OptionalLong breach) {
-    return ThresholdResult.builder(rule, Origin.PLAN, state)
+    return ThresholdResultData.builder(rule, Origin.PLAN, state)
         .observed(observed)
         .firstBreach(breach)
         .build();

@@ -46,11 +46,21 @@ class ResultJsonTest {
   }
 
   @Test
-  void readsResultFromBeforeProbes() throws IOException {
-    ObjectNode earlier = document().without(List.of("targetSeries", "findings"));
-    earlier.get("thresholds").forEach(each -> ((ObjectNode) each).remove("loadAtBreach"));
+  void readsMissingListsMapsAndOptionalValuesAsEmpty() throws IOException {
+    ObjectNode earlier = document().without(List.of("targetSeries", "checks", "counters"));
+    earlier
+        .get("thresholds")
+        .forEach(each -> ((ObjectNode) each).remove(List.of("observed", "firstBreach")));
 
-    assertThat(read(earlier.toString()).totals()).isEqualTo(Reports.full().totals());
+    RunReport report = read(earlier.toString());
+
+    assertThat(report.totals()).isEqualTo(Reports.full().totals());
+    assertThat(report.targetSeries()).isEmpty();
+    assertThat(report.checks()).isEmpty();
+    assertThat(report.counters()).isEmpty();
+    assertThat(report.thresholds())
+        .isNotEmpty()
+        .allMatch(each -> each.observed().isEmpty() && each.firstBreach().isEmpty());
   }
 
   @Test
@@ -114,6 +124,10 @@ class ResultJsonTest {
   @Test
   void reportsPathOfInvalidField() throws IOException {
     assertRefused(json -> json.remove("totals"), "totals");
+    assertRefused(json -> json.remove("complete"), "complete");
+    assertRefused(json -> ((ObjectNode) json.at("/totals")).remove("failed"), "totals.failed");
+    assertRefused(json -> ((ObjectNode) json.at("/info")).remove("runId"), "info.runId");
+    assertRefused(json -> json.withArray("series").addNull(), "series.[]");
     assertRefused(json -> json.put("verdict", "GREAT"), "verdict");
     assertRefused(json -> ((ObjectNode) json.at("/totals")).put("planned", "x"), "totals.planned");
     assertRefused(json -> ((ObjectNode) json.at("/info")).putNull("plan"), "info.plan");

@@ -6,12 +6,14 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.TimeSeries;
+import io.orcastrike.result.internal.ResultRecords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -29,7 +31,11 @@ final class SchemaOfRecords {
 
   private final ObjectNode definitions = ReportMapper.JSON.createObjectNode();
 
-  private SchemaOfRecords() {}
+  private final Map<Class<?>, Class<?>> records = new HashMap<>();
+
+  private SchemaOfRecords() {
+    ResultRecords.forEach(records::put);
+  }
 
   /**
    * Returns a schema.
@@ -122,7 +128,8 @@ final class SchemaOfRecords {
     return name;
   }
 
-  private ObjectNode object(Class<?> record) throws IOException {
+  private ObjectNode object(Class<?> declared) throws IOException {
+    Class<?> record = records.getOrDefault(declared, declared);
     ObjectNode node = ReportMapper.JSON.createObjectNode().put("type", "object");
     ObjectNode properties = node.putObject("properties");
     for (BeanPropertyDefinition property :
@@ -131,7 +138,7 @@ final class SchemaOfRecords {
             .introspect(ReportMapper.JSON.constructType(record))
             .findProperties()) {
       ObjectNode type = type(property.getPrimaryType(), record == TimeSeries.Point.class);
-      String means = meaning(record, property.getInternalName());
+      String means = meaning(declared, property.getInternalName());
       properties.set(property.getName(), means.isEmpty() ? type : type.put("description", means));
     }
     require(node, properties);
@@ -143,26 +150,36 @@ final class SchemaOfRecords {
     properties.fieldNames().forEachRemaining(required::add);
   }
 
-  /** Returns what the javadoc of a record says of a component. */
-  private static String meaning(Class<?> record, String component) throws IOException {
-    Class<?> top = record;
+  /** Returns what the javadoc of a record or an interface says of a component. */
+  private static String meaning(Class<?> type, String component) throws IOException {
+    Class<?> top = type;
     while (top.getEnclosingClass() != null) {
       top = top.getEnclosingClass();
     }
     String file = "src/main/java/" + top.getName().replace('.', '/') + ".java";
     Path source = Path.of(file);
     String text = Files.readString(Files.exists(source) ? source : Path.of("../orca-core", file));
-    int declared = text.indexOf("record " + record.getSimpleName() + "(");
-    int begin = text.lastIndexOf("/**", declared);
-    Matcher meaning =
-        Pattern.compile(
-                "@param " + component + "\\s+(.*?)(?=\\s+\\* @param|\\s+\\*/)", Pattern.DOTALL)
-            .matcher(text.substring(begin, declared));
-    return meaning.find()
-        ? meaning
-            .group(1)
-            .replaceAll("\\s+\\* +", " ")
-            .replaceAll("\\{@(?:code|link) ([^}]*)}", "$1")
-        : "";
+    String javadoc = text.replaceAll("\\s+\\* +", " ");
+    return (type.isRecord()
+            ? parameter(javadoc, type, component)
+            : accessor(javadoc, type, component))
+        .replaceAll("\\{@(?:code|link) ([^}]*)}", "$1");
+  }
+
+  private static String parameter(String source, Class<?> record, String name) {
+    int declared = source.indexOf("record " + record.getSimpleName() + "(");
+    String javadoc = source.substring(source.lastIndexOf("/**", declared), declared);
+    return firstGroup("@param " + name + " (.*?)(?= @param|\\s+\\*/)", javadoc);
+  }
+
+  /** An interface declares its accessors before its nested types, so the first match is its own. */
+  private static String accessor(String source, Class<?> type, String name) {
+    String body = source.substring(source.indexOf("interface " + type.getSimpleName() + " "));
+    return firstGroup("(?:Returns|Tells) (.*)\\.\\s+\\*/\\s+.* " + name + "\\(\\);", body);
+  }
+
+  private static String firstGroup(String pattern, String text) {
+    Matcher matcher = Pattern.compile(pattern).matcher(text);
+    return matcher.find() ? matcher.group(1) : "";
   }
 }

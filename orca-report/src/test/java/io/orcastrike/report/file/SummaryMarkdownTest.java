@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.ThresholdResultData;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -44,14 +45,14 @@ class SummaryMarkdownTest {
   @Test
   void foldsPassedDefaultsIntoOneRow() {
     ThresholdResult passed =
-        ThresholdResult.builder(
+        ThresholdResultData.builder(
                 Threshold.parse("errorRate(pay) < 5%"),
                 Origin.DEFAULT,
                 ThresholdResult.State.PASSED)
             .observed(OptionalDouble.of(0))
             .build();
     RunReport report =
-        RunReportBuilder.builder(Reports.full())
+        RunReportData.toBuilder(Reports.full())
             .thresholds(Collections.nCopies(300, passed))
             .build();
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.data.Percentage.withPercentage;
 
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.result.ProgressBuilder;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TimeSeries;
+import io.orcastrike.result.internal.ProgressData;
 import io.orcastrike.testkit.SampleReports;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -96,7 +96,7 @@ class DiagnosisInBrowserTest {
       assertThat(browser.isShown("#target")).isFalse();
 
       page.progressed(
-          ProgressBuilder.builder(SampleReports.progress(REPORT, 59))
+          ProgressData.toBuilder(SampleReports.progress(REPORT, 59))
               .targetSeries(REPORT.targetSeries())
               .build());
       browser.await("document.querySelector('#chart-lane-4 .reading')?.textContent === 'max 38'");

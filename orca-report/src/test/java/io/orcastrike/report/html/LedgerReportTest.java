@@ -11,11 +11,12 @@ import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.AffectedWrites.ExampleWrite;
 import io.orcastrike.result.AffectedWrites.Period;
 import io.orcastrike.result.LedgerResult;
-import io.orcastrike.result.LedgerResultBuilder;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.internal.LedgerResultDataBuilder;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.testkit.SampleReports;
 import java.util.Collections;
 import java.util.List;
@@ -25,8 +26,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LedgerReportTest {
-  private static LedgerResultBuilder ledger(String name) {
-    return LedgerResultBuilder.builder()
+  private static LedgerResultDataBuilder ledger(String name) {
+    return LedgerResultDataBuilder.builder()
         .name(name)
         .prefix("p-")
         .attempted(1_200)
@@ -51,19 +52,19 @@ class LedgerReportTest {
 
   private static RunReport report(List<LedgerResult> ledgers) {
     ThresholdResult lost =
-        ThresholdResult.builder(
+        ThresholdResultData.builder(
                 Threshold.parse("lost(orders) <= 0"), Origin.PLAN, ThresholdResult.State.FAILED)
             .observed(OptionalDouble.of(4))
             .firstBreach(OptionalLong.of(3))
             .build();
-    return RunReportBuilder.builder(SampleReports.passed())
+    return RunReportData.toBuilder(SampleReports.passed())
         .thresholds(List.of(lost))
         .steering(List.of())
         .ledgers(ledgers)
         .build();
   }
 
-  private static String text(LedgerResultBuilder ledger) {
+  private static String text(LedgerResultDataBuilder ledger) {
     HtmlWriter html = new HtmlWriter();
     LedgersSection.write(html, List.of(ledger.build()));
     return html.toString().replaceAll("(<[^>]*>|\\s)+", " ");

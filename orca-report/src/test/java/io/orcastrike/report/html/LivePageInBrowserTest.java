@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Progress;
-import io.orcastrike.result.ProgressBuilder;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.ProgressDataBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -143,7 +143,7 @@ class LivePageInBrowserTest {
   }
 
   private static Progress progress(int second) {
-    return ProgressBuilder.builder()
+    return ProgressDataBuilder.builder()
         .elapsed(Duration.ofSeconds(second))
         .planned(REPORT.info().planned())
         .state(Progress.State.RUNNING)

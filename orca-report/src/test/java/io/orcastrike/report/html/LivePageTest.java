@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.testkit.SampleReports;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -24,7 +25,8 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class LivePageTest {
-  private static final RunReport REPORT = MadeUpRun.of(20).withVerdict(Verdict.PASSED, List.of());
+  private static final RunReport REPORT =
+      RunReportData.toBuilder(MadeUpRun.of(20)).verdict(Verdict.PASSED).reasons(List.of()).build();
 
   private final List<String> commands = new CopyOnWriteArrayList<>();
   private LivePage page;

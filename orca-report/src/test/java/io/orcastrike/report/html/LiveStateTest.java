@@ -7,9 +7,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.orcastrike.report.internal.chart.ChartPoint;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.Progress;
-import io.orcastrike.result.ProgressBuilder;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.ProgressData;
+import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.testkit.SampleReports;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +21,8 @@ import org.junit.jupiter.api.Test;
 
 class LiveStateTest {
   private static final Duration SOON = Duration.ofSeconds(20);
-  private static final RunReport REPORT = MadeUpRun.of(20).withVerdict(Verdict.PASSED, List.of());
+  private static final RunReport REPORT =
+      RunReportData.toBuilder(MadeUpRun.of(20)).verdict(Verdict.PASSED).reasons(List.of()).build();
 
   private final LiveState state = new LiveState(1);
 
@@ -53,7 +55,7 @@ class LiveStateTest {
   void announcesVerificationSoThatThePageHidesItsButtons() throws Exception {
     state.started(REPORT.info());
     state.progressed(
-        ProgressBuilder.builder(SampleReports.progress(REPORT, 26))
+        ProgressData.toBuilder(SampleReports.progress(REPORT, 26))
             .state(Progress.State.VERIFYING)
             .build());
     assertThat(next(0).path("kind").asText()).isEqualTo("verifying");

@@ -4,26 +4,30 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.DroneResultBuilder;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.IntervalBuilder;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Notice;
-import io.orcastrike.result.RunInfoBuilder;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
-import io.orcastrike.result.SlowIterationBuilder;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
-import io.orcastrike.result.TotalsBuilder;
+import io.orcastrike.result.internal.DroneResultData;
+import io.orcastrike.result.internal.ErrorGroupData;
+import io.orcastrike.result.internal.IntervalDataBuilder;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.result.internal.SlowIterationDataBuilder;
+import io.orcastrike.result.internal.SlowStepData;
+import io.orcastrike.result.internal.ThresholdResultData;
+import io.orcastrike.result.internal.TotalsBuilder;
 import io.orcastrike.testkit.SampleReports;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -113,8 +117,8 @@ public final class MadeUpRun {
             .build();
     String any = names.get(0);
     RunReport sample = SampleReports.named(any);
-    return RunReportBuilder.builder(sample)
-        .info(RunInfoBuilder.builder(sample.info()).planned(Duration.ofSeconds(seconds)).build())
+    return RunReportData.toBuilder(sample)
+        .info(RunInfoData.toBuilder(sample.info()).planned(Duration.ofSeconds(seconds)).build())
         .reasons(
             List.of(Notice.of(Notice.Kind.THRESHOLD, "threshold p99(" + any + ") < 100 ms failed")))
         .elapsed(Duration.ofMillis(seconds * 1_000L + 7))
@@ -131,7 +135,7 @@ public final class MadeUpRun {
   }
 
   private DroneResult late(DroneResult drone) {
-    return DroneResultBuilder.builder(drone).lag(series.get(0).service()).build();
+    return DroneResultData.toBuilder(drone).lag(series.get(0).service()).build();
   }
 
   private long count(IterationOutcome outcome) {
@@ -174,7 +178,7 @@ public final class MadeUpRun {
       allService.add(blockService);
     }
     SeriesKey key = new SeriesKey("load", scenario, step, outcome, false);
-    series.add(new SeriesStats(key, allResponse.build(), allService.build(), 0));
+    series.add(new SeriesStatsData(key, allResponse.build(), allService.build(), 0));
     timeSeries.add(new TimeSeries(key, blocks));
   }
 
@@ -190,7 +194,7 @@ public final class MadeUpRun {
     for (int i = 0; i < response.length; i++) {
       long ended = response[i].count();
       intervals.add(
-          IntervalBuilder.builder()
+          IntervalDataBuilder.builder()
               .fromSecond(i * cell)
               .toSecond(Math.min((i + 1) * cell, seconds))
               .target(ended + 2)
@@ -208,22 +212,23 @@ public final class MadeUpRun {
 
   private static List<ThresholdResult> thresholds(String any) {
     return List.of(
-        ThresholdResult.builder(
+        ThresholdResultData.builder(
                 Metric.p99(any).below(Duration.ofMillis(100)), Origin.PLAN, State.FAILED)
             .observed(OptionalDouble.of(1_870))
             .firstBreach(OptionalLong.of(30))
             .explanation(any)
             .build(),
-        ThresholdResult.builder(Threshold.parse("errorRate < 5%"), Origin.PLAN, State.PASSED)
+        ThresholdResultData.builder(Threshold.parse("errorRate < 5%"), Origin.PLAN, State.PASSED)
             .observed(OptionalDouble.of(0.011))
             .build(),
-        ThresholdResult.builder(Threshold.parse("p95(export) < 1 s"), Origin.PLAN, State.NO_DATA)
+        ThresholdResultData.builder(
+                Threshold.parse("p95(export) < 1 s"), Origin.PLAN, State.NO_DATA)
             .explanation("no measurements for this threshold's metric")
             .build());
   }
 
   private ErrorGroup error(String name) {
-    return new ErrorGroup(
+    return new ErrorGroupData(
         new ErrorKey(name, name, "java.io.IOException", 503, name),
         3,
         2,
@@ -236,8 +241,8 @@ public final class MadeUpRun {
   private SlowIteration slow(String name) {
     String text = name.substring(0, Math.min(name.length(), SlowIteration.MAX_TEXT_LENGTH));
     SlowIteration.Step step =
-        new SlowIteration.Step(text, IterationOutcome.FAILED, 1_000, 1_869_000, text);
-    return SlowIterationBuilder.builder()
+        new SlowStepData(text, IterationOutcome.FAILED, 1_000, 1_869_000, text);
+    return SlowIterationDataBuilder.builder()
         .workload("load")
         .scenario(name)
         .number(names.indexOf(name))

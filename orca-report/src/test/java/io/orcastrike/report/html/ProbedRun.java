@@ -4,12 +4,15 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.result.TargetSeries;
+import io.orcastrike.result.internal.FindingData;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.result.internal.ThresholdResultData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
@@ -44,7 +47,7 @@ final class ProbedRun {
             "waiting for a connection from <main>",
             60,
             second -> second >= 30 && second < 33 ? 38 : 0));
-    Finding finding = new Finding(FINDING, target.getLast().metric(), 0.9);
+    Finding finding = new FindingData(FINDING, target.getLast().metric(), 0.9);
     names.forEach(name -> target.add(series(name, Kind.RATE, name, 60, second -> second)));
     List<SeriesStats> series = new ArrayList<>(run.series());
     SeriesStats step = series.get(2);
@@ -55,10 +58,14 @@ final class ProbedRun {
             step.key().step() + Iteration.PART + "connect",
             IterationOutcome.SUCCEEDED,
             false);
-    series.add(new SeriesStats(phase, step.response(), step.service(), 0));
-    return RunReportBuilder.builder(run)
+    series.add(new SeriesStatsData(phase, step.response(), step.service(), 0));
+    return RunReportData.toBuilder(run)
         .series(series)
-        .thresholds(List.of(run.thresholds().getFirst().withLoadAtBreach("120/s")))
+        .thresholds(
+            List.of(
+                ThresholdResultData.toBuilder(run.thresholds().getFirst())
+                    .loadAtBreach("120/s")
+                    .build()))
         .targetSeries(target)
         .findings(List.of(finding))
         .build();

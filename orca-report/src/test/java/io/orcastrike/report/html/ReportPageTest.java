@@ -8,11 +8,12 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.TrialBuilder;
 import io.orcastrike.result.Notice;
-import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.RunReportDataBuilder;
 import io.orcastrike.testkit.SampleReports;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +44,7 @@ class ReportPageTest {
 
   @Test
   void startsWithVerdictValidityAndTimeBreakdown() throws Exception {
-    RunReport withoutLoss = RunReportBuilder.builder(REPORT).losses(List.of()).build();
+    RunReport withoutLoss = RunReportData.toBuilder(REPORT).losses(List.of()).build();
     NodeList sections = body(withoutLoss).getElementsByTagName("section");
     assertThat(sections.item(0).getTextContent())
         .startsWith("Did it pass?")
@@ -133,22 +134,24 @@ class ReportPageTest {
 
   @Test
   void computesRatesOverMeasuredLoadOnly() {
-    RunReportBuilder paused =
-        RunReportBuilder.builder(SampleReports.passed())
+    RunReportDataBuilder paused =
+        RunReportData.toBuilder(SampleReports.passed())
             .elapsed(Duration.ofSeconds(100))
             .steering(List.of(new SteeringEvent(5, "pause", "terminal", true, "")))
-            .rates(new Rates(20, Map.of("shop", 20.0), 120, 110, 100));
+            .rates(new RatesData(20, Map.of("shop", 20.0), 120, 110, 100));
 
     assertThat(LoadSection.rates(paused.build()))
         .isEqualTo("Planned 120/s, started 110/s, throughput 100/s, over 20.0 s of measured load.");
-    assertThat(LoadSection.rates(paused.rates(Rates.NONE).build())).isEmpty();
+    assertThat(LoadSection.rates(paused.rates(RatesData.NONE).build())).isEmpty();
   }
 
   @Test
   void showsLoadDespiteInternalError() throws Exception {
     RunReport broken =
-        SampleReports.passed()
-            .withVerdict(Verdict.INTERNAL_ERROR, List.of(Notice.of(Notice.Kind.RUN, "a bug")));
+        RunReportData.toBuilder(SampleReports.passed())
+            .verdict(Verdict.INTERNAL_ERROR)
+            .reasons(List.of(Notice.of(Notice.Kind.RUN, "a bug")))
+            .build();
     assertThat(body(broken).getDocumentElement().getTextContent())
         .contains("a bug")
         .doesNotContain("No load");
@@ -199,7 +202,7 @@ class ReportPageTest {
   }
 
   private static RunReport withoutCourses(RunReport report) {
-    return RunReportBuilder.builder(report).timeSeries(List.of()).build();
+    return RunReportData.toBuilder(report).timeSeries(List.of()).build();
   }
 
   private static Document body(RunReport report) throws Exception {

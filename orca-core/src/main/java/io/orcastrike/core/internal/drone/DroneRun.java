@@ -10,7 +10,7 @@ import io.orcastrike.core.internal.protocol.FinalReportBuilder;
 import io.orcastrike.core.internal.protocol.Loss;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
-import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.spi.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,7 +134,7 @@ final class DroneRun {
   MetricsSnapshot lastSnapshot() {
     int end = (int) Math.max(cut + 1, (loadEnd - t0 + SECOND - 1) / SECOND);
     MetricsSnapshot snapshot =
-        recorder.cutAll(end, cut == 0 ? health.sample(clock.nanos()) : DroneHealth.UNKNOWN);
+        recorder.cutAll(end, cut == 0 ? health.sample(clock.nanos()) : DroneHealthData.UNKNOWN);
     sums.add(snapshot);
     return snapshot;
   }
@@ -151,6 +151,7 @@ final class DroneRun {
         .sums(sums.build())
         .notReached(load.notReached())
         .endless(load.endless())
+        .setup(test.setup())
         .results(test.results())
         .warnings(warnings)
         .asked(List.copyOf(test.parameters().asked()))

@@ -18,6 +18,7 @@ import io.orcastrike.spi.LoadedBundle;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +52,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
   private final EventLoops eventLoops = new EventLoops();
   private final BackgroundRecorder background = new BackgroundRecorder();
   private final AtomicBoolean cleanedUp = new AtomicBoolean();
+  private int resultCharacters;
 
   /** Plans the test; runs the author's {@code plan}. */
   DroneTestContext(
@@ -83,6 +85,14 @@ public final class DroneTestContext implements DroneContext, ClientContext {
   Map<String, String> results() {
     Map<String, String> masked = new TreeMap<>();
     results.forEach((name, value) -> masked.put(mask().apply(name), mask().apply(value)));
+    return masked;
+  }
+
+  /** Returns the setup that the test's clients reported, with secrets masked. */
+  synchronized Map<String, List<String>> setup() {
+    Map<String, List<String>> masked = new TreeMap<>();
+    setup.forEach(
+        (name, values) -> masked.put(mask().apply(name), values.stream().map(mask()).toList()));
     return masked;
   }
 
@@ -191,10 +201,23 @@ public final class DroneTestContext implements DroneContext, ClientContext {
 
   @Override
   public synchronized void result(String name, String value) {
-    int size = name.length() + value.length();
-    for (Map.Entry<String, String> entry : results.entrySet()) {
-      size += entry.getKey().equals(name) ? 0 : entry.getKey().length() + entry.getValue().length();
+    String replaced = results.get(name);
+    int freed = replaced == null ? 0 : name.length() + replaced.length();
+    reserve(name, name.length() + value.length() - freed);
+    results.put(name, value);
+  }
+
+  @Override
+  public synchronized void reportSetup(String name, String value) {
+    if (!setup.getOrDefault(name, Set.of()).contains(value)) {
+      reserve(name, name.length() + value.length());
+      setup.computeIfAbsent(name, first -> new TreeSet<>()).add(value);
     }
+  }
+
+  /** Results and setup share a limit, since they are sent in one message. */
+  private void reserve(String name, int characters) {
+    int size = resultCharacters + characters;
     if (size > MAX_RESULT_CHARACTERS) {
       throw new IllegalArgumentException(
           String.format(
@@ -204,13 +227,6 @@ public final class DroneTestContext implements DroneContext, ClientContext {
               size,
               name));
     }
-    results.put(name, value);
-  }
-
-  @Override
-  public synchronized void reportSetup(String name, String value) {
-    Set<String> all = setup.computeIfAbsent(name, first -> new TreeSet<>());
-    all.add(value);
-    result("setup." + name, String.join(", ", all));
+    resultCharacters = size;
   }
 }

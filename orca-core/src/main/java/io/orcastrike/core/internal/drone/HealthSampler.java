@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.drone;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.internal.DroneHealthData;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 
@@ -36,7 +37,7 @@ public final class HealthSampler {
     double quota = (double) elapsed * Runtime.getRuntime().availableProcessors();
     Runtime runtime = Runtime.getRuntime();
     DroneHealth health =
-        new DroneHealth(
+        new DroneHealthData(
             Math.min(1, Math.max(0, (cpu - cpuNanos) / quota)),
             Math.min(1, Math.max(0, (gc - gcMillis) * 1e6 / elapsed)),
             (runtime.totalMemory() - runtime.freeMemory()) >> 20);

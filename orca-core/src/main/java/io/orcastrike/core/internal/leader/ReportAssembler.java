@@ -15,15 +15,16 @@ import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.internal.verdict.Verified;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.DroneResultBuilder;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.DroneResultDataBuilder;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
 import java.lang.module.ModuleDescriptor;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
@@ -120,7 +121,7 @@ final class ReportAssembler {
   }
 
   RunInfo info(Optional<RunningLoad> load) {
-    return RunInfo.builder(runId, test.plan().plan().name())
+    return RunInfoData.builder(runId, test.plan().plan().name())
         .targets(test.plan().plan().targets().stream().map(Target::toString).toList())
         .test(settings.test())
         .lock(settings.lock())
@@ -148,7 +149,7 @@ final class ReportAssembler {
 
   private RunReport withoutLoad() {
     StopReason cause = Objects.requireNonNull(ending != null ? ending : failure);
-    return RunReport.builder(info(Optional.empty()), cause.verdict())
+    return RunReportData.builder(info(Optional.empty()), cause.verdict())
         .reasons(List.of(cause.notice()))
         .steering(steering)
         .warnings(warnings)
@@ -197,7 +198,7 @@ final class ReportAssembler {
             .build();
     RunReport report = results.report(info(Optional.of(load)), end, stoppedMicros, drones);
     warnings.addAll(report.warnings());
-    return RunReportBuilder.builder(report)
+    return RunReportData.toBuilder(report)
         .elapsed(
             loadMicros == 0
                 ? Duration.ofSeconds(results.aggregation().covered())
@@ -215,7 +216,7 @@ final class ReportAssembler {
     Message.FinalReport last = load.finalReports().get(number);
     List<String> its =
         new ArrayList<>(RunEvaluator.warnings(results.aggregation().drones().get(number)));
-    DroneResultBuilder drone =
+    DroneResultDataBuilder drone =
         results
             .drone(number)
             .process(member.process())
@@ -225,6 +226,7 @@ final class ReportAssembler {
       drone
           .startSkewMicros(last.startSkewMicros())
           .startSkewBoundMicros(last.startSkewBoundMicros())
+          .setup(last.setup())
           .results(last.results());
       its.addAll(last.warnings());
     }

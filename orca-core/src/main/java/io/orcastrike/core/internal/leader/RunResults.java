@@ -18,17 +18,19 @@ import io.orcastrike.core.internal.verdict.RunEvaluator;
 import io.orcastrike.core.internal.verdict.Verified;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.DroneResultBuilder;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.GeneratorDelay;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
-import io.orcastrike.result.ProgressBuilder;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.internal.DroneResultDataBuilder;
+import io.orcastrike.result.internal.DroneStatusData;
+import io.orcastrike.result.internal.ProgressDataBuilder;
+import io.orcastrike.result.internal.RunReportData;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -141,7 +143,7 @@ public final class RunResults {
       DroneAggregator sum = aggregation.drones().get(i);
       oldestMicros = Math.max(oldestMicros, sum.last().oldestMicros());
       drones.add(
-          new Progress.DroneStatus(
+          new DroneStatusData(
               names.get(i),
               heard.test(i),
               !sum.isFinished() && sum.covered() + 3 < elapsed.toSeconds(),
@@ -150,7 +152,7 @@ public final class RunResults {
               Math.max(sum.lag().percentile(99), sum.probe().percentile(99))));
     }
     Measurements run = measurements(Map.of());
-    return ProgressBuilder.builder()
+    return ProgressDataBuilder.builder()
         .elapsed(elapsed)
         .planned(planned)
         .state(state)
@@ -175,9 +177,9 @@ public final class RunResults {
   }
 
   /** Begins a drone's result with what was measured of the drone itself. */
-  public DroneResultBuilder drone(int drone) {
+  public DroneResultDataBuilder drone(int drone) {
     DroneAggregator sum = aggregation.drones().get(drone);
-    return DroneResultBuilder.builder()
+    return DroneResultDataBuilder.builder()
         .number(drone)
         .name(names.get(drone))
         .lag(sum.lag())
@@ -206,7 +208,7 @@ public final class RunResults {
     for (String text : GeneratorDelay.of(drones).warnings(series, maxLag)) {
       warnings.add(Notice.of(Notice.Kind.DRONE, text));
     }
-    return RunReport.builder(info, evaluation.verdict())
+    return RunReportData.builder(info, evaluation.verdict())
         .reasons(evaluation.reasons())
         .invalid(evaluation.invalid())
         .complete(end.complete())

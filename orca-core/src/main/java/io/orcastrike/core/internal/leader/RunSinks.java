@@ -6,6 +6,7 @@ import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.spi.IntervalSink;
 import io.orcastrike.spi.ResultSink;
 import java.nio.file.Path;
@@ -120,7 +121,7 @@ public final class RunSinks {
     for (SinkRunner feed : others) {
       addNew(warnings, feed.join(maxEnding));
     }
-    return ended.withWarnings(warnings);
+    return RunReportData.toBuilder(ended).warnings(warnings).build();
   }
 
   private RunReport deliver(RunReport report) throws InterruptedException {
@@ -142,8 +143,11 @@ public final class RunSinks {
         reasons.add(new Notice(Notice.Kind.SINK, delivery.sink(), text, ""));
       }
     }
-    RunReport delivered = report.withDeliveries(deliveries).withWarnings(warnings);
-    return isShort ? delivered.withVerdict(Verdict.NOT_COMPLETED, reasons) : delivered;
+    RunReport delivered =
+        RunReportData.toBuilder(report).deliveries(deliveries).warnings(warnings).build();
+    return isShort
+        ? RunReportData.toBuilder(delivered).verdict(Verdict.NOT_COMPLETED).reasons(reasons).build()
+        : delivered;
   }
 
   private static Duration shorter(Duration one, Duration other) {

@@ -2,7 +2,8 @@ package io.orcastrike.core.internal.ledger;
 
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.LedgerResult;
-import io.orcastrike.result.LedgerResultBuilder;
+import io.orcastrike.result.internal.LedgerResultData;
+import io.orcastrike.result.internal.LedgerResultDataBuilder;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -149,7 +150,7 @@ public final class LedgerReading implements Consumer<String> {
         unexpectedIds.stream()
             .map(id -> new AffectedWrites.ExampleWrite(printable(id), OptionalLong.empty()))
             .toList();
-    return LedgerResultBuilder.builder(failure(readings, ""))
+    return LedgerResultData.toBuilder(failure(readings, ""))
         .found(found)
         .lost(lost.build())
         .duplicated(duplicated.build())
@@ -170,7 +171,7 @@ public final class LedgerReading implements Consumer<String> {
   /** Returns a result with only what the drones reported, for a reader that did not succeed. */
   public LedgerResult failure(int readings, String reason) {
     List<DroneWrites> team = drones.values().stream().map(Found::writes).toList();
-    return LedgerResultBuilder.builder()
+    return LedgerResultDataBuilder.builder()
         .name(ledger)
         .prefix(ids.prefix())
         .attempted(team.stream().mapToLong(DroneWrites::attempted).sum())

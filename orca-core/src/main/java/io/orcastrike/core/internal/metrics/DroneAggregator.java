@@ -4,6 +4,7 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.internal.DroneHealthData;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,7 @@ public final class DroneAggregator {
   private final Map<SeriesKey, Unfinished> unfinished = new LinkedHashMap<>();
   private final DistributionBuilder lag = new DistributionBuilder();
   private final DistributionBuilder probe = new DistributionBuilder();
-  private DroneHealth worst = DroneHealth.UNKNOWN;
+  private DroneHealth worst = DroneHealthData.UNKNOWN;
   private MetricsSnapshot.DroneStats last = MetricsSnapshot.DroneStats.UNKNOWN;
   private boolean namesOverflowed;
   private int unfinishedSecond;

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.metrics;
 
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.internal.ErrorGroupData;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -22,7 +23,7 @@ public final class ErrorAggregator {
           groups.size() < MetricLimits.MAX_ERROR_GROUPS || groups.containsKey(part.key());
       ErrorKey key = isKept ? part.key() : ErrorKey.OTHER;
       ErrorGroup added =
-          new ErrorGroup(
+          new ErrorGroupData(
               key,
               part.count(),
               snapshot.from(),
@@ -62,7 +63,7 @@ public final class ErrorAggregator {
         samples.add(sample);
       }
     }
-    return new ErrorGroup(
+    return new ErrorGroupData(
         a.key(),
         a.count() + b.count(),
         Math.min(a.firstSecond(), b.firstSecond()),

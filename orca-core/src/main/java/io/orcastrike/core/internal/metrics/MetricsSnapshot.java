@@ -9,6 +9,8 @@ import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.DroneHealthData;
+import io.orcastrike.result.internal.SlowIterationData;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Locale;
@@ -148,7 +150,7 @@ public record MetricsSnapshot(
       return DroneStatsBuilder.builder()
           .lag(Distribution.EMPTY)
           .probe(Distribution.EMPTY)
-          .health(DroneHealth.UNKNOWN)
+          .health(DroneHealthData.UNKNOWN)
           .inFlight(count)
           .build();
     }
@@ -156,7 +158,10 @@ public record MetricsSnapshot(
 
   /** Returns a copy whose slowest iterations are attributed to a drone. */
   MetricsSnapshot of(int drone) {
-    List<SlowIteration> its = slowest.stream().map(iteration -> iteration.of(drone)).toList();
+    List<SlowIteration> its =
+        slowest.stream()
+            .<SlowIteration>map(each -> SlowIterationData.toBuilder(each).drone(drone).build())
+            .toList();
     return MetricsSnapshotBuilder.builder(this).slowest(its).build();
   }
 

@@ -2,13 +2,14 @@ package io.orcastrike.core.internal.metrics;
 
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.internal.DroneHealthData;
 
 /** The interval of one drone that is being filled. */
 final class OpenInterval {
   private MetricsAggregator counts = new MetricsAggregator();
   private DistributionBuilder lag = new DistributionBuilder();
   private DistributionBuilder probe = new DistributionBuilder();
-  private DroneHealth worst = DroneHealth.UNKNOWN;
+  private DroneHealth worst = DroneHealthData.UNKNOWN;
   private MetricsSnapshot.DroneStats last = MetricsSnapshot.DroneStats.UNKNOWN;
   private int from = -1;
   private int to;
@@ -58,7 +59,7 @@ final class OpenInterval {
     counts = new MetricsAggregator();
     lag = new DistributionBuilder();
     probe = new DistributionBuilder();
-    worst = DroneHealth.UNKNOWN;
+    worst = DroneHealthData.UNKNOWN;
     from = -1;
     return taken;
   }

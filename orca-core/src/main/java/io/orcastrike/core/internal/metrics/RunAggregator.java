@@ -4,13 +4,13 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.IntervalBuilder;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.IntervalDataBuilder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -243,7 +243,7 @@ public final class RunAggregator {
   private Interval interval(Second second) {
     MetricsAggregator counts = second.counts();
     Totals totals = counts.totals(workload -> true, true);
-    return IntervalBuilder.builder()
+    return IntervalDataBuilder.builder()
         .fromSecond(second.number())
         .toSecond(second.end())
         .target(totals.planned())

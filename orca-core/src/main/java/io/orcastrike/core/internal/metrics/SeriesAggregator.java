@@ -4,6 +4,7 @@ import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.TimeSeries;
+import io.orcastrike.result.internal.SeriesStatsData;
 import java.util.Comparator;
 
 /** The sum of one series over drones and time. */
@@ -58,6 +59,6 @@ public final class SeriesAggregator {
   }
 
   public SeriesStats build() {
-    return new SeriesStats(key, response.build(), service.build(), pausedMicros);
+    return new SeriesStatsData(key, response.build(), service.build(), pausedMicros);
   }
 }

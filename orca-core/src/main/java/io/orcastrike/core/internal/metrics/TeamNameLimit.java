@@ -5,6 +5,7 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.internal.SeriesStatsData;
 import java.util.List;
 import java.util.Set;
 
@@ -94,7 +95,7 @@ final class TeamNameLimit {
     }
     return kept.equals(key)
         ? part
-        : new SeriesStats(kept, part.response(), part.service(), part.pausedMicros());
+        : new SeriesStatsData(kept, part.response(), part.service(), part.pausedMicros());
   }
 
   private MetricsSnapshot.CustomDistribution limited(

@@ -7,6 +7,7 @@ import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.internal.SeriesStatsData;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -53,7 +54,7 @@ public record Unfinished(
 
   Unfinished plus(Unfinished other) {
     return new Unfinished(
-        new SeriesStats(
+        new SeriesStatsData(
             iterations.key(),
             iterations.response().plus(other.iterations.response()).packed(),
             iterations.service().plus(other.iterations.service()).packed(),
@@ -68,7 +69,7 @@ public record Unfinished(
   List<SeriesStats> series(long failed) {
     List<SeriesStats> series = new ArrayList<>(split(iterations, failed));
     if (!step.isEmpty()) {
-      series.addAll(split(new SeriesStats(key(), Distribution.EMPTY, stepTimes, 0), failed));
+      series.addAll(split(new SeriesStatsData(key(), Distribution.EMPTY, stepTimes, 0), failed));
     }
     return series;
   }
@@ -93,7 +94,7 @@ public record Unfinished(
   }
 
   private static SeriesStats slice(SeriesStats all, IterationOutcome outcome, long from, long to) {
-    return new SeriesStats(
+    return new SeriesStatsData(
         all.key().with(outcome, all.key().warmUp()),
         slice(all.response(), from, to),
         slice(all.service(), from, to),

@@ -9,6 +9,7 @@ import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.TargetSeries.Point;
+import io.orcastrike.result.internal.FindingData;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -70,7 +71,7 @@ record Evidence(
   Finding finding(SlowSeconds seconds, double share) {
     double p95 = seconds.slow().stream().mapToDouble(Second::latency).min().orElseThrow();
     String when = seconds.failing() ? "most iterations failed" : "p95 was above " + below(p95);
-    return new Finding("while " + when + ", " + what(), metric, share);
+    return new FindingData("while " + when + ", " + what(), metric, share);
   }
 
   private String what() {

@@ -25,6 +25,7 @@ import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.internal.ResultRecords;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -116,6 +117,7 @@ public final class Codec {
         EncodedOverrides.class,
         EncodedOverrides::of,
         EncodedOverrides::decode);
+    ResultRecords.forEach(values::addAbstractTypeMapping);
     JsonFactory factory =
         JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEEPEST).build())

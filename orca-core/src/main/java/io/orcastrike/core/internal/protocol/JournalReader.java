@@ -2,9 +2,10 @@ package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.result.DroneInterval;
-import io.orcastrike.result.DroneIntervalBuilder;
 import io.orcastrike.result.RecordedInterval;
-import io.orcastrike.result.SwarmInterval;
+import io.orcastrike.result.internal.DroneIntervalDataBuilder;
+import io.orcastrike.result.internal.DroneStatsData;
+import io.orcastrike.result.internal.SwarmIntervalData;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -86,7 +87,8 @@ public final class JournalReader implements AutoCloseable {
   private RecordedInterval interval(JournalEntry entry) throws CodecException {
     return switch (entry) {
       case JournalEntry.DroneMetrics of -> interval(of);
-      case JournalEntry.SwarmMetrics of -> new SwarmInterval(of.interval(), of.team(), of.lost());
+      case JournalEntry.SwarmMetrics of ->
+          new SwarmIntervalData(of.interval(), of.team(), of.lost());
       default ->
           throw new CodecException(
               "expected an interval, found " + entry.getClass().getSimpleName());
@@ -96,7 +98,7 @@ public final class JournalReader implements AutoCloseable {
   private static DroneInterval interval(JournalEntry.DroneMetrics of) {
     MetricsSnapshot part = of.part();
     MetricsSnapshot.DroneStats generator = part.drone();
-    return DroneIntervalBuilder.builder()
+    return DroneIntervalDataBuilder.builder()
         .drone(of.drone())
         .name(of.member().name())
         .process(of.member().process())
@@ -107,7 +109,7 @@ public final class JournalReader implements AutoCloseable {
         .totals(part.totals())
         .closes(of.closes())
         .stats(
-            new DroneInterval.Stats(
+            new DroneStatsData(
                 generator.lag(), generator.probe(), generator.health(), generator.inFlight()))
         .build();
   }

@@ -7,6 +7,7 @@ import io.orcastrike.result.LockedFile;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -176,6 +177,7 @@ public sealed interface Message {
    * @param sums how much it recorded, for comparison
    * @param notReached its iterations that were never due, by workload
    * @param endless its iterations that did not end although interrupted, by workload
+   * @param setup the distinct values that its clients reported for each name
    * @param results free-form results of the test
    * @param warnings in plain words
    * @param asked the parameters its code has asked for
@@ -190,6 +192,7 @@ public sealed interface Message {
       MetricsChecksum sums,
       Map<String, Long> notReached,
       Map<String, Long> endless,
+      Map<String, List<String>> setup,
       Map<String, String> results,
       List<String> warnings,
       List<String> asked,
@@ -202,6 +205,11 @@ public sealed interface Message {
       notReached = Map.copyOf(notReached);
       endless = Map.copyOf(endless);
       stoppedMicros = Map.copyOf(stoppedMicros);
+      setup =
+          setup.entrySet().stream()
+              .collect(
+                  Collectors.toUnmodifiableMap(
+                      Map.Entry::getKey, each -> List.copyOf(each.getValue())));
       results = Map.copyOf(results);
       warnings = List.copyOf(warnings);
       asked = List.copyOf(asked);

@@ -5,6 +5,7 @@ import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.core.internal.metrics.TextClipper;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.internal.ErrorGroupData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -82,7 +83,7 @@ public final class ErrorReader {
   /** Returns a group that contains only this error. */
   public ErrorGroup group(String scenario, String step, Throwable error) {
     ErrorKey key = key(scenario, step, error);
-    return new ErrorGroup(key, 1, 0, 0, List.of(message(error)), response(error));
+    return new ErrorGroupData(key, 1, 0, 0, List.of(message(error)), response(error));
   }
 
   /** Tells whether {@code error} is {@code other} or was caused by it. */

@@ -3,7 +3,7 @@ package io.orcastrike.core.internal.recorder;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SlowIterationBuilder;
+import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAccumulator;
@@ -157,7 +157,7 @@ public final class ScenarioRecorder {
       StepRecorder trail) {
     StepRecorder.RecordedSteps recorded = trail.recorded(outcome, startNanos, endNanos);
     slowest.add( // the leader knows the drone's index
-        SlowIterationBuilder.builder()
+        SlowIterationDataBuilder.builder()
             .workload(workload)
             .scenario(scenario)
             .number(number)

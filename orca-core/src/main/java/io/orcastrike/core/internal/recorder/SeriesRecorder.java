@@ -4,6 +4,7 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.internal.SeriesStatsData;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
@@ -55,7 +56,7 @@ final class SeriesRecorder {
         paused += part.pausedMicros();
       }
     }
-    return new SeriesStats(key, response, service, paused);
+    return new SeriesStatsData(key, response, service, paused);
   }
 
   private Stripe stripe(int index) {
@@ -145,9 +146,9 @@ final class SeriesRecorder {
 
     SeriesStats take(SeriesKey key) {
       if (service.count() == 0) {
-        return new SeriesStats(key, Distribution.EMPTY, Distribution.EMPTY, 0);
+        return new SeriesStatsData(key, Distribution.EMPTY, Distribution.EMPTY, 0);
       }
-      SeriesStats taken = new SeriesStats(key, response.build(), service.build(), pausedMicros);
+      SeriesStats taken = new SeriesStatsData(key, response.build(), service.build(), pausedMicros);
       clear();
       return taken;
     }

@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.recorder;
 import io.orcastrike.core.internal.metrics.TextClipper;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SlowIteration;
+import io.orcastrike.result.internal.SlowStepData;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
@@ -277,7 +278,7 @@ public final class StepRecorder {
 
   private static SlowIteration.Step step(
       Mark mark, IterationOutcome outcome, long tookNanos, long start) {
-    return new SlowIteration.Step(
+    return new SlowStepData(
         clipped(mark.name),
         outcome,
         (mark.begin - start) / 1_000,

@@ -5,6 +5,7 @@ import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.internal.SeriesStatsData;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,7 +66,7 @@ final class UnfinishedRecorder {
     groups.forEach(
         (key, group) -> {
           SeriesStats iterations =
-              new SeriesStats(
+              new SeriesStatsData(
                   key.withStep(""),
                   group.response.build(),
                   group.service.build(),

@@ -10,6 +10,7 @@ import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.internal.ThresholdResultData;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -75,7 +76,8 @@ record FailureCount(String name, Optional<Threshold> byDefault, long failed, lon
           return threshold.comparison().passes(share, threshold.bound())
               ? Optional.empty()
               : Optional.of(
-                  ThresholdResult.builder(threshold, Origin.DEFAULT, ThresholdResult.State.FAILED)
+                  ThresholdResultData.builder(
+                          threshold, Origin.DEFAULT, ThresholdResult.State.FAILED)
                       .observed(OptionalDouble.of(share))
                       .firstBreach(firstBreach)
                       .explanation(text())

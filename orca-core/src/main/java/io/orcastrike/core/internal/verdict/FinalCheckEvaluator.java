@@ -4,7 +4,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
-import io.orcastrike.result.ThresholdResultBuilder;
+import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import java.util.List;
 import java.util.OptionalDouble;
 
@@ -21,7 +21,7 @@ final class FinalCheckEvaluator implements ThresholdEvaluator {
             ? OptionalDouble.empty()
             : OptionalDouble.of(check.state() == State.FAILED ? 1 : 0);
     String metric = "violations(" + check.name() + ")";
-    return ThresholdResultBuilder.builder()
+    return ThresholdResultDataBuilder.builder()
         .expression(metric + " <= 0")
         .metric(metric)
         .limit("0")

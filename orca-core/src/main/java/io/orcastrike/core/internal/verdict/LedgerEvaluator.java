@@ -11,6 +11,7 @@ import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.ThresholdResultData;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
@@ -39,7 +40,7 @@ record LedgerEvaluator(Threshold threshold, Origin origin, Metric.OfLedger metri
   private ThresholdResult result(LedgerResult found) {
     Anomaly anomaly = metric.anomaly();
     if (anomaly == Anomaly.LOST && found.acknowledged() == 0 && found.gap().isEmpty()) {
-      return ThresholdResult.builder(threshold, origin, State.NO_DATA)
+      return ThresholdResultData.builder(threshold, origin, State.NO_DATA)
           .explanation(
               found.attempted() == 0
                   ? "nothing was written; call write(...) in a scenario"
@@ -47,7 +48,7 @@ record LedgerEvaluator(Threshold threshold, Origin origin, Metric.OfLedger metri
           .build();
     }
     if (!found.failure().isEmpty()) {
-      return ThresholdResult.builder(threshold, origin, State.INCONCLUSIVE)
+      return ThresholdResultData.builder(threshold, origin, State.INCONCLUSIVE)
           .explanation(found.failure())
           .build();
     }
@@ -68,7 +69,7 @@ record LedgerEvaluator(Threshold threshold, Origin origin, Metric.OfLedger metri
       state = State.INCONCLUSIVE;
       explanation = found.gap();
     }
-    return ThresholdResult.builder(threshold, origin, state)
+    return ThresholdResultData.builder(threshold, origin, state)
         .observed(OptionalDouble.of(count))
         .firstBreach(firstBreach)
         .explanation(explanation)

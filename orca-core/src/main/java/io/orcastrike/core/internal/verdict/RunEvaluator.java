@@ -14,6 +14,8 @@ import io.orcastrike.result.Rates;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.ThresholdResultData;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -94,7 +96,9 @@ public final class RunEvaluator {
   private static ThresholdResult withLoad(ThresholdResult result, Measurements run) {
     return result.firstBreach().isEmpty()
         ? result
-        : result.withLoadAtBreach(run.loadAt(result.firstBreach().getAsLong()));
+        : ThresholdResultData.toBuilder(result)
+            .loadAtBreach(run.loadAt(result.firstBreach().getAsLong()))
+            .build();
   }
 
   /** Returns why the load was not generated as planned; empty if it was. */
@@ -112,7 +116,7 @@ public final class RunEvaluator {
     List<Schedule> all = run.plan().schedules();
     Map<String, Double> seconds = new HashMap<>();
     all.forEach(each -> seconds.put(each.workload().name(), run.seconds(each)));
-    return new Rates(
+    return new RatesData(
         run.seconds(all),
         seconds,
         run.perSecond(all, name -> run.whole().totals(name::equals, false).planned()),

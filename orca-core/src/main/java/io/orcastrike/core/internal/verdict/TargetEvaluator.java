@@ -7,6 +7,7 @@ import io.orcastrike.result.TargetSeries.Point;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.ThresholdResultData;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -79,7 +80,7 @@ record TargetEvaluator(Threshold threshold, Origin origin, Metric.OfTarget metri
 
   private ThresholdResult result(
       State state, OptionalDouble observed, OptionalLong firstBreach, String explanation) {
-    return ThresholdResult.builder(threshold, origin, state)
+    return ThresholdResultData.builder(threshold, origin, state)
         .observed(observed)
         .firstBreach(firstBreach)
         .explanation(explanation)

@@ -6,6 +6,7 @@ import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.ThresholdResultData;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -269,7 +270,7 @@ final class ThresholdTracker implements ThresholdEvaluator {
 
   private ThresholdResult result(
       State state, OptionalDouble observed, Measurements run, String explanation) {
-    return ThresholdResult.builder(threshold, origin, state)
+    return ThresholdResultData.builder(threshold, origin, state)
         .observed(observed.stream().filter(Double::isFinite).findAny())
         .firstBreach(state == State.PASSED ? OptionalLong.empty() : firstBreach(state, run))
         .explanation(explanation)

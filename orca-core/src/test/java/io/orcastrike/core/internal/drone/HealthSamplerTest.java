@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.drone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.internal.DroneHealthData;
 import org.junit.jupiter.api.Test;
 
 class HealthSamplerTest {
@@ -21,7 +22,7 @@ class HealthSamplerTest {
 
   @Test
   void reportsWorstValueOfEachMetric() {
-    assertThat(new DroneHealth(0.9, 0.1, 5).worst(new DroneHealth(0.2, 0.3, 7)))
-        .isEqualTo(new DroneHealth(0.9, 0.3, 7));
+    assertThat(new DroneHealthData(0.9, 0.1, 5).worst(new DroneHealthData(0.2, 0.3, 7)))
+        .isEqualTo(new DroneHealthData(0.9, 0.3, 7));
   }
 }

@@ -6,7 +6,7 @@ import io.orcastrike.core.internal.load.Bench;
 import io.orcastrike.core.internal.load.ManualClock;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.internal.DroneHealthData;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,14 +26,14 @@ class TimerProbeTest {
     clock.set(from);
     Distribution seen = Distribution.EMPTY;
     while (seen.count() < 1) {
-      seen = seen.plus(recorder.cutAll(1, DroneHealth.UNKNOWN).drone().probe());
+      seen = seen.plus(recorder.cutAll(1, DroneHealthData.UNKNOWN).drone().probe());
       Thread.yield();
     }
     assertThat(seen.max()).isZero();
     // It stood still for a second, in which it would have looked a hundred times.
     clock.set(from + 1_000 * Bench.MILLI);
     while (seen.count() < 101) {
-      seen = seen.plus(recorder.cutAll(1, DroneHealth.UNKNOWN).drone().probe());
+      seen = seen.plus(recorder.cutAll(1, DroneHealthData.UNKNOWN).drone().probe());
       Thread.yield();
     }
     probe.stop();
@@ -63,7 +63,7 @@ class TimerProbeTest {
     probe.start();
     Distribution seen = Distribution.EMPTY;
     while (seen.count() < 1) {
-      seen = seen.plus(recorder.cutAll(1, DroneHealth.UNKNOWN).drone().probe());
+      seen = seen.plus(recorder.cutAll(1, DroneHealthData.UNKNOWN).drone().probe());
       Thread.yield();
     }
     probe.stop();
@@ -83,7 +83,7 @@ class TimerProbeTest {
     probe.start();
     Distribution seen = Distribution.EMPTY;
     while (seen.count() < 2) {
-      seen = seen.plus(recorder.cutAll(1, DroneHealth.UNKNOWN).drone().probe());
+      seen = seen.plus(recorder.cutAll(1, DroneHealthData.UNKNOWN).drone().probe());
       Thread.yield();
     }
     probe.stop();

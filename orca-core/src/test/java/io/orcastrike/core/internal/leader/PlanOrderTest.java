@@ -10,6 +10,7 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.internal.SeriesStatsData;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +47,6 @@ class PlanOrderTest {
 
   private static SeriesStats series(String workload, String scenario, String step) {
     SeriesKey key = new SeriesKey(workload, scenario, step, IterationOutcome.SUCCEEDED, false);
-    return new SeriesStats(key, Distribution.EMPTY, Distribution.EMPTY, 0);
+    return new SeriesStatsData(key, Distribution.EMPTY, Distribution.EMPTY, 0);
   }
 }

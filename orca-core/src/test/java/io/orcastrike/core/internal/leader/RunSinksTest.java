@@ -9,13 +9,16 @@ import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.core.internal.protocol.JournalReader;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.IntervalBuilder;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SwarmInterval;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.IntervalDataBuilder;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.SwarmIntervalData;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,8 +76,8 @@ class RunSinksTest {
 
   private static SwarmInterval interval(int number) {
     Distribution none = Distribution.EMPTY;
-    return new SwarmInterval(
-        IntervalBuilder.builder()
+    return new SwarmIntervalData(
+        IntervalDataBuilder.builder()
             .fromSecond(number)
             .toSecond(number + 1)
             .target(9)
@@ -95,7 +98,7 @@ class RunSinksTest {
 
   private static RunReport report(Verdict verdict, List<Notice> reasons) {
     RunInfo info =
-        RunInfo.builder("run", "plan")
+        RunInfoData.builder("run", "plan")
             .test("test")
             .planned(Duration.ofSeconds(1))
             .seed(1)
@@ -103,7 +106,7 @@ class RunSinksTest {
             .orcaVersion("0")
             .javaVersion("25")
             .build();
-    return RunReport.builder(info, verdict)
+    return RunReportData.builder(info, verdict)
         .reasons(reasons)
         .elapsed(Duration.ofSeconds(1))
         .complete(true)
@@ -132,7 +135,7 @@ class RunSinksTest {
     }
     Delivery delivery = new Delivery("elsewhere", true, "50 intervals have arrived");
     assertThat(report.deliveries()).containsExactly(delivery, delivery);
-    assertThat(report.withDeliveries(List.of())).isEqualTo(PASSED);
+    assertThat(RunReportData.toBuilder(report).deliveries(List.of()).build()).isEqualTo(PASSED);
   }
 
   @Test

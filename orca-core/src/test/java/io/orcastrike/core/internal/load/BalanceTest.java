@@ -15,7 +15,7 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.drone.DroneLoad;
 import io.orcastrike.core.internal.drone.Lease;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
-import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -113,7 +113,7 @@ class BalanceTest {
 
     Counts counts() {
       long notReached = load.notReached().values().stream().mapToLong(Long::longValue).sum();
-      return Counts.of(recorder.cutAll(100, DroneHealth.UNKNOWN), notReached);
+      return Counts.of(recorder.cutAll(100, DroneHealthData.UNKNOWN), notReached);
     }
   }
 

@@ -5,7 +5,7 @@ import io.orcastrike.core.internal.drone.DroneLoad;
 import io.orcastrike.core.internal.drone.Lease;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
-import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.spi.Clock;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -73,7 +73,7 @@ public final class Bench {
 
   public MetricsSnapshot ended() {
     until(load::isDone);
-    return recorder.cutAll(100, DroneHealth.UNKNOWN);
+    return recorder.cutAll(100, DroneHealthData.UNKNOWN);
   }
 
   public Counts counts() {
@@ -92,6 +92,6 @@ public final class Bench {
       load.tick(clock.nanos());
     }
     long notReached = load.notReached().values().stream().mapToLong(Long::longValue).sum();
-    return Counts.of(recorder.cutAll(100, DroneHealth.UNKNOWN), notReached);
+    return Counts.of(recorder.cutAll(100, DroneHealthData.UNKNOWN), notReached);
   }
 }

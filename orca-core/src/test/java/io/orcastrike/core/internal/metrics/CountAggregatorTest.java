@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Totals.Dropped;
-import io.orcastrike.result.TotalsBuilder;
+import io.orcastrike.result.internal.TotalsBuilder;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 

@@ -6,6 +6,7 @@ import io.orcastrike.core.RandomCases;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.internal.DroneHealthData;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,7 +50,7 @@ class DroneIntervalMergerTest {
         .generator(
             Slices.micros(random.nextInt(9_000)),
             Slices.micros(random.nextInt(9_000), 5),
-            new DroneHealth(random.nextInt(100) / 100.0, 0.5, random.nextInt(500)),
+            new DroneHealthData(random.nextInt(100) / 100.0, 0.5, random.nextInt(500)),
             false)
         .build();
   }
@@ -116,7 +117,7 @@ class DroneIntervalMergerTest {
     MetricsAggregator expected = new MetricsAggregator();
     DistributionBuilder lag = new DistributionBuilder();
     DistributionBuilder probe = new DistributionBuilder();
-    DroneHealth worst = DroneHealth.UNKNOWN;
+    DroneHealth worst = DroneHealthData.UNKNOWN;
     for (Sent part : sent) {
       expected.add(part.snapshot());
       if (part.closes()) {
@@ -128,7 +129,7 @@ class DroneIntervalMergerTest {
     MetricsAggregator actual = new MetricsAggregator();
     DistributionBuilder actualLag = new DistributionBuilder();
     DistributionBuilder actualProbe = new DistributionBuilder();
-    DroneHealth actualWorst = DroneHealth.UNKNOWN;
+    DroneHealth actualWorst = DroneHealthData.UNKNOWN;
     for (MetricsSnapshot interval : intervals) {
       actual.add(interval);
       actualLag.add(interval.drone().lag());
@@ -221,7 +222,7 @@ class DroneIntervalMergerTest {
   @Test
   void reportsFinalInFlightCountAndWorstHealth() {
     DroneIntervalMerger intervals = new DroneIntervalMerger(1, this::close);
-    DroneHealth hot = new DroneHealth(0.9, 0.1, 64);
+    DroneHealth hot = new DroneHealthData(0.9, 0.1, 64);
     intervals.add(
         0,
         1,

@@ -6,11 +6,11 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.load.Plans;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.internal.DroneHealthData;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -217,7 +217,7 @@ class RunAggregatorTest {
               .succeeded(10, 5)
               .failed(2, 5)
               .series(Slices.key("a", "", IterationOutcome.INTERRUPTED), 1, 5)
-              .generator(Distribution.EMPTY, Distribution.EMPTY, DroneHealth.UNKNOWN, false)
+              .generator(Distribution.EMPTY, Distribution.EMPTY, DroneHealthData.UNKNOWN, false)
               .build(),
           true);
     }

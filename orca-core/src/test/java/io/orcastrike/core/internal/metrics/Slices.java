@@ -14,8 +14,10 @@ import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
-import io.orcastrike.result.SlowIterationBuilder;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.DroneHealthData;
+import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,7 +115,7 @@ public final class Slices {
   public Slices series(SeriesKey key, long count, long millis) {
     Distribution service = times(count, millis * 1_000);
     Distribution response = key.isIteration() ? service : Distribution.EMPTY;
-    series.add(new SeriesStats(key, response, service, 0));
+    series.add(new SeriesStatsData(key, response, service, 0));
     return this;
   }
 
@@ -136,7 +138,8 @@ public final class Slices {
   /** Adds iterations of scenario "a" that started and were cut off, in a step unless it is "". */
   public Slices unfinished(String step, long count, long millis) {
     Distribution ages = times(count, millis * 1_000);
-    SeriesStats cut = new SeriesStats(key("a", "", IterationOutcome.INTERRUPTED), ages, ages, 0);
+    SeriesStats cut =
+        new SeriesStatsData(key("a", "", IterationOutcome.INTERRUPTED), ages, ages, 0);
     unfinished.add(
         new Unfinished(
             cut,
@@ -149,7 +152,8 @@ public final class Slices {
 
   /** Makes each of the probe's 100 wake-ups late by this much. */
   public Slices late(long millis) {
-    return generator(Distribution.EMPTY, times(100, millis * 1_000), DroneHealth.UNKNOWN, false);
+    return generator(
+        Distribution.EMPTY, times(100, millis * 1_000), DroneHealthData.UNKNOWN, false);
   }
 
   public Slices check(String scenario, String name, long passed, long failed) {
@@ -193,7 +197,7 @@ public final class Slices {
         DroneStatsBuilder.builder()
             .lag(Distribution.EMPTY)
             .probe(Distribution.EMPTY)
-            .health(DroneHealth.UNKNOWN)
+            .health(DroneHealthData.UNKNOWN)
             .shortages(shortages)
             .build();
     return this;
@@ -225,7 +229,7 @@ public final class Slices {
   /** Adds a slow iteration of scenario "a". */
   public Slices slow(long number, long responseMicros) {
     return slow(
-        SlowIterationBuilder.builder()
+        SlowIterationDataBuilder.builder()
             .workload("load")
             .scenario("a")
             .number(number)

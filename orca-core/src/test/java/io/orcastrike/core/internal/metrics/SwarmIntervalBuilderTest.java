@@ -3,7 +3,7 @@ package io.orcastrike.core.internal.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.IntervalBuilder;
+import io.orcastrike.result.internal.IntervalDataBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -16,7 +16,7 @@ class SwarmIntervalBuilderTest {
     List<Interval> seconds = new ArrayList<>();
     for (int second = 0; second < count; second++) {
       seconds.add(
-          IntervalBuilder.builder()
+          IntervalDataBuilder.builder()
               .fromSecond(second)
               .toSecond(second + 1)
               .target(random.nextInt(99))

@@ -6,8 +6,8 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.TimeSeries;
+import io.orcastrike.result.internal.SeriesStatsData;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -107,7 +107,7 @@ class TimeSeriesAggregatorTest {
     counts.add(
         MetricsSnapshotBuilder.builder()
             .to(1)
-            .series(List.of(new SeriesStats(key, response, values(value), 0)))
+            .series(List.of(new SeriesStatsData(key, response, values(value), 0)))
             .drone(MetricsSnapshot.DroneStats.UNKNOWN)
             .build());
     return counts;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.IntervalBuilder;
+import io.orcastrike.result.internal.IntervalDataBuilder;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -83,7 +83,7 @@ class TimelineTest {
     Timeline timeline = new Timeline();
     for (int second = 0; second < seconds; second++) {
       timeline.add(
-          IntervalBuilder.builder()
+          IntervalDataBuilder.builder()
               .fromSecond(second)
               .toSecond(second + 1)
               .target(1)

@@ -9,6 +9,7 @@ import io.orcastrike.result.Interval;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.TargetSeries.Point;
+import io.orcastrike.result.internal.IntervalData;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.Probe;
 import java.time.Duration;
@@ -126,7 +127,7 @@ class TargetHistoryTest {
   }
 
   private static Interval interval(int second) {
-    return new Interval(
+    return new IntervalData(
         second, second + 1, 0, 0, 0, 0, 0, 0, Distribution.EMPTY, Distribution.EMPTY);
   }
 

@@ -4,11 +4,11 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.IntervalBuilder;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.TargetSeries.Point;
+import io.orcastrike.result.internal.IntervalDataBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleUnaryOperator;
@@ -88,7 +88,7 @@ final class TargetModel {
         .filter(r -> r.end - r.start < timeout)
         .forEach(r -> micros.record(Math.round((r.end - r.start) * 1e6)));
     Distribution latencies = micros.build();
-    return IntervalBuilder.builder()
+    return IntervalDataBuilder.builder()
         .fromSecond(second)
         .toSecond(second + 1)
         .started(RATE)

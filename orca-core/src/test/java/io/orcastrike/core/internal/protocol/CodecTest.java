@@ -113,10 +113,11 @@ class CodecTest {
       addFields(child);
     }
     boolean isMap =
-        node.isObject()
-            && node.elements().hasNext()
-            && !node.elements().next().isContainerNode()
-            && (node.has("url") || node.has("") || node.has("shoppers") || node.has("result"));
+        node.has("TLS")
+            || (node.isObject()
+                && node.elements().hasNext()
+                && !node.elements().next().isContainerNode()
+                && (node.has("url") || node.has("") || node.has("shoppers") || node.has("result")));
     if (node instanceof ObjectNode object && !isMap && !object.isEmpty()) {
       object.putObject("addedLater").putArray("deep").addArray().add(1);
     }
@@ -158,6 +159,7 @@ class CodecTest {
                               "notReached",
                               "endless",
                               "stoppedMicros",
+                              "setup",
                               "results")
                           .contains(field.getKey())
                       && field.getValue().isObject();

@@ -10,15 +10,16 @@ import io.orcastrike.core.internal.protocol.Message.Phase;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
-import io.orcastrike.result.SlowIterationBuilder;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.DroneHealthData;
+import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -141,7 +142,7 @@ final class HostileDrone {
             DroneStatsBuilder.builder()
                 .lag(distribution(1_000))
                 .probe(distribution(1_000))
-                .health(new DroneHealth(lies() ? Double.NaN : 0.5, 0, any(5)))
+                .health(new DroneHealthData(lies() ? Double.NaN : 0.5, 0, any(5)))
                 .inFlight(any(1))
                 .oldestMicros(any(1))
                 .excess(any(0))
@@ -173,7 +174,7 @@ final class HostileDrone {
     IterationOutcome outcome = IterationOutcome.values()[random.nextInt(3)];
     SeriesKey key = new SeriesKey(name("shoppers"), name("pay"), anyName(), outcome, lies());
     Distribution response = lies() ? distribution(7) : Distribution.EMPTY;
-    return new SeriesStats(key, response, distribution(value()), any(3));
+    return new SeriesStatsData(key, response, distribution(value()), any(3));
   }
 
   private Unfinished unfinished() {
@@ -183,7 +184,7 @@ final class HostileDrone {
     Supplier<Distribution> same = () -> lies() ? distribution(value()) : times;
     String step = random.nextBoolean() ? anyName() : "";
     return new Unfinished(
-        new SeriesStats(key, same.get(), same.get(), any(3)),
+        new SeriesStatsData(key, same.get(), same.get(), any(3)),
         same.get(),
         step,
         step.isEmpty() && !lies() ? Distribution.EMPTY : same.get(),
@@ -205,7 +206,7 @@ final class HostileDrone {
   }
 
   private SlowIteration slow() {
-    return SlowIterationBuilder.builder()
+    return SlowIterationDataBuilder.builder()
         .workload(name("shoppers"))
         .scenario(name("pay"))
         .number(any(1))

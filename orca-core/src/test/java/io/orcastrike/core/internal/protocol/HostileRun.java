@@ -28,6 +28,7 @@ import io.orcastrike.core.internal.protocol.LeaderStateMachine.State;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.internal.SeriesStatsData;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -145,7 +146,8 @@ final class HostileRun {
     private MetricsSnapshot snapshot(int second) {
       MetricsSnapshot snapshot = Slices.of(second, second + 1, 5, 7_000);
       String name = identity.secret() + " " + second;
-      SeriesStats step = new SeriesStats(Slices.key(name), Slices.micros(), Slices.micros(9), 0);
+      SeriesStats step =
+          new SeriesStatsData(Slices.key(name), Slices.micros(), Slices.micros(9), 0);
       List<SeriesStats> series = new ArrayList<>(snapshot.series());
       series.add(step);
       return MetricsSnapshotBuilder.builder(snapshot)

@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.result.DroneInterval;
-import io.orcastrike.result.DroneIntervalBuilder;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.SteeringEvent;
-import io.orcastrike.result.SwarmInterval;
+import io.orcastrike.result.internal.DroneIntervalDataBuilder;
+import io.orcastrike.result.internal.DroneStatsData;
+import io.orcastrike.result.internal.SwarmIntervalData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +71,7 @@ class JournalReaderTest {
 
   private DroneInterval expected(long number) {
     MetricsSnapshot.DroneStats of = snapshot.drone();
-    return DroneIntervalBuilder.builder()
+    return DroneIntervalDataBuilder.builder()
         .drone(2)
         .name(MEMBER.name())
         .process(MEMBER.process())
@@ -80,7 +81,7 @@ class JournalReaderTest {
         .series(snapshot.series())
         .totals(snapshot.totals())
         .closes(number % 2 == 0)
-        .stats(new DroneInterval.Stats(of.lag(), of.probe(), of.health(), of.inFlight()))
+        .stats(new DroneStatsData(of.lag(), of.probe(), of.health(), of.inFlight()))
         .build();
   }
 
@@ -90,7 +91,7 @@ class JournalReaderTest {
     write(ofDrone(9), ofSwarm(1), ofDrone(10));
     assertThat(JournalReader.isIn(folder)).isTrue();
     assertThat(read())
-        .containsExactly(expected(9), new SwarmInterval(interval, 3, 1), expected(10));
+        .containsExactly(expected(9), new SwarmIntervalData(interval, 3, 1), expected(10));
     assertThat(expected(9).totals().started()).isEqualTo(6);
   }
 
@@ -107,7 +108,7 @@ class JournalReaderTest {
         if (i + 1 == first) {
           assertThat(next).isEqualTo(expected(1));
         } else if (i + 1 == whole.length) {
-          assertThat(next).isEqualTo(new SwarmInterval(interval, 3, 0));
+          assertThat(next).isEqualTo(new SwarmIntervalData(interval, 3, 0));
         } else {
           assertThat(next).as("byte %d", i).isNull();
         }

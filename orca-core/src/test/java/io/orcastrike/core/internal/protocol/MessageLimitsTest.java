@@ -18,7 +18,7 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.SeriesKey;
-import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.internal.SeriesStatsData;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -148,9 +148,9 @@ class MessageLimitsTest {
             new Unfinished(STUCK.iterations(), one, "card", TWO, OLDEST),
             new Unfinished(STUCK.iterations(), TWO, "card", one, OLDEST),
             new Unfinished(STUCK.iterations(), TWO, "", TWO, OLDEST),
-            new Unfinished(new SeriesStats(key, one, TWO, 0), TWO, "card", TWO, OLDEST),
+            new Unfinished(new SeriesStatsData(key, one, TWO, 0), TWO, "card", TWO, OLDEST),
             new Unfinished(
-                new SeriesStats(key.withStep("card"), Distribution.EMPTY, TWO, 0),
+                new SeriesStatsData(key.withStep("card"), Distribution.EMPTY, TWO, 0),
                 TWO,
                 "card",
                 TWO,

@@ -6,6 +6,7 @@ import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.internal.SeriesStatsData;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -149,8 +150,10 @@ class RetransmissionQueueTest {
   void splitsManySmallDistributionsThatAreLargeInMemory() throws CodecException {
     List<SeriesStats> series =
         IntStream.range(0, 1_200)
-            .mapToObj(
-                i -> new SeriesStats(Slices.key("" + i), Distribution.EMPTY, Slices.micros(9), 0))
+            .<SeriesStats>mapToObj(
+                i ->
+                    new SeriesStatsData(
+                        Slices.key("" + i), Distribution.EMPTY, Slices.micros(9), 0))
             .toList();
     outbox.add(MetricsSnapshotBuilder.builder(Slices.of(0, 1)).series(series).build(), null, 0);
     List<Message.Batch> batches = due(0);

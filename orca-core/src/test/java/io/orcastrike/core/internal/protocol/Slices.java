@@ -10,17 +10,19 @@ import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
-import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.IntervalBuilder;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
-import io.orcastrike.result.SlowIterationBuilder;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.DroneHealthData;
+import io.orcastrike.result.internal.IntervalDataBuilder;
+import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.result.internal.SlowIterationDataBuilder;
+import io.orcastrike.result.internal.SlowStepData;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -45,7 +47,7 @@ final class Slices {
             List.of(
                 new MetricsSnapshot.WorkloadCounts(
                     "shoppers", false, micros.length, micros.length, Totals.Dropped.ZERO)))
-        .series(List.of(new SeriesStats(key(""), micros(micros), micros(micros), 3)))
+        .series(List.of(new SeriesStatsData(key(""), micros(micros), micros(micros), 3)))
         .drone(MetricsSnapshot.DroneStats.UNKNOWN)
         .build();
   }
@@ -62,8 +64,9 @@ final class Slices {
                     "shoppers", true, 9, 6, new Totals.Dropped(1, 1, 1))))
         .series(
             List.of(
-                new SeriesStats(key(""), micros(5, 7, 900_000_000), micros(4, 4, 800_000_000), 77),
-                new SeriesStats(key(hostile), Distribution.EMPTY, micros(3), 0)))
+                new SeriesStatsData(
+                    key(""), micros(5, 7, 900_000_000), micros(4, 4, 800_000_000), 77),
+                new SeriesStatsData(key(hostile), Distribution.EMPTY, micros(3), 0)))
         .longest(List.of(new MetricsSnapshot.LongestSuccess("shoppers", "pay", 900_000_000)))
         .unfinished(List.of(unfinished(hostile, micros(6, 8)), unfinished("", micros(9))))
         .checks(List.of(new CheckResult("pay", hostile, 4, 1)))
@@ -83,7 +86,7 @@ final class Slices {
             DroneStatsBuilder.builder()
                 .lag(micros(1))
                 .probe(micros(2))
-                .health(new DroneHealth(0.5, 0.25, 64))
+                .health(new DroneHealthData(0.5, 0.25, 64))
                 .inFlight(3)
                 .oldestMicros(5)
                 .namesOverflowed(true)
@@ -94,7 +97,7 @@ final class Slices {
   /** Iterations that were cut off after these times, in a step unless its name is empty. */
   static Unfinished unfinished(String step, Distribution times) {
     SeriesStats iterations =
-        new SeriesStats(key("").with(IterationOutcome.INTERRUPTED, false), times, times, 2);
+        new SeriesStatsData(key("").with(IterationOutcome.INTERRUPTED, false), times, times, 2);
     return new Unfinished(
         iterations,
         times,
@@ -126,7 +129,7 @@ final class Slices {
     List<SeriesStats> series =
         numbered(
             names,
-            i -> new SeriesStats(key("step " + i), Distribution.EMPTY, scattered(random), i));
+            i -> new SeriesStatsData(key("step " + i), Distribution.EMPTY, scattered(random), i));
     String text = "x".repeat(200);
     return MetricsSnapshotBuilder.builder()
         .from(3)
@@ -153,7 +156,7 @@ final class Slices {
             DroneStatsBuilder.builder()
                 .lag(micros(1))
                 .probe(micros(2))
-                .health(new DroneHealth(0.5, 0.25, 64))
+                .health(new DroneHealthData(0.5, 0.25, 64))
                 .inFlight(3)
                 .oldestMicros(5)
                 .namesOverflowed(true)
@@ -162,8 +165,8 @@ final class Slices {
   }
 
   private static SlowIteration slow(long number, String text, int steps) {
-    SlowIteration.Step step = new SlowIteration.Step(text, IterationOutcome.FAILED, 5, 7_000, text);
-    return SlowIterationBuilder.builder()
+    SlowIteration.Step step = new SlowStepData(text, IterationOutcome.FAILED, 5, 7_000, text);
+    return SlowIterationDataBuilder.builder()
         .workload("shoppers")
         .scenario("pay")
         .number(number)
@@ -201,7 +204,7 @@ final class Slices {
   }
 
   static Interval interval(MetricsSnapshot snapshot) {
-    return IntervalBuilder.builder()
+    return IntervalDataBuilder.builder()
         .toSecond(10)
         .target(9)
         .started(8)
@@ -218,6 +221,7 @@ final class Slices {
         .failure("")
         .sums(sums)
         .notReached(Map.of("shoppers", 2L))
+        .setup(Map.of("TLS", List.of("BoringSSL", "JDK")))
         .results(Map.of("result", "7"))
         .warnings(List.of("hot"))
         .asked(List.of("rate"))

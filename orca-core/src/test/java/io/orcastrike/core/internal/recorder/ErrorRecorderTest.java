@@ -11,6 +11,7 @@ import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.internal.ErrorGroupData;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -143,7 +144,7 @@ class ErrorRecorderTest {
     assertThat(groups).isSortedAccordingTo((a, b) -> Long.compare(b.count(), a.count()));
     assertThat(groups)
         .contains(
-            new ErrorGroup(
+            new ErrorGroupData(
                 new ErrorKey("a", "", "type 3", 0, ""),
                 6,
                 3,

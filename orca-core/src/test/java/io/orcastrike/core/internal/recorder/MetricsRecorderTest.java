@@ -8,11 +8,11 @@ import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.core.internal.recorder.WorkloadRecorder.Cause;
 import io.orcastrike.result.CheckResult;
-import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.DroneHealthData;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -74,14 +74,14 @@ class MetricsRecorderTest {
     assertThat(first.series()).isEmpty();
     assertThat(first.distributions()).isEmpty();
     assertThat(first.drone().lag().isEmpty()).isTrue();
-    MetricsSnapshot last = recorder.cutAll(2, DroneHealth.UNKNOWN);
+    MetricsSnapshot last = recorder.cutAll(2, DroneHealthData.UNKNOWN);
     assertThat(last.series()).hasSize(1);
     assertThat(last.workloads()).contains(load(0, 1));
     assertThat(last.distributions())
         .containsExactly(new MetricsSnapshot.CustomDistribution("size", Slices.micros(77)));
     assertThat(last.drone().lag()).isEqualTo(Slices.micros(2_000));
     assertThat(last.drone().probe()).isEqualTo(Slices.micros(3_000));
-    assertThat(recorder.cutAll(3, DroneHealth.UNKNOWN).series()).isEmpty();
+    assertThat(recorder.cutAll(3, DroneHealthData.UNKNOWN).series()).isEmpty();
   }
 
   @Test
@@ -135,7 +135,7 @@ class MetricsRecorderTest {
       own.scenario("load", "a").unfinished(number, 1, false, 0, 0, 0, number * 1_000_000, "", 0);
     }
 
-    assertThat(own.cutAll(1, DroneHealth.UNKNOWN).unfinished())
+    assertThat(own.cutAll(1, DroneHealthData.UNKNOWN).unfinished())
         .extracting(unfinished -> unfinished.oldest().id())
         .containsExactly("load:9");
   }
@@ -146,7 +146,7 @@ class MetricsRecorderTest {
         new MetricsRecorder(T0, Set.of(), text -> text.replace("s3cret", "***"));
     masking.scenario("load", "a").error("step", new IOException("with s3cret"), "", 0, 0);
 
-    assertThat(masking.cut(1, DroneHealth.UNKNOWN, 0, 0).errors())
+    assertThat(masking.cut(1, DroneHealthData.UNKNOWN, 0, 0).errors())
         .singleElement()
         .satisfies(
             error -> {
@@ -181,7 +181,7 @@ class MetricsRecorderTest {
 
   @Test
   void reportsDroneHealth() {
-    MetricsSnapshot snapshot = recorder.cut(1, new DroneHealth(0.5, 0.1, 99), 12, 3_000);
+    MetricsSnapshot snapshot = recorder.cut(1, new DroneHealthData(0.5, 0.1, 99), 12, 3_000);
 
     assertThat(snapshot.drone().health().cpuShare()).isEqualTo(0.5);
     assertThat(snapshot.drone().inFlight()).isEqualTo(12);
@@ -198,7 +198,7 @@ class MetricsRecorderTest {
   }
 
   private MetricsSnapshot cut(int to) {
-    return recorder.cut(to, DroneHealth.UNKNOWN, 0, 0);
+    return recorder.cut(to, DroneHealthData.UNKNOWN, 0, 0);
   }
 
   private static MetricsSnapshot.WorkloadCounts load(long planned, long started) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.core.internal.metrics.SlowIterationAggregator;
 import io.orcastrike.result.SlowIteration;
-import io.orcastrike.result.SlowIterationBuilder;
+import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -80,7 +80,7 @@ class SlowIterationRecorderTest {
     List<SlowIteration> many = new ArrayList<>();
     for (int i = 0; i < 2 * SlowIterationAggregator.MAX_SCENARIOS; i++) {
       many.add(
-          SlowIterationBuilder.builder()
+          SlowIterationDataBuilder.builder()
               .workload("load" + i)
               .scenario("a")
               .number(i)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SlowIteration;
+import io.orcastrike.result.internal.SlowStepData;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -27,10 +28,9 @@ class StepRecorderTest {
 
     assertThat(recorded().steps())
         .containsExactly(
-            new SlowIteration.Step("outer", IterationOutcome.SUCCEEDED, 5_000, 10_000, ""),
-            new SlowIteration.Step("inner", IterationOutcome.FAILED, 7_000, 3_000, ""),
-            new SlowIteration.Step(
-                "outer > first byte", IterationOutcome.SUCCEEDED, 10_000, 1_000, ""));
+            new SlowStepData("outer", IterationOutcome.SUCCEEDED, 5_000, 10_000, ""),
+            new SlowStepData("inner", IterationOutcome.FAILED, 7_000, 3_000, ""),
+            new SlowStepData("outer > first byte", IterationOutcome.SUCCEEDED, 10_000, 1_000, ""));
     assertThat(recorded().more()).isZero();
   }
 
@@ -61,8 +61,8 @@ class StepRecorderTest {
 
     assertThat(recorded().steps())
         .containsExactly(
-            new SlowIteration.Step("done", IterationOutcome.SUCCEEDED, 1_000, 1_000, ""),
-            new SlowIteration.Step("hangs", IterationOutcome.INTERRUPTED, 3_000, 92_000, "abc"));
+            new SlowStepData("done", IterationOutcome.SUCCEEDED, 1_000, 1_000, ""),
+            new SlowStepData("hangs", IterationOutcome.INTERRUPTED, 3_000, 92_000, "abc"));
   }
 
   @Test

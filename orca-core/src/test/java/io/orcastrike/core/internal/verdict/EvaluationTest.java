@@ -7,6 +7,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.ThresholdResultData;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,7 +44,7 @@ class EvaluationTest {
 
   private static Evaluation evaluation(String rule, State state) {
     ThresholdResult result =
-        ThresholdResult.builder(Threshold.parse(rule), Origin.PLAN, state).build();
+        ThresholdResultData.builder(Threshold.parse(rule), Origin.PLAN, state).build();
     return new Evaluation(Verdict.FAILED, List.of(), List.of(), List.of(result), List.of());
   }
 }

@@ -11,10 +11,10 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.IterationOutcome;
-import io.orcastrike.result.Rates;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.RatesData;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -143,7 +143,8 @@ class MetricValuesTest {
             .second(s -> s.iterations(1, 0, 7_000));
 
     assertThat(run.result().observed().orElseThrow()).isCloseTo(9.8, within(1e-9));
-    assertThat(run.report().rates()).isEqualTo(new Rates(10, Map.of("load", 10.0), 10, 10, 9.8));
+    assertThat(run.report().rates())
+        .isEqualTo(new RatesData(10, Map.of("load", 10.0), 10, 10, 9.8));
   }
 
   @Test

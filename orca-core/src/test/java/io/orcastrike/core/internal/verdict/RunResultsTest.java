@@ -9,7 +9,6 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.core.RandomCases;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Progress;
@@ -17,6 +16,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.DroneHealthData;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,7 +36,8 @@ class RunResultsTest {
             Slices.second(second)
                 .iterations(10, 0, 5)
                 .series(new SeriesKey("load", "a", "", IterationOutcome.SUCCEEDED, true), 1, 9)
-                .generator(Slices.times(10, 200), Distribution.EMPTY, DroneHealth.UNKNOWN, false));
+                .generator(
+                    Slices.times(10, 200), Distribution.EMPTY, DroneHealthData.UNKNOWN, false));
       }
     }
 

@@ -8,13 +8,13 @@ import io.orcastrike.core.internal.leader.RunResults;
 import io.orcastrike.core.internal.load.Plans;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.Slices;
-import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Totals;
-import io.orcastrike.result.TotalsBuilder;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.TotalsBuilder;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -134,6 +134,6 @@ final class ScriptedRun {
             .apply(
                 RunEndBuilder.builder().verified(Verified.NOTHING).complete(true).workloads(totals))
             .build();
-    return results.report(RunInfo.builder("run", "plan").build(), end, Map.of(), List.of());
+    return results.report(RunInfoData.builder("run", "plan").build(), end, Map.of(), List.of());
   }
 }

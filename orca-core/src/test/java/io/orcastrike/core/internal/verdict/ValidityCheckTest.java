@@ -10,11 +10,11 @@ import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.DroneHealthData;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +79,7 @@ class ValidityCheckTest {
         Slices.second(0)
             .load(1_000, 1_000, 0)
             .succeeded(1_000, 5)
-            .generator(late(700_000), late(90_000), DroneHealth.UNKNOWN, false));
+            .generator(late(700_000), late(90_000), DroneHealthData.UNKNOWN, false));
 
     assertThat(reasons()).isEmpty();
   }
@@ -135,14 +135,14 @@ class ValidityCheckTest {
         Slices.second(0)
             .load(100, 100, 0)
             .succeeded(100, 100)
-            .generator(Distribution.EMPTY, late(5_000), DroneHealth.UNKNOWN, false));
+            .generator(Distribution.EMPTY, late(5_000), DroneHealthData.UNKNOWN, false));
     assertThat(reasons()).isEmpty();
 
     drone(
         Slices.second(0)
             .load(100, 100, 0)
             .succeeded(100, 100)
-            .generator(Distribution.EMPTY, late(90_000), DroneHealth.UNKNOWN, false));
+            .generator(Distribution.EMPTY, late(90_000), DroneHealthData.UNKNOWN, false));
     assertThat(reasons())
         .singleElement()
         .asString()
@@ -155,7 +155,7 @@ class ValidityCheckTest {
     drone(
         Slices.second(0)
             .succeeded(1_000, 5)
-            .generator(ON_TIME, ON_TIME, new DroneHealth(0.95, 0.2, 10), true));
+            .generator(ON_TIME, ON_TIME, new DroneHealthData(0.95, 0.2, 10), true));
 
     assertThat(reasons()).isEmpty();
     assertThat(ValidityCheck.warnings(received().getFirst()))

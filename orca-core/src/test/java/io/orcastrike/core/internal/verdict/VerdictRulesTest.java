@@ -9,8 +9,9 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Totals;
-import io.orcastrike.result.TotalsBuilder;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.ThresholdResultData;
+import io.orcastrike.result.internal.TotalsBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +55,7 @@ class VerdictRulesTest {
   }
 
   private static ThresholdResult threshold(State state) {
-    return ThresholdResult.builder(Threshold.parse("p95 < 5 ms"), Origin.PLAN, state)
+    return ThresholdResultData.builder(Threshold.parse("p95 < 5 ms"), Origin.PLAN, state)
         .explanation("because")
         .build();
   }
@@ -89,7 +90,8 @@ class VerdictRulesTest {
 
     thresholds =
         List.of(
-            ThresholdResult.builder(Threshold.parse("lost(orders) <= 0"), Origin.PLAN, State.FAILED)
+            ThresholdResultData.builder(
+                    Threshold.parse("lost(orders) <= 0"), Origin.PLAN, State.FAILED)
                 .observed(OptionalDouble.of(2))
                 .build());
 

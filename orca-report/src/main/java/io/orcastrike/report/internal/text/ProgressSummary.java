@@ -10,6 +10,7 @@ import io.orcastrike.result.Progress.DroneStatus;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.DroneHealthData;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
@@ -76,7 +77,7 @@ public record ProgressSummary(Progress progress) {
   public DroneHealth worstHealth() {
     return progress.drones().stream()
         .map(DroneStatus::health)
-        .reduce(DroneHealth.UNKNOWN, DroneHealth::worst);
+        .reduce(DroneHealthData.UNKNOWN, DroneHealth::worst);
   }
 
   public long lagP99() {

@@ -10,6 +10,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.TimeShare;
 import io.orcastrike.result.Validity;
+import io.orcastrike.result.internal.DroneHealthData;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -101,7 +102,7 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
     DroneHealth worst =
         report.drones().stream()
             .map(DroneResult::health)
-            .reduce(DroneHealth.UNKNOWN, DroneHealth::worst);
+            .reduce(DroneHealthData.UNKNOWN, DroneHealth::worst);
     String figures =
         "  drones  %s of %s complete  lag p99 %s ms  Orca's cpu max %s, gc %s"
             .formatted(

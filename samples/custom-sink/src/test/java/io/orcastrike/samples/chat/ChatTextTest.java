@@ -2,7 +2,11 @@ package io.orcastrike.samples.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.Threshold;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.SampleReports;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +21,24 @@ class ChatTextTest {
         .endsWith("FAILED");
     assertThat(ChatText.of(SampleReports.failed())).contains("failed: p95(", "slowest: ", "p99 ");
     assertThat(ChatText.of(SampleReports.passed())).startsWith("✅ ").doesNotContain("failed: ");
+  }
+
+  @Test
+  void namesFailedThresholdsAndSlowestStep() {
+    RunReport report =
+        SampleReports.builder("shop")
+            .succeeded("buy", 99, Duration.ofMillis(900))
+            .failed("buy", 1, "status 503")
+            .step("buy", "search", 100, Duration.ofMillis(1))
+            .step("buy", "pay", 99, Duration.ofMillis(2))
+            .threshold(Threshold.parse("p95(buy) < 800 ms"), 900)
+            .threshold(Threshold.parse("errorRate < 5%"), 0.01)
+            .verdict(Verdict.FAILED)
+            .build();
+
+    assertThat(ChatText.of(report))
+        .contains("failed: p95(buy)", "100 iterations, 1 failed", "slowest: buy / pay, p99 2.0 ms")
+        .doesNotContain("errorRate");
   }
 
   @Test

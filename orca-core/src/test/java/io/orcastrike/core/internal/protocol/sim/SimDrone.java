@@ -15,7 +15,7 @@ import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.Message.Membership;
 import io.orcastrike.core.internal.recorder.ErrorReader;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
-import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.internal.DroneHealthData;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -214,8 +214,8 @@ final class SimDrone extends Participant {
     writer.beforeCut(to);
     MetricsSnapshot snapshot =
         overAt == 0
-            ? recorder.cut(to, DroneHealth.UNKNOWN, 0, 0)
-            : recorder.cutAll(to, DroneHealth.UNKNOWN);
+            ? recorder.cut(to, DroneHealthData.UNKNOWN, 0, 0)
+            : recorder.cutAll(to, DroneHealthData.UNKNOWN);
     if (cut < spec.warmUp() && spec.warmUp() < to) {
       world.counts.joinedSlices++;
       snapshot = world.mistake == Mistake.JOINS_ACROSS_WARM_UP ? Sides.joined(snapshot) : snapshot;

@@ -11,15 +11,16 @@ import io.orcastrike.core.internal.verdict.RunEnd;
 import io.orcastrike.core.internal.verdict.RunEndBuilder;
 import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.internal.verdict.Verified;
-import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.RunReportBuilder;
 import io.orcastrike.result.Totals;
-import io.orcastrike.result.TotalsBuilder;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.DroneHealthData;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.TotalsBuilder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -118,7 +119,7 @@ final class Replay {
             .build();
     List<DroneResult> each =
         IntStream.range(0, drones)
-            .mapToObj(
+            .<DroneResult>mapToObj(
                 i ->
                     results
                         .drone(i)
@@ -128,8 +129,9 @@ final class Replay {
                             results.aggregation().drones().get(i).sums().totals(name -> true, true))
                         .build())
             .toList();
-    RunInfo info = RunInfo.builder("run", "model").planned(plan.duration()).drones(names).build();
-    return RunReportBuilder.builder(results.report(info, end, stopped, each))
+    RunInfo info =
+        RunInfoData.builder("run", "model").planned(plan.duration()).drones(names).build();
+    return RunReportData.toBuilder(results.report(info, end, stopped, each))
         .elapsed(Duration.ofNanos(nanos(history.end())))
         .build();
   }
@@ -184,13 +186,13 @@ final class Replay {
         return new Sent(
             now,
             index,
-            recorder.cutAll((int) Math.max(second + 1, Math.ceil(now)), DroneHealth.UNKNOWN),
+            recorder.cutAll((int) Math.max(second + 1, Math.ceil(now)), DroneHealthData.UNKNOWN),
             true);
       }
       second = (int) (now - SNAPSHOT_DELAY + 1e-9);
       long oldest = running.isEmpty() ? 0 : nanos(now - running.first().due) / 1_000;
       return new Sent(
-          now, index, recorder.cut(second, DroneHealth.UNKNOWN, running.size(), oldest), false);
+          now, index, recorder.cut(second, DroneHealthData.UNKNOWN, running.size(), oldest), false);
     }
 
     private void probeUpTo(double now) {

@@ -1,0 +1,10 @@
+package io.orcastrike.result.internal;
+
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DroneHealth;
+import io.orcastrike.result.DroneInterval;
+
+/** The implementation of {@link DroneInterval.Stats}. */
+public record DroneStatsData(
+    Distribution lag, Distribution probe, DroneHealth health, long inFlight)
+    implements DroneInterval.Stats {}

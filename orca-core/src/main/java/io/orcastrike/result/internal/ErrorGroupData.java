@@ -1,0 +1,33 @@
+package io.orcastrike.result.internal;
+
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.ErrorKey;
+import java.util.List;
+
+/** The implementation of {@link ErrorGroup}. */
+public record ErrorGroupData(
+    ErrorKey key,
+    long count,
+    long firstSecond,
+    long lastSecond,
+    List<String> samples,
+    String response,
+    List<Example> examples)
+    implements ErrorGroup {
+  /** Copies the lists. */
+  public ErrorGroupData {
+    samples = List.copyOf(samples);
+    examples = List.copyOf(examples);
+  }
+
+  /** Creates a group without examples. */
+  public ErrorGroupData(
+      ErrorKey key,
+      long count,
+      long firstSecond,
+      long lastSecond,
+      List<String> samples,
+      String response) {
+    this(key, count, firstSecond, lastSecond, samples, response, List.of());
+  }
+}

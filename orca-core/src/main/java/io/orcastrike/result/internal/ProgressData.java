@@ -1,0 +1,51 @@
+package io.orcastrike.result.internal;
+
+import io.orcastrike.result.DroneLoss;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.Interval;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.Rates;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.TargetSeries;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Totals;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
+import java.util.List;
+
+/** The implementation of {@link Progress}. */
+@RecordBuilder
+public record ProgressData(
+    Duration elapsed,
+    Duration planned,
+    State state,
+    Steering steering,
+    Totals totals,
+    Rates rates,
+    List<SeriesStats> series,
+    List<Interval> recent,
+    List<TargetSeries> targetSeries,
+    Duration oldestRunning,
+    List<ThresholdResult> thresholds,
+    List<ErrorGroup> errors,
+    List<DroneStatus> drones,
+    List<DroneLoss> losses,
+    List<String> invalid)
+    implements Progress {
+  /** Copies the collections. */
+  public ProgressData {
+    series = List.copyOf(series);
+    recent = List.copyOf(recent);
+    targetSeries = List.copyOf(targetSeries);
+    thresholds = List.copyOf(thresholds);
+    errors = List.copyOf(errors);
+    drones = List.copyOf(drones);
+    losses = List.copyOf(losses);
+    invalid = List.copyOf(invalid);
+  }
+
+  /** Returns a builder that begins with the values of another. */
+  public static ProgressDataBuilder toBuilder(Progress from) {
+    return ProgressDataBuilder.builder((ProgressData) from);
+  }
+}

@@ -1,0 +1,23 @@
+package io.orcastrike.result.internal;
+
+import io.orcastrike.result.Rates;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The implementation of {@link Rates}. */
+public record RatesData(
+    double seconds,
+    Map<String, Double> workloadSeconds,
+    double planned,
+    double started,
+    double throughput)
+    implements Rates {
+  /** The rates of a run without measured load. */
+  public static final Rates NONE = new RatesData(0, Map.of(), 0, 0, 0);
+
+  /** Copies the map. */
+  public RatesData {
+    workloadSeconds = Collections.unmodifiableMap(new TreeMap<>(workloadSeconds));
+  }
+}

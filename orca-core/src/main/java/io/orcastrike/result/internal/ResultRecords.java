@@ -1,0 +1,36 @@
+package io.orcastrike.result.internal;
+
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/** Lists the records of this package, for code that reads results from JSON. */
+public final class ResultRecords {
+  private static final List<Class<? extends Record>> ALL =
+      List.of(
+          DroneHealthData.class,
+          DroneIntervalData.class,
+          DroneResultData.class,
+          DroneStatsData.class,
+          DroneStatusData.class,
+          ErrorGroupData.class,
+          FindingData.class,
+          IntervalData.class,
+          LedgerResultData.class,
+          ProgressData.class,
+          RatesData.class,
+          RunInfoData.class,
+          RunReportData.class,
+          SeriesStatsData.class,
+          SlowIterationData.class,
+          SlowStepData.class,
+          SwarmIntervalData.class,
+          ThresholdResultData.class);
+
+  private ResultRecords() {}
+
+  /** Calls an action with each interface of a result, and the record that implements it. */
+  @SuppressWarnings("unchecked") // lets a caller state that the record is a subtype
+  public static void forEach(BiConsumer<Class<Object>, Class<?>> action) {
+    ALL.forEach(record -> action.accept((Class<Object>) record.getInterfaces()[0], record));
+  }
+}

@@ -1,0 +1,59 @@
+package io.orcastrike.result.internal;
+
+import io.orcastrike.result.LockedFile;
+import io.orcastrike.result.RunInfo;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/** The implementation of {@link RunInfo}. */
+@RecordBuilder
+public record RunInfoData(
+    String runId,
+    String plan,
+    List<String> targets,
+    String test,
+    List<LockedFile> lock,
+    Instant startedAt,
+    Duration planned,
+    long seed,
+    double scale,
+    Map<String, String> parameters,
+    Map<String, String> tags,
+    String note,
+    Duration maxLag,
+    List<String> drones,
+    String orcaVersion,
+    String javaVersion)
+    implements RunInfo {
+  /** Copies the collections. */
+  public RunInfoData {
+    targets = List.copyOf(targets);
+    lock = List.copyOf(lock);
+    parameters = Map.copyOf(parameters);
+    tags = Map.copyOf(tags);
+    drones = List.copyOf(drones);
+  }
+
+  /** Returns a builder with the required values set. The scale is 1; the rest is empty or zero. */
+  public static RunInfoDataBuilder builder(String runId, String plan) {
+    return RunInfoDataBuilder.builder()
+        .runId(runId)
+        .plan(plan)
+        .test("")
+        .startedAt(Instant.EPOCH)
+        .planned(Duration.ZERO)
+        .scale(1)
+        .note("")
+        .maxLag(Duration.ZERO)
+        .orcaVersion("")
+        .javaVersion("");
+  }
+
+  /** Returns a builder that begins with the values of another. */
+  public static RunInfoDataBuilder toBuilder(RunInfo from) {
+    return RunInfoDataBuilder.builder((RunInfoData) from);
+  }
+}

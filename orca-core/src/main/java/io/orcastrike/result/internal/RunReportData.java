@@ -1,0 +1,103 @@
+package io.orcastrike.result.internal;
+
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.Delivery;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DroneLoss;
+import io.orcastrike.result.DroneResult;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.Interval;
+import io.orcastrike.result.LedgerResult;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.Rates;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.SlowIteration;
+import io.orcastrike.result.SteeringEvent;
+import io.orcastrike.result.TargetSeries;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.TimeSeries;
+import io.orcastrike.result.Totals;
+import io.orcastrike.result.Verdict;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The implementation of {@link RunReport}. */
+@RecordBuilder
+public record RunReportData(
+    RunInfo info,
+    Verdict verdict,
+    List<Notice> reasons,
+    List<String> invalid,
+    Duration elapsed,
+    boolean complete,
+    Totals totals,
+    Map<String, Totals> workloads,
+    Rates rates,
+    List<SeriesStats> series,
+    List<ThresholdResult> thresholds,
+    List<LedgerResult> ledgers,
+    List<ErrorGroup> errors,
+    List<SlowIteration> slowest,
+    List<CheckResult> checks,
+    Map<String, Long> counters,
+    Map<String, Distribution> distributions,
+    List<DroneResult> drones,
+    List<DroneLoss> losses,
+    List<Interval> timeline,
+    List<TimeSeries> timeSeries,
+    List<TargetSeries> targetSeries,
+    List<Finding> findings,
+    List<SteeringEvent> steering,
+    List<Delivery> deliveries,
+    List<Notice> warnings)
+    implements RunReport {
+  /** Copies the collections. */
+  public RunReportData {
+    reasons = List.copyOf(reasons);
+    invalid = List.copyOf(invalid);
+    workloads = inOrder(workloads);
+    series = List.copyOf(series);
+    thresholds = List.copyOf(thresholds);
+    ledgers = List.copyOf(ledgers);
+    errors = List.copyOf(errors);
+    slowest = List.copyOf(slowest);
+    checks = List.copyOf(checks);
+    counters = inOrder(counters);
+    distributions = inOrder(distributions);
+    drones = List.copyOf(drones);
+    losses = List.copyOf(losses);
+    timeline = List.copyOf(timeline);
+    timeSeries = List.copyOf(timeSeries);
+    targetSeries = List.copyOf(targetSeries);
+    findings = List.copyOf(findings);
+    steering = List.copyOf(steering);
+    deliveries = List.copyOf(deliveries);
+    warnings = List.copyOf(warnings);
+  }
+
+  /** Returns a builder that begins with the values of another. */
+  public static RunReportDataBuilder toBuilder(RunReport from) {
+    return RunReportDataBuilder.builder((RunReportData) from);
+  }
+
+  private static <V> Map<String, V> inOrder(Map<String, V> map) {
+    return Collections.unmodifiableMap(new LinkedHashMap<>(map));
+  }
+
+  /** Returns a builder with the required values set. The rest is empty or zero. */
+  public static RunReportDataBuilder builder(RunInfo info, Verdict verdict) {
+    return RunReportDataBuilder.builder()
+        .info(info)
+        .verdict(verdict)
+        .elapsed(Duration.ZERO)
+        .totals(Totals.ZERO)
+        .rates(RatesData.NONE);
+  }
+}

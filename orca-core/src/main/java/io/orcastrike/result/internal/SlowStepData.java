@@ -1,0 +1,16 @@
+package io.orcastrike.result.internal;
+
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.SlowIteration;
+
+/** The implementation of {@link SlowIteration.Step}. */
+public record SlowStepData(
+    String name, IterationOutcome outcome, long beganMicros, long tookMicros, String trace)
+    implements SlowIteration.Step {
+  /** Validates the values, which may come from the network. */
+  public SlowStepData {
+    SlowIterationData.checkLength("name", name);
+    SlowIterationData.checkLength("trace", trace);
+    SlowIterationData.check("tookMicros", tookMicros);
+  }
+}

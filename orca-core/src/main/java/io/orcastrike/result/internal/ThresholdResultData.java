@@ -1,0 +1,86 @@
+package io.orcastrike.result.internal;
+
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.ThresholdResult;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+
+/** The implementation of {@link ThresholdResult}. */
+@RecordBuilder
+public record ThresholdResultData(
+    String expression,
+    String metric,
+    String limit,
+    Threshold.Kind kind,
+    String subject,
+    Origin origin,
+    Threshold.Comparison comparison,
+    double bound,
+    Threshold.Unit unit,
+    State state,
+    OptionalDouble observed,
+    OptionalLong firstBreach,
+    String loadAtBreach,
+    String explanation)
+    implements ThresholdResult {
+  private static final int MAX_DIGITS = 9;
+
+  /** Returns a builder with the rule and the state set. The rest is empty. */
+  public static ThresholdResultDataBuilder builder(
+      Threshold threshold, Origin origin, State state) {
+    Metric metric = threshold.metric();
+    return ThresholdResultDataBuilder.builder()
+        .expression(threshold + (origin == Origin.DEFAULT ? " by default" : ""))
+        .metric(metric.toString())
+        .limit(threshold.limitText())
+        .kind(metric.kind())
+        .subject(metric.subject().orElse(""))
+        .origin(origin)
+        .comparison(threshold.comparison())
+        .bound(threshold.bound())
+        .unit(metric.kind().unit())
+        .state(state)
+        .loadAtBreach("")
+        .explanation("");
+  }
+
+  @Override
+  public String text(double value) {
+    double scale = unit == Threshold.Unit.SHARE ? 100 : 1;
+    int digits = 3;
+    while (digits < MAX_DIGITS
+        && value != bound
+        && Formats.number(value * scale, digits).equals(Formats.number(bound * scale, digits))) {
+      digits++;
+    }
+    String number = Formats.number(value * scale, digits);
+    return number + (unit == Threshold.Unit.MILLISECONDS ? " " : "") + unit.symbol();
+  }
+
+  @Override
+  public String marginText() {
+    if (margin().isEmpty()) {
+      return "";
+    }
+    if (observed.getAsDouble() == bound) {
+      return "equal to the limit";
+    }
+    double margin = margin().getAsDouble();
+    if (margin < -1 && !comparison.isMinimum()) {
+      return Formats.number(1 - margin) + " times the limit";
+    }
+    String amount = Formats.percent(Math.abs(margin));
+    if (margin >= 0) {
+      return "margin " + amount;
+    }
+    return amount + (comparison.isMinimum() ? " below the limit" : " over the limit");
+  }
+
+  /** Returns a builder that begins with the values of another. */
+  public static ThresholdResultDataBuilder toBuilder(ThresholdResult from) {
+    return ThresholdResultDataBuilder.builder((ThresholdResultData) from);
+  }
+}

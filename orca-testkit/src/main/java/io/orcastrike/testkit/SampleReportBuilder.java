@@ -1,0 +1,187 @@
+package io.orcastrike.testkit;
+
+import io.orcastrike.api.Threshold;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Totals;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.ErrorGroupData;
+import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.result.internal.ThresholdResultData;
+import io.orcastrike.result.internal.TotalsBuilder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+
+/**
+ * Builds a report with chosen contents, for testing code that reads reports. The run lasts ten
+ * seconds and has one workload, {@code load}. Its totals and rates follow from the iterations that
+ * are added. It has no drones and no timeline; {@link SampleReports#passed} has both.
+ *
+ * <pre>{@code
+ * RunReport report =
+ *     SampleReports.builder("shop")
+ *         .succeeded("buy", 99, Duration.ofMillis(900))
+ *         .failed("buy", 1, "status 503")
+ *         .threshold(Threshold.parse("p95(buy) < 800 ms"), 900)
+ *         .verdict(Verdict.FAILED)
+ *         .build();
+ * }</pre>
+ *
+ * <p>Used by one thread at a time.
+ */
+public final class SampleReportBuilder {
+  private static final String WORKLOAD = "load";
+  private static final int SECONDS = 10;
+
+  private final String plan;
+  private final Map<String, String> tags = new LinkedHashMap<>();
+  private final Map<SeriesKey, DistributionBuilder> times = new LinkedHashMap<>();
+  private final Map<String, Long> counters = new LinkedHashMap<>();
+  private final List<ErrorGroup> errors = new ArrayList<>();
+  private final List<ThresholdResult> thresholds = new ArrayList<>();
+  private final List<Notice> warnings = new ArrayList<>();
+  private Verdict verdict = Verdict.PASSED;
+  private List<Notice> reasons = List.of();
+
+  SampleReportBuilder(String plan) {
+    this.plan = plan;
+  }
+
+  /** Sets a tag of the run. */
+  public SampleReportBuilder tag(String name, String value) {
+    tags.put(name, value);
+    return this;
+  }
+
+  /** Adds successful iterations of a scenario that each took this long. */
+  public SampleReportBuilder succeeded(String scenario, long count, Duration time) {
+    return record(scenario, "", IterationOutcome.SUCCEEDED, count, time);
+  }
+
+  /** Adds iterations of a scenario that failed at once, as one group of errors. */
+  public SampleReportBuilder failed(String scenario, long count, String message) {
+    ErrorKey key = new ErrorKey(scenario, "", RuntimeException.class.getName(), 0, "");
+    errors.add(new ErrorGroupData(key, count, 0, SECONDS - 1, List.of(message), ""));
+    return record(scenario, "", IterationOutcome.FAILED, count, Duration.ZERO);
+  }
+
+  /** Adds successful calls of a step that each took this long. It adds no iterations. */
+  public SampleReportBuilder step(String scenario, String step, long count, Duration time) {
+    return record(scenario, step, IterationOutcome.SUCCEEDED, count, time);
+  }
+
+  /** Sets the total of a custom counter. */
+  public SampleReportBuilder counter(String name, long total) {
+    counters.put(name, total);
+    return this;
+  }
+
+  /**
+   * Adds a threshold, which passes or fails by the observed value. The verdict is not changed.
+   *
+   * @param observed in the threshold's unit: milliseconds for times, 0 to 1 for shares
+   */
+  public SampleReportBuilder threshold(Threshold threshold, double observed) {
+    boolean passes = threshold.comparison().passes(observed, threshold.bound());
+    thresholds.add(
+        ThresholdResultData.builder(threshold, Origin.PLAN, passes ? State.PASSED : State.FAILED)
+            .observed(OptionalDouble.of(observed))
+            .build());
+    return this;
+  }
+
+  /** Adds a warning. */
+  public SampleReportBuilder warning(Notice warning) {
+    warnings.add(warning);
+    return this;
+  }
+
+  /** Sets the verdict and its reasons; {@link Verdict#PASSED} by default. */
+  public SampleReportBuilder verdict(Verdict verdict, Notice... reasons) {
+    this.verdict = verdict;
+    this.reasons = List.of(reasons);
+    return this;
+  }
+
+  /** Returns the report. */
+  public RunReport build() {
+    RunInfo info =
+        RunInfoData.builder("20260101-000000-7f3a", plan)
+            .startedAt(Instant.parse("2026-01-01T00:00:00Z"))
+            .planned(Duration.ofSeconds(SECONDS))
+            .tags(tags)
+            .build();
+    Totals totals = totals();
+    double seconds = SECONDS;
+    double rate = totals.started() / seconds;
+    return RunReportData.builder(info, verdict)
+        .reasons(reasons)
+        .elapsed(info.planned())
+        .complete(true)
+        .totals(totals)
+        .workloads(Map.of(WORKLOAD, totals))
+        .rates(
+            new RatesData(
+                seconds, Map.of(WORKLOAD, seconds), rate, rate, totals.succeeded() / seconds))
+        .series(times.entrySet().stream().map(SampleReportBuilder::series).toList())
+        .thresholds(thresholds)
+        .errors(
+            errors.stream().sorted(Comparator.comparingLong(ErrorGroup::count).reversed()).toList())
+        .counters(counters)
+        .warnings(warnings)
+        .build();
+  }
+
+  private SampleReportBuilder record(
+      String scenario, String step, IterationOutcome outcome, long count, Duration time) {
+    SeriesKey key = new SeriesKey(WORKLOAD, scenario, step, outcome, false);
+    times
+        .computeIfAbsent(key, first -> new DistributionBuilder())
+        .record(time.toNanos() / 1_000, count);
+    return this;
+  }
+
+  private static SeriesStats series(Map.Entry<SeriesKey, DistributionBuilder> times) {
+    SeriesKey key = times.getKey();
+    Distribution service = times.getValue().build();
+    return new SeriesStatsData(key, key.isIteration() ? service : Distribution.EMPTY, service, 0);
+  }
+
+  private Totals totals() {
+    long succeeded = iterations(IterationOutcome.SUCCEEDED);
+    long failed = iterations(IterationOutcome.FAILED);
+    return TotalsBuilder.builder(Totals.ZERO)
+        .planned(succeeded + failed)
+        .started(succeeded + failed)
+        .succeeded(succeeded)
+        .failed(failed)
+        .build();
+  }
+
+  private long iterations(IterationOutcome outcome) {
+    return times.entrySet().stream()
+        .filter(each -> each.getKey().isIteration() && each.getKey().outcome() == outcome)
+        .mapToLong(each -> each.getValue().count())
+        .sum();
+  }
+}
