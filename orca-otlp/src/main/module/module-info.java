@@ -7,7 +7,6 @@ module io.orcastrike.otlp {
   requires io.opentelemetry.exporter.otlp;
   requires io.opentelemetry.sdk.common;
   requires io.opentelemetry.sdk.metrics;
-  requires java.net.http;
   requires static org.jspecify;
 
   exports io.orcastrike.otlp;

@@ -218,7 +218,8 @@ class ArchitectureTest {
         "io.netty.util.concurrent");
     usesOnly(
         Module.MAVEN_LOADER.classes(),
-        "maven api.internal spi core.internal.net core.loader.HostLibrary core.loader.TestFiles result.LockedFile",
+        "maven api.internal spi core.internal.net core.loader.HostLibrary core.loader.TestFiles"
+            + " result.LockedFile",
         "javax.net.ssl",
         "eu.maveniverse",
         "org.eclipse.aether",
@@ -229,7 +230,11 @@ class ArchitectureTest {
         "nativetls http.internal.tls",
         "javax.net.ssl",
         "org.conscrypt");
-    usesOnly(Module.OTLP.classes(), "otlp result spi", "javax.net.ssl", "io.opentelemetry");
+    usesOnly(
+        Module.OTLP.classes(),
+        "otlp result spi core.internal.net",
+        "javax.net.ssl",
+        "io.opentelemetry");
     usesOnly(Module.GRPC.classes(), "grpc api", "io.grpc");
     usesOnly(Module.MICROMETER.classes(), "micrometer result spi", "io.micrometer.core.instrument");
     usesOnly(

@@ -5,23 +5,24 @@ import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.common.export.MemoryMode;
 import io.opentelemetry.sdk.common.export.RetryPolicy;
 import io.opentelemetry.sdk.metrics.data.MetricData;
+import io.orcastrike.core.internal.net.ConnectionError;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpTimeoutException;
-import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** Sends metrics to a collector, and explains failures. Immutable. */
 final class Collector {
+  private static final String NOT_HTTP =
+      "no HTTP response; is this the port of OTLP over HTTP, usually 4318?";
+
   private final URI url;
   private final Map<String, String> headers;
   private final boolean gzip;
@@ -74,28 +75,28 @@ final class Collector {
   }
 
   private String reason(@Nullable Throwable failure, int status) {
-    String reason = "";
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof UnresolvedAddressException) {
-        return "unknown host";
-      } else if (cause instanceof HttpTimeoutException) {
-        return noAnswer();
-      } else if (cause instanceof ConnectException) {
-        reason = "cannot connect; is the collector running?";
-      } else if (cause instanceof SSLException) {
-        return "TLS failed: " + cause.getMessage();
-      } else if (reason.isEmpty() && cause instanceof IOException) {
-        // Its message may quote what the server sent.
-        reason = "no HTTP response; is this the port of OTLP over HTTP, usually 4318?";
-      }
+    Optional<ConnectionError> connection = ConnectionError.of(failure);
+    if (connection.isPresent()) {
+      return reason(connection.get());
     }
-    if (!reason.isEmpty()) {
-      return reason;
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof IOException) {
+        return NOT_HTTP; // its message may quote what the server sent
+      }
     }
     return switch (status) {
       case StatusRecorder.NO_RESPONSE -> "the request failed";
       case 401, 403 -> "HTTP " + status + "; check OTEL_EXPORTER_OTLP_HEADERS";
       default -> "HTTP " + status;
+    };
+  }
+
+  private String reason(ConnectionError error) {
+    return switch (error.kind()) {
+      case UNKNOWN_HOST, TLS -> error.text();
+      case CANNOT_CONNECT -> error.text() + "; is the collector running?";
+      case CONNECT_TIMEOUT, READ_TIMEOUT -> noAnswer();
+      case BROKEN -> NOT_HTTP;
     };
   }
 
