@@ -1,5 +1,6 @@
 package io.orcastrike.spi;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,14 +10,32 @@ import org.jspecify.annotations.Nullable;
 public final class TestNotFoundException extends Exception {
   private static final long serialVersionUID = 1L;
 
+  /** A setting of a loader that a caller can offer to change. */
+  public enum Setting {
+    /** Whether snapshots are allowed. */
+    SNAPSHOTS,
+    /** Which repositories are searched. */
+    REPOSITORIES,
+    /** Whether downloads are turned off. */
+    OFFLINE
+  }
+
+  private final @Nullable Setting setting;
+
   /** Creates the exception. */
   public TestNotFoundException(String message) {
-    super(message);
+    this(message, null);
   }
 
   /** Creates the exception with a cause. */
   public TestNotFoundException(String message, @Nullable Throwable cause) {
+    this(message, cause, null);
+  }
+
+  private TestNotFoundException(
+      String message, @Nullable Throwable cause, @Nullable Setting setting) {
     super(message, cause);
+    this.setting = setting;
   }
 
   /** Creates the exception with a message from {@link ErrorMessage#of}. */
@@ -29,5 +48,15 @@ public final class TestNotFoundException extends Exception {
   public static TestNotFoundException of(
       String what, Object where, String likelyCause, String remedy, @Nullable Throwable cause) {
     return new TestNotFoundException(ErrorMessage.of(what, where, likelyCause, remedy), cause);
+  }
+
+  /** Returns the same problem, with the setting that its remedy changes. */
+  public TestNotFoundException withSetting(Setting setting) {
+    return new TestNotFoundException(String.valueOf(getMessage()), getCause(), setting);
+  }
+
+  /** Returns the setting that the remedy changes, if there is one. */
+  public Optional<Setting> setting() {
+    return Optional.ofNullable(setting);
   }
 }

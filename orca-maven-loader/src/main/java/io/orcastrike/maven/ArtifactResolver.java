@@ -3,6 +3,7 @@ package io.orcastrike.maven;
 import io.orcastrike.core.loader.HostLibrary;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.TestNotFoundException;
+import io.orcastrike.spi.TestNotFoundException.Setting;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -183,10 +184,11 @@ final class ArtifactResolver {
     for (DependencyNode each : classPath.nodes()) {
       if (!options.snapshots() && each.getArtifact().isSnapshot()) {
         throw TestNotFoundException.of(
-            "%s depends on a snapshot, and snapshots are not allowed".formatted(wanted),
-            ClassPath.path(root, each.getArtifact()),
-            "snapshots change with every build, so they must be enabled explicitly",
-            "allow snapshots, here and on every drone, or use a release");
+                "%s depends on a snapshot, and snapshots are not allowed".formatted(wanted),
+                ClassPath.path(root, each.getArtifact()),
+                "snapshots change with every build, so they must be enabled explicitly",
+                "allow snapshots, here and on every drone, or use a release")
+            .withSetting(Setting.SNAPSHOTS);
       }
     }
   }

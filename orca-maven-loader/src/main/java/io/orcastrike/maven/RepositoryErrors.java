@@ -1,6 +1,7 @@
 package io.orcastrike.maven;
 
 import io.orcastrike.spi.TestNotFoundException;
+import io.orcastrike.spi.TestNotFoundException.Setting;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,8 +37,7 @@ final class RepositoryErrors {
         byRepository.values().stream().min(Comparator.comparing(RepositoryError::kind));
     return mostSpecific.isEmpty()
         ? TestNotFoundException.of(what, otherwise, "an invalid POM", "mvn dependency:tree")
-        : TestNotFoundException.of(
-            what, this, mostSpecific.get().kind().cause, mostSpecific.get().kind().remedy);
+        : toException(what, mostSpecific.get().kind(), mostSpecific.get().kind().cause);
   }
 
   /** Builds the exception, with the likely cause to report if the file is simply missing. */
@@ -46,8 +46,17 @@ final class RepositoryErrors {
         byRepository.values().stream()
             .allMatch(each -> each.kind() == RepositoryError.Kind.MISSING);
     return missing && !byRepository.isEmpty()
-        ? TestNotFoundException.of(what, this, causeOfMissing, RepositoryError.Kind.MISSING.remedy)
+        ? toException(what, RepositoryError.Kind.MISSING, causeOfMissing)
         : toException(what, otherwise);
+  }
+
+  private TestNotFoundException toException(String what, RepositoryError.Kind kind, String cause) {
+    TestNotFoundException problem = TestNotFoundException.of(what, this, cause, kind.remedy);
+    return switch (kind) {
+      case OFFLINE -> problem.withSetting(Setting.OFFLINE);
+      case MISSING -> problem.withSetting(Setting.REPOSITORIES);
+      case CHECKSUM, DENIED, SILENT, UNREACHABLE, OTHER -> problem;
+    };
   }
 
   private void read(@Nullable Throwable thrown) {

@@ -7,30 +7,24 @@ import io.orcastrike.spi.ErrorMessage;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Explains what is wrong with a test, and where in its code. */
 public final class TestErrorExplainer {
-  /** The options for the remedies that the Maven loader suggests. */
-  private static final Map<String, String> OPTIONS =
-      Map.of(
-          "try: allow snapshots", "--snapshots",
-          "try: add the repository", "--repository ID=URL",
-          "without offline mode", "omit --offline");
-
   private TestErrorExplainer() {}
 
   /** Says what was not found. */
   public static CliException of(TestNotFoundException thrown) {
-    String message = String.valueOf(thrown.getMessage());
-    String hint =
-        OPTIONS.entrySet().stream()
-            .filter(option -> message.contains(option.getKey()))
-            .map(option -> "%n  option: %s".formatted(option.getValue()))
-            .collect(Collectors.joining());
-    return new CliException(Verdict.USAGE, message + hint, thrown);
+    String hint = thrown.setting().map(each -> "%n  option: %s".formatted(option(each))).orElse("");
+    return new CliException(Verdict.USAGE, thrown.getMessage() + hint, thrown);
+  }
+
+  private static String option(TestNotFoundException.Setting setting) {
+    return switch (setting) {
+      case SNAPSHOTS -> "--snapshots";
+      case REPOSITORIES -> "--repository ID=URL";
+      case OFFLINE -> "omit --offline";
+    };
   }
 
   /** Explains why a test did not start. Rethrows what neither author nor user caused. */

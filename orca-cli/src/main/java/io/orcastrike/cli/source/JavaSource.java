@@ -2,6 +2,7 @@ package io.orcastrike.cli.source;
 
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.ShellQuoting;
+import io.orcastrike.cli.process.TestErrorExplainer;
 import io.orcastrike.core.internal.bundle.Platform;
 import io.orcastrike.core.loader.HostLibrary;
 import io.orcastrike.core.loader.InlineBundle;
@@ -125,7 +126,7 @@ public final class JavaSource {
     try {
       return maven.libraries(dependencies);
     } catch (TestNotFoundException e) {
-      throw new CliException("//DEPS: " + e.getMessage());
+      throw new CliException("//DEPS: " + TestErrorExplainer.of(e).getMessage());
     }
   }
 

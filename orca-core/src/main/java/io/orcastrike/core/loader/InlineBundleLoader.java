@@ -131,8 +131,11 @@ public final class InlineBundleLoader implements TestLoader {
       String list = new String(in.readNBytes(InlineBundle.MAX_BYTES), StandardCharsets.UTF_8);
       return resolver.resolve(list.lines().toList());
     } catch (TestNotFoundException e) {
-      throw new TestNotFoundException(
-          "cannot fetch the test's libraries, which are too large to send: " + e.getMessage(), e);
+      TestNotFoundException problem =
+          new TestNotFoundException(
+              "cannot fetch the test's libraries, which are too large to send: " + e.getMessage(),
+              e);
+      throw e.setting().map(problem::withSetting).orElse(problem);
     }
   }
 }
