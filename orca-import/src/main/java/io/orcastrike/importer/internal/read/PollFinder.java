@@ -14,7 +14,7 @@ final class PollFinder {
   private static final long MIN_TIMEOUT_SECONDS = 60;
   private static final int TIMEOUT_FACTOR = 5;
 
-  private final Map<Exchange, Map<String, String>> parsed = new IdentityHashMap<>();
+  private final IdentityHashMap<Exchange, Map<String, String>> parsed = new IdentityHashMap<>();
 
   private PollFinder() {}
 
