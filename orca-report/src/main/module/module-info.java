@@ -21,4 +21,6 @@ module io.orcastrike.report {
       com.fasterxml.jackson.databind;
   opens io.orcastrike.report.compare to
       com.fasterxml.jackson.databind;
+  opens io.orcastrike.report.internal.capacity to
+      com.fasterxml.jackson.databind;
 }

@@ -297,6 +297,10 @@ class ArchitectureTest {
             Step Check Exchange Trace Pause Write Count Value\
             """
                 .split(" "));
+    assertThat(all.that(resideInAnyPackage(ORCA + "report.capacity", ORCA + "report.compare")))
+        .filteredOn(type -> isExposed(type) && type.isRecord())
+        .extracting(JavaClass::getSimpleName)
+        .containsOnly("CapacitySearch", "CompareSettings", "Difference");
   }
 
   @Test

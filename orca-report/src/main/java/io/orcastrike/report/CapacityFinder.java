@@ -7,6 +7,7 @@ import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.capacity.CapacitySearch;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.capacity.SearchOutcome;
+import io.orcastrike.report.internal.capacity.CapacitySearchResultData;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
@@ -123,7 +124,7 @@ public final class CapacityFinder {
     CapacitySearch search = settings.search();
     List<String> thresholds = settings.thresholds().stream().map(Threshold::toString).toList();
     CapacitySearchResult result =
-        new CapacitySearchResult(
+        new CapacitySearchResultData(
             settings.plan().name(),
             test,
             search,

@@ -1,35 +1,31 @@
 package io.orcastrike.report.capacity;
 
-import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.OptionalDouble;
 
 /**
  * The highest rate at which a test met its thresholds, and how it was found.
  *
- * <p>Immutable.
- *
- * @param thresholds the thresholds to meet
- * @param low the highest rate per second that passed; empty if none did
- * @param high the lowest rate per second above it that failed; empty if there is none
- * @param trials in the order in which they were run
- * @param conclusion in plain words
+ * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
-public record Capacity(
-    List<String> thresholds,
-    OptionalDouble low,
-    OptionalDouble high,
-    List<Trial> trials,
-    String conclusion) {
+public interface Capacity {
+  /** Returns the thresholds to meet. */
+  List<String> thresholds();
 
-  /** Copies the lists. */
-  public Capacity {
-    thresholds = List.copyOf(thresholds);
-    trials = List.copyOf(trials);
-  }
+  /** Returns the highest rate per second that passed; empty if none did. */
+  OptionalDouble low();
+
+  /** Returns the lowest rate per second above it that failed; empty if there is none. */
+  OptionalDouble high();
+
+  /** Returns the trials, in the order in which they were run. */
+  List<Trial> trials();
+
+  /** Returns the conclusion in plain words. */
+  String conclusion();
 
   /** The outcome of a trial. */
-  public enum Outcome {
+  enum Outcome {
     /** Every threshold passed, and the results are valid. */
     PASSED,
     /** A threshold failed. */
@@ -38,28 +34,33 @@ public record Capacity(
     INVALID
   }
 
-  /**
-   * A run at one rate.
-   *
-   * @param rate asked for, per second
-   * @param achieved iterations begun per second
-   * @param p50Micros of all successful iterations
-   * @param p95Micros of all successful iterations
-   * @param p99Micros of all successful iterations
-   * @param errorRate share of iterations that failed, 0 to 1
-   * @param outcome the trial's outcome
-   * @param reason why it did not pass; may be empty
-   * @param runId of its run
-   */
-  @RecordBuilder
-  public record Trial(
-      double rate,
-      double achieved,
-      long p50Micros,
-      long p95Micros,
-      long p99Micros,
-      double errorRate,
-      Outcome outcome,
-      String reason,
-      String runId) {}
+  /** A run at one rate. */
+  interface Trial {
+    /** Returns the rate that was asked for, per second. */
+    double rate();
+
+    /** Returns the iterations begun per second. */
+    double achieved();
+
+    /** Returns the median response time of all successful iterations. */
+    long p50Micros();
+
+    /** Returns the 95th percentile of the same times. */
+    long p95Micros();
+
+    /** Returns the 99th percentile of the same times. */
+    long p99Micros();
+
+    /** Returns the share of iterations that failed, 0 to 1. */
+    double errorRate();
+
+    /** Returns the trial's outcome. */
+    Outcome outcome();
+
+    /** Returns why it did not pass; may be empty. */
+    String reason();
+
+    /** Returns the id of its run. */
+    String runId();
+  }
 }

@@ -5,21 +5,27 @@ import java.time.Duration;
 /**
  * The settings and result of a capacity search.
  *
- * <p>Immutable.
- *
- * @param plan the plan's name
- * @param test where the test came from
- * @param search how the rates were chosen
- * @param settle the time in each trial before evaluation starts
- * @param hold how long each rate was held
- * @param outcome how the search ended
- * @param capacity what was found
+ * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
-public record CapacitySearchResult(
-    String plan,
-    String test,
-    CapacitySearch search,
-    Duration settle,
-    Duration hold,
-    SearchOutcome outcome,
-    Capacity capacity) {}
+public interface CapacitySearchResult {
+  /** Returns the plan's name. */
+  String plan();
+
+  /** Returns where the test came from. */
+  String test();
+
+  /** Returns how the rates were chosen. */
+  CapacitySearch search();
+
+  /** Returns the time in each trial before evaluation starts. */
+  Duration settle();
+
+  /** Returns how long each rate was held. */
+  Duration hold();
+
+  /** Returns how the search ended. */
+  SearchOutcome outcome();
+
+  /** Returns what was found. */
+  Capacity capacity();
+}

@@ -20,7 +20,7 @@ final class CapacitySummary {
   }
 
   Capacity capacity(List<String> thresholds) {
-    return new Capacity(thresholds, tried.low(), tried.high(), trials, text());
+    return new CapacityData(thresholds, tried.low(), tried.high(), trials, text());
   }
 
   private String text() {

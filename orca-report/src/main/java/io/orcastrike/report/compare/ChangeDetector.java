@@ -88,7 +88,7 @@ final class ChangeDetector {
    */
   private static Change withoutImprovement(Change change) {
     return change.outcome() == Outcome.BETTER
-        ? new Change(
+        ? new ChangeData(
             change.key(),
             change.figure(),
             change.unit(),
@@ -131,7 +131,8 @@ final class ChangeDetector {
               MIN_ERRORS,
               more -> isMore(new EventShare((was.value() + more) * is.all(), is.all()), was));
       Outcome outcome = outcome(isMore(is, was), isMore(was, is));
-      changes.add(new Change(scenario, figure, "%", was.value(), is.value(), smallest, outcome));
+      changes.add(
+          new ChangeData(scenario, figure, "%", was.value(), is.value(), smallest, outcome));
     }
   }
 
@@ -151,7 +152,7 @@ final class ChangeDetector {
                   isLess(new EventRate(was.events() * (1 - less), was.seconds()), was, deviations));
       Outcome outcome = outcome(isLess(is, was, deviations), isLess(was, is, deviations));
       changes.add(
-          new Change(scenario, THROUGHPUT, "/s", was.value(), is.value(), smallest, outcome));
+          new ChangeData(scenario, THROUGHPUT, "/s", was.value(), is.value(), smallest, outcome));
     }
   }
 
@@ -176,7 +177,7 @@ final class ChangeDetector {
                   isLonger(was.times(1 + more), was, percent, deviations)
                       && isLonger(is.times(1 + more), is, percent, deviations));
       changes.add(
-          new Change(
+          new ChangeData(
               key,
               "p" + percent,
               "ms",
@@ -205,7 +206,7 @@ final class ChangeDetector {
       double min =
           Math.max((MIN_GROWTH - 1) * expected.percentile(50), settings.minDifferenceMicros());
       Outcome outcome = outcome(last.areLonger(expected, 50, min, deviations), false);
-      changes.add(new Change(scenario, GROWTH, "times", was, is, Double.NaN, outcome));
+      changes.add(new ChangeData(scenario, GROWTH, "times", was, is, Double.NaN, outcome));
     }
   }
 

@@ -6,30 +6,26 @@ import java.util.List;
 /**
  * Whether a run is worse than another, and what changed.
  *
- * <p>Immutable.
- *
- * @param outcome of all figures together
- * @param reasons for the outcome, in plain words, the most important first
- * @param smallest the smallest detectable changes, as text; may be empty
- * @param changes figure by figure, each scenario followed by its steps
- * @param setUp the differences in setup
+ * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
-public record Comparison(
-    Outcome outcome,
-    List<String> reasons,
-    String smallest,
-    List<Change> changes,
-    List<Difference> setUp) {
+public interface Comparison {
+  /** Returns the outcome of all figures together. */
+  Outcome outcome();
 
-  /** Copies the lists. */
-  public Comparison {
-    reasons = List.copyOf(reasons);
-    changes = List.copyOf(changes);
-    setUp = List.copyOf(setUp);
-  }
+  /** Returns the reasons for the outcome, in plain words, the most important first. */
+  List<String> reasons();
+
+  /** Returns the smallest detectable changes, as text; may be empty. */
+  String smallest();
+
+  /** Returns the changes figure by figure, each scenario followed by its steps. */
+  List<Change> changes();
+
+  /** Returns the differences in setup. */
+  List<Difference> setUp();
 
   /** The outcome of a comparison, with the command's exit code. */
-  public enum Outcome {
+  enum Outcome {
     /** Significantly better, and by enough to matter. */
     BETTER(0),
     /** Significantly worse, and by enough to matter. */
@@ -51,26 +47,32 @@ public record Comparison(
     }
   }
 
-  /**
-   * How a figure of a series changed.
-   *
-   * @param key which series
-   * @param figure such as {@code p95} or {@code errors}
-   * @param unit {@code ms}, {@code /s}, {@code %} for shares from 0 to 1, or {@code times}
-   * @param before the earlier value
-   * @param after the later value
-   * @param smallest the smallest detectable change: absolute for shares, otherwise relative to the
-   *     earlier value; infinite or NaN if unknown
-   * @param outcome how the change is rated
-   */
-  public record Change(
-      SeriesKey key,
-      String figure,
-      String unit,
-      double before,
-      double after,
-      double smallest,
-      Outcome outcome) {}
+  /** How a figure of a series changed. */
+  interface Change {
+    /** Returns which series changed. */
+    SeriesKey key();
+
+    /** Returns the figure, such as {@code p95} or {@code errors}. */
+    String figure();
+
+    /** Returns {@code ms}, {@code /s}, {@code %} for shares from 0 to 1, or {@code times}. */
+    String unit();
+
+    /** Returns the earlier value. */
+    double before();
+
+    /** Returns the later value. */
+    double after();
+
+    /**
+     * Returns the smallest detectable change: absolute for shares, otherwise relative to the
+     * earlier value; infinite or NaN if unknown.
+     */
+    double smallest();
+
+    /** Returns how the change is rated. */
+    Outcome outcome();
+  }
 
   /**
    * A difference in the setup of two runs.
@@ -79,5 +81,5 @@ public record Comparison(
    * @param before the earlier value; empty if absent
    * @param after the later value; empty if absent
    */
-  public record Difference(String what, String before, String after) {}
+  record Difference(String what, String before, String after) {}
 }

@@ -81,7 +81,7 @@ public final class RunComparer {
       List<Change> changes,
       RunReport before,
       RunReport after) {
-    return new Comparison(
+    return new ComparisonData(
         outcome,
         reasons,
         ChangeSummary.smallest(changes),

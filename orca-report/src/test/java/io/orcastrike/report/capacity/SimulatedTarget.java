@@ -2,6 +2,7 @@ package io.orcastrike.report.capacity;
 
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.report.internal.capacity.TrialDataBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
@@ -44,7 +45,7 @@ record SimulatedTarget(double capacity, double noise, double mishap, double reac
 
   static Trial trial(double rate, Outcome outcome) {
     String reason = outcome == Outcome.PASSED ? "" : outcome + " it was";
-    return TrialBuilder.builder()
+    return TrialDataBuilder.builder()
         .rate(rate)
         .achieved(rate)
         .p50Micros(1)

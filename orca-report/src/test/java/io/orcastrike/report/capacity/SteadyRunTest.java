@@ -23,6 +23,7 @@ import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.Header;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.report.internal.capacity.TrialDataBuilder;
 import io.orcastrike.report.internal.capacity.TrialEvaluator;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
@@ -63,7 +64,7 @@ class SteadyRunTest {
             "errorRate < 50%", "dropped(load) < 5% by default", "slowdown < 2 by default");
     assertThat(READING.of(150, report))
         .contains(
-            TrialBuilder.builder()
+            TrialDataBuilder.builder()
                 .rate(150)
                 .achieved(150)
                 .p50Micros(report.find(key(false)).orElseThrow().response().percentile(50))

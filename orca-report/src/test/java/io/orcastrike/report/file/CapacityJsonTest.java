@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.orcastrike.report.capacity.Capacity;
+import io.orcastrike.report.capacity.Capacities;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.CapacitySearch;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.capacity.SearchOutcome;
-import io.orcastrike.report.capacity.TrialBuilder;
+import io.orcastrike.report.internal.capacity.CapacitySearchResultData;
+import io.orcastrike.report.internal.capacity.TrialDataBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,19 +47,19 @@ class CapacityJsonTest {
   }
 
   static CapacitySearchResult result() {
-    return new CapacitySearchResult(
+    return new CapacitySearchResultData(
         "shop",
         Reports.HOSTILE,
         new CapacitySearch(100, 1, 1e7, 0.05, 3, 20),
         Duration.ZERO,
         Duration.ofMillis(1_500),
         SearchOutcome.OUT_OF_REACH,
-        new Capacity(
+        Capacities.of(
             List.of("p95 < 1 ms"),
             OptionalDouble.of(100),
             OptionalDouble.empty(),
             List.of(
-                TrialBuilder.builder()
+                TrialDataBuilder.builder()
                     .rate(100)
                     .achieved(99.9)
                     .p50Micros(1)
@@ -69,7 +70,7 @@ class CapacityJsonTest {
                     .reason("")
                     .runId("run-1")
                     .build(),
-                TrialBuilder.builder()
+                TrialDataBuilder.builder()
                     .rate(200)
                     .achieved(1)
                     .p50Micros(1)

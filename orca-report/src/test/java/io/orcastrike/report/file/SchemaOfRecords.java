@@ -4,6 +4,12 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.orcastrike.report.capacity.Capacities;
+import io.orcastrike.report.capacity.Capacity;
+import io.orcastrike.report.capacity.CapacitySearchResult;
+import io.orcastrike.report.compare.Comparisons;
+import io.orcastrike.report.internal.capacity.CapacitySearchResultData;
+import io.orcastrike.report.internal.capacity.TrialData;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.internal.ResultRecords;
@@ -35,6 +41,10 @@ final class SchemaOfRecords {
 
   private SchemaOfRecords() {
     ResultRecords.forEach(records::put);
+    records.putAll(Comparisons.RECORDS);
+    records.put(Capacity.class, Capacities.RECORD);
+    records.put(Capacity.Trial.class, TrialData.class);
+    records.put(CapacitySearchResult.class, CapacitySearchResultData.class);
   }
 
   /**

@@ -3,11 +3,11 @@ package io.orcastrike.report.html;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.compare.Comparisons;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.RunReport;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,16 +82,7 @@ class OverlayInBrowserTest {
   @Test
   void showsEmbeddedBaselineOnLoad() throws Exception {
     Path page = folder.resolve("compared.html");
-    var change =
-        new Comparison.Change(
-            REPORT.series().get(0).key(), "p95", "ms", 20, 10, 0.2, Comparison.Outcome.BETTER);
-    Comparison comparison =
-        new Comparison(
-            Comparison.Outcome.BETTER,
-            List.of("browse is faster: p95 from 20.0 ms to 10.0 ms"),
-            "p95 20%",
-            List.of(change),
-            List.of(new Comparison.Difference("parameter rate", "10", "20")));
+    Comparison comparison = Comparisons.faster(REPORT.series().get(0).key());
     ReportPage.of(REPORT).against(SLOWER, comparison).writeTo(page);
     browser.open(page);
     assertBesideSlower();

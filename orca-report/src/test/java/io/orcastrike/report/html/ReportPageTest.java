@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.capacity.Capacities;
 import io.orcastrike.report.capacity.Capacity;
-import io.orcastrike.report.capacity.TrialBuilder;
+import io.orcastrike.report.internal.capacity.TrialDataBuilder;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SteeringEvent;
@@ -160,7 +161,7 @@ class ReportPageTest {
   @Test
   void showsCapacityAndTrials() {
     Capacity capacity =
-        new Capacity(
+        Capacities.of(
             List.of("p95 < 100 ms"),
             OptionalDouble.of(800),
             OptionalDouble.of(900),
@@ -179,7 +180,7 @@ class ReportPageTest {
 
   private static Capacity.Trial trial(
       double rate, long p95, Capacity.Outcome outcome, String reason) {
-    return TrialBuilder.builder()
+    return TrialDataBuilder.builder()
         .rate(rate)
         .achieved(rate)
         .p50Micros(5_000)

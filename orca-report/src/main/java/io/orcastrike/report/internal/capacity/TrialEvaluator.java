@@ -3,7 +3,6 @@ package io.orcastrike.report.internal.capacity;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
-import io.orcastrike.report.capacity.TrialBuilder;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
@@ -67,7 +66,7 @@ public record TrialEvaluator(Set<String> arrivals) {
     long arrived = count(report, key -> arrivals.contains(key.workload()));
     // A target that fell behind finished some iterations only after the load.
     double served = report.rates().throughput() + failed / seconds;
-    return TrialBuilder.builder()
+    return TrialDataBuilder.builder()
         .rate(rate)
         .achieved(seconds <= 0 ? 0 : Math.min(arrived / seconds, served))
         .p50Micros(successes.percentile(50))

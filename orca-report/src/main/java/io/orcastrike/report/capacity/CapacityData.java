@@ -1,0 +1,18 @@
+package io.orcastrike.report.capacity;
+
+import java.util.List;
+import java.util.OptionalDouble;
+
+/** The implementation of {@link Capacity}. */
+record CapacityData(
+    List<String> thresholds,
+    OptionalDouble low,
+    OptionalDouble high,
+    List<Trial> trials,
+    String conclusion)
+    implements Capacity {
+  CapacityData {
+    thresholds = List.copyOf(thresholds);
+    trials = List.copyOf(trials);
+  }
+}

@@ -1,0 +1,14 @@
+package io.orcastrike.report.compare;
+
+import io.orcastrike.result.SeriesKey;
+
+/** The implementation of {@link Comparison.Change}. */
+record ChangeData(
+    SeriesKey key,
+    String figure,
+    String unit,
+    double before,
+    double after,
+    double smallest,
+    Comparison.Outcome outcome)
+    implements Comparison.Change {}

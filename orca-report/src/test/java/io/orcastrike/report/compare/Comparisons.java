@@ -1,0 +1,24 @@
+package io.orcastrike.report.compare;
+
+import io.orcastrike.result.SeriesKey;
+import java.util.List;
+import java.util.Map;
+
+/** Builds comparisons for the tests of other packages. */
+public final class Comparisons {
+  /** The record that implements each interface. */
+  public static final Map<Class<?>, Class<?>> RECORDS =
+      Map.of(Comparison.class, ComparisonData.class, Comparison.Change.class, ChangeData.class);
+
+  private Comparisons() {}
+
+  /** Returns a comparison in which the p95 of a series has halved. */
+  public static Comparison faster(SeriesKey key) {
+    return new ComparisonData(
+        Comparison.Outcome.BETTER,
+        List.of("browse is faster: p95 from 20.0 ms to 10.0 ms"),
+        "p95 20%",
+        List.of(new ChangeData(key, "p95", "ms", 20, 10, 0.2, Comparison.Outcome.BETTER)),
+        List.of(new Comparison.Difference("parameter rate", "10", "20")));
+  }
+}
