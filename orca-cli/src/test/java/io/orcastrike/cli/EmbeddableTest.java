@@ -64,7 +64,10 @@ class EmbeddableTest {
    */
   private static final List<String> KNOWN =
       List.of(
-          "io.orcastrike.http.internal.warmup.HttpWarmUp.PROCESS",
+          "io.orcastrike.http.internal.warmup.HttpWarmUp.WARMING",
+          "io.orcastrike.http.internal.warmup.HttpWarmUp.http1Warmed",
+          "io.orcastrike.http.internal.warmup.HttpWarmUp.http2Warmed",
+          "io.orcastrike.http.internal.warmup.HttpWarmUp.isHttp2Loaded",
           "io.orcastrike.http.internal.socket.TlsSessions.KEYS",
           "io.orcastrike.core.internal.load.FeederFiles.READ",
           "io.orcastrike.http.internal.socket.Expirable.DUE",

@@ -22,7 +22,12 @@ public final class HttpWarmUp {
    */
   private static final Duration ROUND = Duration.ofMillis(1_500);
 
-  private static final Progress PROCESS = new Progress();
+  /** Guards what has been warmed up. Code is compiled once for all clients of a process. */
+  private static final ReentrantLock WARMING = new ReentrantLock();
+
+  private static Duration http1Warmed = Duration.ZERO;
+  private static Duration http2Warmed = Duration.ZERO;
+  private static boolean isHttp2Loaded;
 
   private final boolean secure;
   private final boolean http2;
@@ -44,28 +49,6 @@ public final class HttpWarmUp {
     void close();
   }
 
-  /** What has been warmed up. Code is compiled once for all clients of a process. */
-  private static final class Progress {
-    final ReentrantLock lock = new ReentrantLock();
-    Duration http1 = Duration.ZERO;
-    Duration http2 = Duration.ZERO;
-    boolean isHttp2Loaded;
-
-    /** Returns how much of a length is left to do, and counts it as done. */
-    Duration claim(boolean isHttp2, Duration length) {
-      Duration left = length.minus(isHttp2 ? http2 : http1);
-      if (!left.isPositive()) {
-        return Duration.ZERO;
-      }
-      if (isHttp2) {
-        http2 = length;
-      } else {
-        http1 = length;
-      }
-      return left;
-    }
-  }
-
   /**
    * Creates the warm-up of a client.
    *
@@ -83,19 +66,25 @@ public final class HttpWarmUp {
    * callers wait. Leaves no threads or sockets behind.
    */
   public void runOn(ClientContext drone) throws InterruptedException {
-    PROCESS.lock.lockInterruptibly();
+    WARMING.lockInterruptibly();
     try {
-      boolean loadsHttp2 = http2 && !PROCESS.isHttp2Loaded;
-      PROCESS.isHttp2Loaded |= http2;
-      Duration left = PROCESS.claim(http2, drone.warmUpLength());
-      if (loadsHttp2) { // even without time to warm up, users must not wait for its classes
+      if (http2 && !isHttp2Loaded) {
+        // Even without time to warm up, the first users must not wait for its classes.
         drone.warmUp(runner -> withHttp2(Client::ping));
+        isHttp2Loaded = true;
       }
+      Duration length = drone.warmUpLength();
+      Duration left = length.minus(http2 ? http2Warmed : http1Warmed);
       if (left.isPositive()) {
         drone.warmUp(runner -> runRounds(runner, left));
+        if (http2) {
+          http2Warmed = length;
+        } else {
+          http1Warmed = length;
+        }
       }
     } finally {
-      PROCESS.lock.unlock();
+      WARMING.unlock();
     }
   }
 
