@@ -81,6 +81,10 @@
     <reduce.pom>false</reduce.pom>
     <!-- Excluded tags. -Pmachine adds slow tests and those needing programs; -Plong runs all. -->
     <tests.left.out>machine | long</tests.left.out>
+    <!-- The test classes to run, as patterns of file names separated by commas. -->
+    <tests.included>**/*Test.java</tests.included>
+    <!-- Skips what only -Pmachine and -Plong need: Elasticsearch (130 MB), and the tests of samples and benchmarks. -->
+    <machine.skip>true</machine.skip>
     <!-- Multiplier for the number of random cases: see RandomCases. -->
     <tests.cases>1</tests.cases>
 
@@ -95,8 +99,6 @@
     <elasticsearch-rest.version>8.19.0</elasticsearch-rest.version>
     <!-- What the sink is tested with. -->
     <elasticsearch-server.version>9.5.3</elasticsearch-server.version>
-    <!-- 130 MB, which only -Pmachine and -Plong need. -->
-    <elasticsearch-server.skip>true</elasticsearch-server.skip>
     <brotli.version>0.1.2</brotli.version>
     <crawler-commons.version>1.6</crawler-commons.version>
     <embedded-redis.version>1.4.4</embedded-redis.version>
@@ -623,7 +625,7 @@
         <version>3.6.1</version>
         <configuration>
           <includes>
-            <include>**/*Test.java</include>
+            <include>${tests.included}</include>
           </includes>
           <excludedGroups>${tests.left.out}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
@@ -686,6 +688,17 @@
                 </configuration>
               </execution>
             </executions>
+          </plugin>
+          <!-- Each compilation is then a short-lived JVM. -->
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>-J-XX:+UseSerialGC</arg>
+                <arg>-J-Xms256m</arg>
+              </compilerArgs>
+            </configuration>
           </plugin>
         </plugins>
       </build>
@@ -754,15 +767,17 @@
                   <version>${nullaway.version}</version>
                 </path>
               </annotationProcessorPaths>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+              </compilerArgs>
             </configuration>
             <executions>
               <execution>
                 <id>default-compile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                     <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*.target.generated-sources.* -Xep:NullAway:ERROR -Xep:DefaultLocale:ERROR -XepOpt:NullAway:AnnotatedPackages=io.orcastrike -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExternalInitAnnotations=org.openjdk.jmh.annotations.State</arg>
                   </compilerArgs>
                 </configuration>
@@ -771,9 +786,6 @@
                 <id>default-testCompile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                     <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</arg>
                   </compilerArgs>
                 </configuration>
@@ -1123,7 +1135,7 @@
       <properties>
         <tests.left.out>long</tests.left.out>
         <tests.cases>6</tests.cases>
-        <elasticsearch-server.skip>false</elasticsearch-server.skip>
+        <machine.skip>false</machine.skip>
       </properties>
     </profile>
     <profile>
@@ -1134,7 +1146,7 @@
       <properties>
         <tests.left.out></tests.left.out>
         <tests.cases>30</tests.cases>
-        <elasticsearch-server.skip>false</elasticsearch-server.skip>
+        <machine.skip>false</machine.skip>
       </properties>
     </profile>
   </profiles>

@@ -19,6 +19,7 @@
     <module.name>io.orcastrike.benchmarks</module.name>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
+    <maven.test.skip>${machine.skip}</maven.test.skip>
   </properties>
 
   <!-- gRPC's dependencies conflict on this. -->

@@ -98,7 +98,7 @@
               <goal>unpack</goal>
             </goals>
             <configuration>
-              <skip>${elasticsearch-server.skip}</skip>
+              <skip>${machine.skip}</skip>
               <artifactItems>
                 <artifactItem>
                   <groupId>org.elasticsearch.distribution.integ-test-zip</groupId>

@@ -29,6 +29,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.test.skip>${machine.skip}</maven.test.skip>
   </properties>
 
   <dependencies>

@@ -33,7 +33,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          # The last one becomes JAVA_HOME. The demo always runs on 21 as well.
+          # The last one becomes JAVA_HOME. The demo and some of the tests always run on 21 as well.
           java-version: |
             21
             ${{ matrix.java }}

@@ -19,6 +19,7 @@
     <module.name>io.orcastrike.sample.shop</module.name>
     <!-- Published as a part of the command line, with no API of its own. -->
     <maven.deploy.skip>false</maven.deploy.skip>
+    <maven.test.skip>false</maven.test.skip>
     <japicmp.skip>true</japicmp.skip>
   </properties>
 
