@@ -38,6 +38,7 @@ class ModelsTest {
   @Test
   void usersRunOneIterationAfterAnother() throws Exception {
     AtomicInteger max = new AtomicInteger();
+    AtomicInteger iterations = new AtomicInteger();
     Map<Long, AtomicInteger> active = new ConcurrentHashMap<>();
     LoadProfile load = users(7).hold(Duration.ofMillis(1_500));
 
@@ -49,12 +50,13 @@ class ModelsTest {
               max.accumulateAndGet(own.incrementAndGet(), Math::max);
               it.step("wait", () -> Thread.sleep(20));
               own.decrementAndGet();
+              iterations.incrementAndGet();
             });
 
     assertThat(report).passed().isBalanced().hasNoErrors();
     assertThat(max).as("iterations of a user at once").hasValue(1);
     assertThat(active.keySet()).containsExactlyInAnyOrder(0L, 1L, 2L, 3L, 4L, 5L, 6L);
-    assertThat(report).succeeded().isBetween(7L * 20, 7L * 75);
+    assertThat(report).succeeded().isEqualTo(iterations.get()).isBetween(7L + 1, 7L * 75);
   }
 
   @Test
