@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What only a process of its own can show. */
+@Tag("machine")
 @Timeout(60)
 class ProcessTest {
   private static final String LONG =
@@ -27,7 +28,6 @@ class ProcessTest {
 
   @TempDir Path folder;
 
-  @Tag("machine")
   @Test
   void separatesTestOutputFromResult() throws Exception {
     Process process =
@@ -72,7 +72,6 @@ class ProcessTest {
     assertThat(process.waitFor()).isEqualTo(143);
   }
 
-  @Tag("machine")
   @Test
   void endsSearchWithPartialResultOnSigterm() throws Exception {
     Files.writeString(
@@ -97,7 +96,6 @@ class ProcessTest {
   }
 
   /** By SIGTERM: a shell has what it starts in the background ignore SIGINT. */
-  @Tag("machine")
   @Test
   void abortsOnSecondSignal() throws Exception {
     Process process =
@@ -110,7 +108,6 @@ class ProcessTest {
     assertThat(process.waitFor()).isEqualTo(143);
   }
 
-  @Tag("machine")
   @Test
   void exitsDespiteLeakedThreads() throws Exception {
     Process process =

@@ -17,6 +17,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Java in the documentation compiles. Each block is a whole compilation unit; the blocks of one
  * file are compiled together, so that a later one may use what an earlier one declares.
  */
+@Tag("machine")
 class SnippetsTest {
   private static final int AT_LEAST = 3;
   private static final Path ROOT = root();

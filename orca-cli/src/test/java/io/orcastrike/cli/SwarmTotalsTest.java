@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What real processes count is what their target saw. */
+@Tag("machine")
 @Timeout(120)
 class SwarmTotalsTest {
   private static SwarmProcesses swarm;
@@ -48,7 +49,6 @@ class SwarmTotalsTest {
     }
   }
 
-  @Tag("machine")
   @Test
   void stopsRequestsOnAbort() throws Exception {
     SwarmTarget target = swarm.newTarget(StubScript.after(Duration.ofMinutes(5)));

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,6 +108,7 @@ class EmbeddedRunTest {
     }
   }
 
+  @Tag("machine")
   @Test
   void doesNotKeepJvmAliveOrLeakThreads() throws Exception {
     Set<String> others = Threads.dumped("orca-", folder);

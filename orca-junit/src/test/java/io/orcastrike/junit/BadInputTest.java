@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -109,6 +110,7 @@ class BadInputTest {
     }
   }
 
+  @Tag("machine")
   @Test
   void boundsMemoryWithMillionStepNames() throws Exception {
     // Kept apart, they would take some 50 GB: a series has 50 KB.
