@@ -19,19 +19,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * The event loops of one client. Their threads start on first use and end when it is closed.
+ * The event loops of one client. Their threads end when it is closed.
  *
  * <p>Safe for use by many threads.
  */
 public final class NettyEngine implements Http2Engine {
   private static final Duration MAX_CLOSE = Duration.ofSeconds(5);
-
-  static {
-    // Before Java 24, Netty's listener for Flight Recorder holds the class loader of the first
-    // test.
-    // The build relocates this name, so only the private copy of Netty is affected.
-    System.setProperty("io.netty.jfr.enabled", "false");
-  }
 
   private final List<Thread> threads = new CopyOnWriteArrayList<>();
   private final AtomicInteger turn = new AtomicInteger();
@@ -40,16 +33,20 @@ public final class NettyEngine implements Http2Engine {
   /** Creates a loop for every two processors, since the users need the others. */
   public NettyEngine() {
     int count = Math.ceilDiv(Runtime.getRuntime().availableProcessors(), 2);
-    // Netty keeps exceptions from its initialization, whose stacks must not hold a test's classes.
+    // Netty keeps stack traces and, before Java 24, the access control context of the thread that
+    // initializes it. Those of a new virtual thread hold none of a test's classes.
     loops =
         CompletableFuture.supplyAsync(
-                () -> Stream.generate(this::newLoop).limit(count).toList(),
-                task -> Thread.ofPlatform().daemon().start(task))
+                () -> Stream.generate(this::startLoop).limit(count).toList(),
+                Thread::startVirtualThread)
             .join();
   }
 
-  private EventLoop newLoop() {
-    return new SingleThreadIoEventLoop(null, this::newThread, NioIoHandler.newFactory());
+  /** Starts the loop's thread at once, since a thread inherits the context of its creator. */
+  private EventLoop startLoop() {
+    EventLoop loop = new SingleThreadIoEventLoop(null, this::newThread, NioIoHandler.newFactory());
+    loop.execute(() -> {});
+    return loop;
   }
 
   private Thread newThread(Runnable task) {

@@ -40,13 +40,6 @@ public final class WebSockets implements AutoCloseable {
   /** How often heartbeats and the deadlines of writes are checked. */
   static final Duration TICK = Duration.ofMillis(100);
 
-  static {
-    // Before Java 24, Netty's listener for Flight Recorder holds the class loader of the first
-    // test.
-    // The build relocates this name, so only the private copy of Netty is affected.
-    System.setProperty("io.netty.jfr.enabled", "false");
-  }
-
   private final Settings settings;
   private final DroneContext drone;
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
@@ -57,10 +50,11 @@ public final class WebSockets implements AutoCloseable {
   private WebSockets(Settings settings, DroneContext drone) {
     this.settings = settings;
     this.drone = drone;
-    // Netty keeps exceptions from its initialization, whose stacks must not hold a test's classes.
+    // Netty keeps stack traces and, before Java 24, the access control context of the thread that
+    // initializes it. Those of a new virtual thread hold none of a test's classes.
     CompletableFuture.runAsync(
             () -> new FrameCodec(null, null, 1, new ArrayDeque<>()).close(),
-            task -> Thread.ofPlatform().daemon().start(task))
+            Thread::startVirtualThread)
         .join();
     this.timer = Thread.ofPlatform().daemon().name("orca-websocket timer").start(this::watch);
   }
