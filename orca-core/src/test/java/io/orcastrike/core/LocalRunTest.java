@@ -168,6 +168,24 @@ class LocalRunTest {
   }
 
   @Test
+  void keepsSetupApartFromFreeFormResults() throws Exception {
+    Script script =
+        new Script()
+            .prepare(
+                context -> {
+                  context.result("setup.colour", "blue");
+                  context.forClient().reportSetup("TLS", "JDK");
+                  context.forClient().reportSetup("TLS", "BoringSSL");
+                  context.forClient().reportSetup("TLS", "JDK");
+                });
+    RunReport report = script.run().start().await();
+    DroneResult drone = report.drones().getFirst();
+    assertThat(drone.setup()).isEqualTo(Map.of("TLS", List.of("BoringSSL", "JDK")));
+    assertThat(drone.results()).isEqualTo(Map.of("setup.colour", "blue"));
+    assertThat(report.setup()).isEqualTo(Map.of("TLS", "BoringSSL, JDK"));
+  }
+
+  @Test
   void masksSecretsEverywhere() throws Exception {
     Script script =
         new Script()
@@ -176,6 +194,7 @@ class LocalRunTest {
                   String secret = context.parameters().secret("token").reveal();
                   context.parameters().secret("short").reveal();
                   context.result("session", "as " + secret);
+                  context.forClient().reportSetup("login", "as " + secret);
                 })
             .load(
                 iterations(3),
@@ -196,6 +215,7 @@ class LocalRunTest {
     assertThat(report.errors().getFirst().samples()).isNotEmpty();
     assertThat(report.errors().getFirst().message()).contains("denied for ");
     assertThat(report.drones().getFirst().results()).containsKey("session");
+    assertThat(report.setup().get("login")).startsWith("as ").doesNotContain("sesame");
     assertThat(report.warnings())
         .map(Notice::toString)
         .anyMatch(warning -> warning.contains("still open"));
