@@ -7,9 +7,9 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.result.Delivery;
-import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -99,18 +99,12 @@ public final class SummaryMarkdown implements ResultSink {
         report.thresholds().stream()
             .filter(each -> each.state() == ThresholdResult.State.PASSED)
             .count();
-    String lag =
-        Formats.millis(
-            report.drones().stream()
-                .map(DroneResult::lag)
-                .mapToLong(each -> each.percentile(99))
-                .max()
-                .orElse(0));
+    String lag = RunTables.worstLag(report.drones());
     int drones = report.info().drones().size();
     return String.join(
         " · ",
         "**%s of %s thresholds passed**".formatted(kept, report.thresholds().size()),
-        "**%s** (lag p99 %s ms)".formatted(Validity.of(report), lag),
+        "**%s** (%s)".formatted(Validity.of(report), lag),
         "%s iterations, %s failed, %s dropped"
             .formatted(
                 Formats.count(judged),

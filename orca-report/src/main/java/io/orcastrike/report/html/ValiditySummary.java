@@ -3,6 +3,7 @@ package io.orcastrike.report.html;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -51,18 +52,17 @@ record ValiditySummary(StatusStyle tone, String headline, List<String> remarks) 
     if (report.drones().isEmpty()) {
       return "";
     }
-    long lag = 0;
+
     double cpu = 0;
     double gc = 0;
     for (DroneResult drone : report.drones()) {
-      lag = Math.max(lag, drone.lagMicros(99));
       cpu = Math.max(cpu, drone.health().cpuShare());
       gc = Math.max(gc, drone.health().gcShare());
     }
-    return "Worst of %s: lag p99 %s ms, CPU %s, garbage collection %s, drones lost %s"
+    return "Worst of %s: %s, CPU %s, garbage collection %s, drones lost %s"
         .formatted(
             Formats.plural(report.drones().size(), "drone"),
-            Formats.millis(lag),
+            RunTables.worstLag(report.drones()),
             Formats.percent(cpu),
             Formats.percent(gc),
             report.losses().size());

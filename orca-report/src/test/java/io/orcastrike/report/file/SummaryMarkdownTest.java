@@ -27,7 +27,7 @@ class SummaryMarkdownTest {
 """
 ## ❌ Orca: shop: FAILED
 
-**1 of 4 thresholds passed** · **load not generated as planned** (lag p99 0.08 ms) · 8 iterations, 25% failed, 1 dropped · 20.0 s · 3 drones
+**1 of 4 thresholds passed** · **load not generated as planned** (lag p99 0.12 ms) · 8 iterations, 25% failed, 1 dropped · 20.0 s · 3 drones
 """)
         .containsSubsequence(
             "| ❌ **FAILED** | p95(pay) &lt; 5 ms | 9 ms | 00:03 |",

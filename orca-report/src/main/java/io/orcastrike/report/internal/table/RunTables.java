@@ -131,6 +131,12 @@ public final class RunTables {
         .detail();
   }
 
+  /** Returns the lag of the worst drone, such as {@code lag p99 0.99 ms}. */
+  public static String worstLag(List<DroneResult> drones) {
+    long micros = drones.stream().mapToLong(drone -> drone.lagMicros(99)).max().orElse(0);
+    return "lag p99 %s ms".formatted(Formats.millis(micros));
+  }
+
   /** Returns the drones of a run that is in progress. */
   public static Table<Progress.DroneStatus> liveDrones(List<Progress.DroneStatus> drones) {
     return Table.of(drones)

@@ -2,6 +2,7 @@ package io.orcastrike.report.internal.text;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.DroneResult.State;
@@ -98,17 +99,16 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
     }
     long complete =
         report.drones().stream().filter(drone -> drone.state() == State.COMPLETE).count();
-    long lag = report.drones().stream().mapToLong(drone -> drone.lagMicros(99)).max().orElse(0);
     DroneHealth worst =
         report.drones().stream()
             .map(DroneResult::health)
             .reduce(DroneHealthData.UNKNOWN, DroneHealth::worst);
     String figures =
-        "  drones  %s of %s complete  lag p99 %s ms  Orca's cpu max %s, gc %s"
+        "  drones  %s of %s complete  %s  Orca's cpu max %s, gc %s"
             .formatted(
                 complete,
                 report.drones().size(),
-                Formats.millis(lag),
+                RunTables.worstLag(report.drones()),
                 Formats.percent(worst.cpuShare()),
                 Formats.percent(worst.gcShare()));
     Validity validity = Validity.of(report);
