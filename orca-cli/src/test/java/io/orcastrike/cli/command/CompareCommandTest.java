@@ -104,7 +104,7 @@ class CompareCommandTest {
     assertThat(json.at("/smallest").asText()).contains("p95 ");
     assertThat(json.at("/changes")).hasSize(10);
     assertThat(json.at("/changes/3/figure").asText()).isEqualTo("p50");
-    assertThat(json.at("/changes/3/unit").asText()).isEqualTo("ms");
+    assertThat(json.at("/changes/3/kind").asText()).isEqualTo("LATENCY");
     assertThat(json.at("/changes/3/outcome").asText()).isEqualTo("WORSE");
     assertThat(json.at("/changes/3/smallest").asDouble()).isBetween(0.1, 0.2);
     assertThat(json.at("/setUp/0/what").asText()).isEqualTo("file Shop.java");

@@ -5,8 +5,8 @@ import io.orcastrike.result.SeriesKey;
 /** The implementation of {@link Comparison.Change}. */
 record ChangeData(
     SeriesKey key,
+    Kind kind,
     String figure,
-    String unit,
     double before,
     double after,
     double smallest,

@@ -1,6 +1,7 @@
 package io.orcastrike.report.compare;
 
 import io.orcastrike.report.compare.Comparison.Change;
+import io.orcastrike.report.compare.Comparison.Change.Kind;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.SeriesKey;
@@ -12,10 +13,6 @@ import java.util.function.Predicate;
 
 /** Detects changes in the key figures of the scenarios and steps that two runs share. */
 final class ChangeDetector {
-  static final String ERRORS = "errors";
-  static final String THROUGHPUT = "throughput";
-  static final String GROWTH = "growth";
-
   /** The false-positive rate for two equal runs, over all figures together. */
   private static final double FALSE_ALARMS = 0.05;
 
@@ -79,7 +76,7 @@ final class ChangeDetector {
   /** Tells whether a scenario fails more often, takes less of the load, or slows down. */
   private static boolean fails(List<Change> scenario) {
     return scenario.stream()
-        .anyMatch(change -> change.outcome() == Outcome.WORSE && !change.unit().equals("ms"));
+        .anyMatch(change -> change.outcome() == Outcome.WORSE && change.kind() != Kind.LATENCY);
   }
 
   /**
@@ -90,8 +87,8 @@ final class ChangeDetector {
     return change.outcome() == Outcome.BETTER
         ? new ChangeData(
             change.key(),
+            change.kind(),
             change.figure(),
-            change.unit(),
             change.before(),
             change.after(),
             change.smallest(),
@@ -114,25 +111,24 @@ final class ChangeDetector {
   }
 
   private void addErrors(SeriesKey key) {
-    addShare(key, ERRORS, before.errors(key), after.errors(key));
+    addShare(key, Kind.ERRORS, "errors", before.errors(key), after.errors(key));
   }
 
   private void addChecks(SeriesKey scenario) {
     for (CheckResult check : after.checks(scenario)) {
       String figure = "check \"%s\"".formatted(check.name());
-      addShare(scenario, figure, before.failed(check), after.failed(check));
+      addShare(scenario, Kind.CHECK, figure, before.failed(check), after.failed(check));
     }
   }
 
-  private void addShare(SeriesKey scenario, String figure, EventShare was, EventShare is) {
+  private void addShare(SeriesKey key, Kind kind, String figure, EventShare was, EventShare is) {
     if (was.all() > 0 && is.all() > 0) {
       double smallest =
           smallest(
               MIN_ERRORS,
               more -> isMore(new EventShare((was.value() + more) * is.all(), is.all()), was));
       Outcome outcome = outcome(isMore(is, was), isMore(was, is));
-      changes.add(
-          new ChangeData(scenario, figure, "%", was.value(), is.value(), smallest, outcome));
+      changes.add(new ChangeData(key, kind, figure, was.value(), is.value(), smallest, outcome));
     }
   }
 
@@ -152,7 +148,8 @@ final class ChangeDetector {
                   isLess(new EventRate(was.events() * (1 - less), was.seconds()), was, deviations));
       Outcome outcome = outcome(isLess(is, was, deviations), isLess(was, is, deviations));
       changes.add(
-          new ChangeData(scenario, THROUGHPUT, "/s", was.value(), is.value(), smallest, outcome));
+          new ChangeData(
+              scenario, Kind.THROUGHPUT, "throughput", was.value(), is.value(), smallest, outcome));
     }
   }
 
@@ -179,8 +176,8 @@ final class ChangeDetector {
       changes.add(
           new ChangeData(
               key,
+              Kind.LATENCY,
               "p" + percent,
-              "ms",
               was.percentile(percent) / 1e3,
               is.percentile(percent) / 1e3,
               smallest,
@@ -206,7 +203,7 @@ final class ChangeDetector {
       double min =
           Math.max((MIN_GROWTH - 1) * expected.percentile(50), settings.minDifferenceMicros());
       Outcome outcome = outcome(last.areLonger(expected, 50, min, deviations), false);
-      changes.add(new ChangeData(scenario, GROWTH, "times", was, is, Double.NaN, outcome));
+      changes.add(new ChangeData(scenario, Kind.GROWTH, "growth", was, is, Double.NaN, outcome));
     }
   }
 

@@ -54,35 +54,33 @@ final class ChangeSummary {
   }
 
   private static boolean isTime(Change change) {
-    return change.unit().equals("ms");
+    return change.kind() == Change.Kind.LATENCY;
   }
 
   private static String subject(Change change) {
     boolean worse = change.outcome() == Outcome.WORSE;
     String name = name(change.key());
     String fails = worse ? " fails more often" : " fails less often";
-    return switch (change.figure()) {
-      case ChangeDetector.ERRORS -> name + fails;
-      case ChangeDetector.THROUGHPUT ->
-          (worse ? "fewer" : "more") + " iterations of " + name + " succeed";
-      case ChangeDetector.GROWTH -> name + " keeps getting slower";
-      default ->
-          isTime(change)
-              ? name + (worse ? " is slower" : " is faster")
-              : change.figure() + " of " + name + fails;
+    return switch (change.kind()) {
+      case ERRORS -> name + fails;
+      case CHECK -> change.figure() + " of " + name + fails;
+      case THROUGHPUT -> (worse ? "fewer" : "more") + " iterations of " + name + " succeed";
+      case LATENCY -> name + (worse ? " is slower" : " is faster");
+      case GROWTH -> name + " keeps getting slower";
     };
   }
 
   private static String amount(Change change) {
-    return switch (change.unit()) {
-      case "ms" ->
+    return switch (change.kind()) {
+      case LATENCY ->
           "%s from %s to %s"
               .formatted(change.figure(), time(change.before()), time(change.after()));
-      case "%" -> "from %s to %s".formatted(percent(change.before()), percent(change.after()));
-      case "/s" ->
+      case ERRORS, CHECK ->
+          "from %s to %s".formatted(percent(change.before()), percent(change.after()));
+      case THROUGHPUT ->
           "from %s to %s per second"
               .formatted(threeDigits(change.before()), threeDigits(change.after()));
-      default ->
+      case GROWTH ->
           "p50 is %s times as long in the last third of the run as in the first"
               .formatted(threeDigits(change.after()));
     };

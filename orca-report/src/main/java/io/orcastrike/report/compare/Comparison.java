@@ -52,11 +52,14 @@ public interface Comparison {
     /** Returns which series changed. */
     SeriesKey key();
 
-    /** Returns the figure, such as {@code p95} or {@code errors}. */
-    String figure();
+    /**
+     * Returns what was compared, which determines the unit: a share from 0 to 1 for errors and
+     * checks, iterations per second for throughput, milliseconds for latency, a factor for growth.
+     */
+    Kind kind();
 
-    /** Returns {@code ms}, {@code /s}, {@code %} for shares from 0 to 1, or {@code times}. */
-    String unit();
+    /** Returns the figure's name as people read it, such as {@code p95} or {@code errors}. */
+    String figure();
 
     /** Returns the earlier value. */
     double before();
@@ -72,6 +75,20 @@ public interface Comparison {
 
     /** Returns how the change is rated. */
     Outcome outcome();
+
+    /** What a change compares. Later versions may add kinds. */
+    enum Kind {
+      /** The share of iterations or steps that failed. */
+      ERRORS,
+      /** The share of a check's evaluations that failed. */
+      CHECK,
+      /** The iterations per second that succeeded. */
+      THROUGHPUT,
+      /** A percentile of the response time or service time. */
+      LATENCY,
+      /** The median latency in the last third of a run, divided by that in the first. */
+      GROWTH
+    }
   }
 
   /**

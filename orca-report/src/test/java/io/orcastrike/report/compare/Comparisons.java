@@ -18,7 +18,15 @@ public final class Comparisons {
         Comparison.Outcome.BETTER,
         List.of("browse is faster: p95 from 20.0 ms to 10.0 ms"),
         "p95 20%",
-        List.of(new ChangeData(key, "p95", "ms", 20, 10, 0.2, Comparison.Outcome.BETTER)),
+        List.of(
+            new ChangeData(
+                key,
+                Comparison.Change.Kind.LATENCY,
+                "p95",
+                20,
+                10,
+                0.2,
+                Comparison.Outcome.BETTER)),
         List.of(new Comparison.Difference("parameter rate", "10", "20")));
   }
 }

@@ -50,6 +50,17 @@ class RunComparerTest {
   }
 
   @Test
+  void statesTheKindOfEachFigure() {
+    RunReport run = new SimulatedRun(1).report();
+    Comparison comparison = compare(run, run);
+    assertThat(change(comparison, "errors").kind()).isEqualTo(Change.Kind.ERRORS);
+    assertThat(change(comparison, "check \"has items\"").kind()).isEqualTo(Change.Kind.CHECK);
+    assertThat(change(comparison, "throughput").kind()).isEqualTo(Change.Kind.THROUGHPUT);
+    assertThat(change(comparison, "p95").kind()).isEqualTo(Change.Kind.LATENCY);
+    assertThat(change(comparison, "growth").kind()).isEqualTo(Change.Kind.GROWTH);
+  }
+
+  @Test
   void usesFiguresFromReport() {
     RunReport before = new SimulatedRun(1).report();
     RunReport after = new SimulatedRun(2).slower(1.5).report();

@@ -45,8 +45,8 @@ public final class ComparisonTables {
         .name("scenario", change -> change.key().scenario())
         .name("step", change -> change.key().step())
         .text("figure", Change::figure)
-        .column("before", Kind.NUMBER, change -> figure(change.before(), change.unit()))
-        .column("after", Kind.NUMBER, change -> figure(change.after(), change.unit()))
+        .column("before", Kind.NUMBER, change -> figure(change.before(), change.kind()))
+        .column("after", Kind.NUMBER, change -> figure(change.after(), change.kind()))
         .number(
             "change %",
             change -> (change.after() - change.before()) / change.before(),
@@ -77,8 +77,14 @@ public final class ComparisonTables {
         percent, run.find(key).map(SeriesStats::judged).orElse(Distribution.EMPTY));
   }
 
-  private static Cell figure(double value, String unit) {
-    return new Cell.Figure(
-        unit.equals("%") ? Formats.percent(value) : Formats.threeDigits(value) + " " + unit, value);
+  private static Cell figure(double value, Change.Kind kind) {
+    String text =
+        switch (kind) {
+          case ERRORS, CHECK -> Formats.percent(value);
+          case THROUGHPUT -> Formats.threeDigits(value) + " /s";
+          case LATENCY -> Formats.threeDigits(value) + " ms";
+          case GROWTH -> Formats.threeDigits(value) + " times";
+        };
+    return new Cell.Figure(text, value);
   }
 }
