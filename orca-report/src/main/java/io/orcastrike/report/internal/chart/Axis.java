@@ -10,50 +10,62 @@ import java.util.function.DoubleFunction;
  *
  * @param min the value at its beginning
  * @param max the value at its end
- * @param isLogarithmic whether equal distances are equal ratios
+ * @param scale how values are placed, and which of them get a tick
  * @param label formats a value
  */
-public record Axis(double min, double max, boolean isLogarithmic, DoubleFunction<String> label) {
+public record Axis(double min, double max, Scale scale, DoubleFunction<String> label) {
   private static final int MAX_TICKS = 7;
+
+  enum Scale {
+    LINEAR,
+    /** Linear in seconds, with ticks at round times of the clock. */
+    TIME,
+    /** Equal distances are equal ratios. */
+    LOGARITHMIC
+  }
 
   /** Returns an axis for the elapsed time of a run. */
   static Axis time(double from, double to) {
-    return new Axis(from, Math.max(from + 1, to), false, second -> Formats.clock((long) second));
+    return new Axis(
+        from, Math.max(from + 1, to), Scale.TIME, second -> Formats.clock((long) second));
   }
 
   /** Returns an axis from 0 to a little more than the largest value. */
   public static Axis upTo(double largest) {
     double step = step(Math.max(largest, 1e-9) / 4);
-    return new Axis(0, Math.ceil(Math.max(largest, step) / step) * step, false, Axis::plain);
+    return new Axis(0, Math.ceil(Math.max(largest, step) / step) * step, Scale.LINEAR, Axis::plain);
   }
 
   /** Returns a latency axis that covers the given range, in milliseconds. */
   public static Axis latency(double smallest, double largest) {
     double low = smallest > 0 ? smallest : 0.1;
     double high = Math.max(largest, low * 2);
-    return new Axis(round(low, false), round(high, true), true, Axis::plain);
+    return new Axis(round(low, false), round(high, true), Scale.LOGARITHMIC, Axis::plain);
   }
 
   /** Returns a copy with a different range. */
   Axis within(double from, double to) {
-    return new Axis(from, Math.max(to, from * 1.01), isLogarithmic, label);
+    return new Axis(from, Math.max(to, from * 1.01), scale, label);
+  }
+
+  boolean isLogarithmic() {
+    return scale == Scale.LOGARITHMIC;
   }
 
   /** Returns the position of a value, from 0 to 1. */
   double place(double value) {
     double place =
-        isLogarithmic ? Math.log(value / min) / Math.log(max / min) : (value - min) / (max - min);
+        isLogarithmic() ? Math.log(value / min) / Math.log(max / min) : (value - min) / (max - min);
     return Math.max(0, Math.min(1, place));
   }
 
   /** Returns the tick values. */
   List<Double> ticks() {
-    return isLogarithmic ? decades() : steps();
+    return isLogarithmic() ? decades() : steps();
   }
 
   private List<Double> steps() {
-    boolean isTime = label.apply(61).equals("01:01");
-    double step = isTime ? timeStep((max - min) / MAX_TICKS) : step((max - min) / 5);
+    double step = scale == Scale.TIME ? timeStep((max - min) / MAX_TICKS) : step((max - min) / 5);
     List<Double> ticks = new ArrayList<>();
     for (long i = (long) Math.ceil(min / step); i * step <= max * (1 + 1e-9); i++) {
       ticks.add(i * step);

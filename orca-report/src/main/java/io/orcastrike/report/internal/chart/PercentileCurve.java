@@ -27,7 +27,7 @@ public final class PercentileCurve {
     SvgChart plot =
         new SvgChart(
             "Percentile curve in milliseconds, logarithmic, from 0 to nearly 100 percent",
-            new Axis(0, nines, false, PercentileCurve::percent),
+            new Axis(0, nines, Axis.Scale.LINEAR, PercentileCurve::percent),
             Axis.latency(high == 0 ? 1 : low, high));
     lines.forEach(line -> draw(plot, line, nines));
     return plot.svg();
