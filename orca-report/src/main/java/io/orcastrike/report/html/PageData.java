@@ -213,6 +213,7 @@ final class PageData {
       json.writeStringField("source", HtmlWriter.brief(lane.metric().source()));
       json.writeStringField("name", HtmlWriter.brief(lane.metric().name()));
       json.writeBooleanField("isDelay", lane.metric().kind().isDelay());
+      json.writeBooleanField("isShare", lane.isShare());
       json.writeStringField("unit", lane.unit());
       json.writeStringField("peak", lane.peak());
       writeValues(lanes.values(lane));

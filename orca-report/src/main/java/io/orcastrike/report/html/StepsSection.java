@@ -39,7 +39,12 @@ final class StepsSection {
 
   private static String[] attributes(StepTable.Row row) {
     return new String[] {
-      "data-row", Integer.toString(row.index()), "class", row.summary().isIteration() ? "whole" : ""
+      "data-row",
+      Integer.toString(row.index()),
+      "data-time",
+      row.time().name(),
+      "class",
+      row.summary().isIteration() ? "whole" : ""
     };
   }
 }

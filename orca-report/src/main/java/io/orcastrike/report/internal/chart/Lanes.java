@@ -75,6 +75,11 @@ public record Lanes(int step, int cells, List<Lane> all, int open, int omitted) 
       return isThreads ? "threads " + description : description;
     }
 
+    /** Tells whether its values are shown in percent. */
+    public boolean isShare() {
+      return metric().kind() == Kind.PAUSED || metric().kind() == Kind.SHARE;
+    }
+
     /** Returns what follows a value. */
     public String unit() {
       return switch (metric().kind()) {

@@ -74,7 +74,7 @@ function drawLane(page, lane, at) {
   figure.firstChild.title = lane.title + '\n' + origin;
   figure.lane = lane;
   const color = isLatency ? 'orange' : lane.isDelay ? 'purple' : 'blue';
-  const top = lane.unit === '%' ? 100 : lane.isDelay ? 1 : 0; // so that a trifle looks small
+  const top = lane.isShare ? 100 : lane.isDelay ? 1 : 0; // so that a trifle looks small
   const y = { range: (_, low, high) => [Math.min(0, low), Math.max(top, high) || 1] };
   const options = overTime(page, y, [series('', color, threeDigits, { fill: ink(color) + '30' })]);
   const time = { ...secondsAxis(), side: 0, ...(isLatency ? {} : { size: 0, values: () => [], ticks: { show: false } }) };

@@ -81,7 +81,7 @@ function fillSteps(page) {
       return;
     }
     const sum = page.sums[Number(line.dataset.row)];
-    const times = cells[2].textContent === 'response' ? sum.response : sum.service;
+    const times = line.dataset.time === 'RESPONSE' ? sum.response : sum.service;
     const rate = sum.count / Math.max(1, seconds);
     const errors = sum.count === 0 ? 0 : sum.failed / sum.count;
     setCell(cells[FIRST_FIGURE], count(sum.count), sum.count);
