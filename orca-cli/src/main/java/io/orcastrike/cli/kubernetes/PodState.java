@@ -10,11 +10,19 @@ import java.util.Set;
  * @param phase Pending, Running, Succeeded or Failed
  * @param obstacle why it is not started or was killed, in the cluster's words; empty: nothing is
  *     wrong
+ * @param lacksImage whether its image cannot be pulled
  * @param exitCode of its container, once it has ended
  */
 record PodState(
-    String name, boolean isLeader, String phase, String obstacle, OptionalInt exitCode) {
+    String name,
+    boolean isLeader,
+    String phase,
+    String obstacle,
+    boolean lacksImage,
+    OptionalInt exitCode) {
   private static final Set<String> USUAL = Set.of("ContainerCreating", "PodInitializing");
+  private static final Set<String> NO_IMAGE =
+      Set.of("ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName");
 
   static PodState of(JsonNode pod) {
     JsonNode container = pod.at("/status/containerStatuses/0/state");
@@ -24,6 +32,7 @@ record PodState(
         pod.at("/metadata/labels/app.kubernetes.io~1component").asText().equals("leader"),
         pod.at("/status/phase").asText(),
         obstacle(pod, container),
+        NO_IMAGE.contains(container.at("/waiting/reason").asText()),
         ended.isInt() ? OptionalInt.of(ended.asInt()) : OptionalInt.empty());
   }
 
@@ -50,12 +59,5 @@ record PodState(
 
   boolean hasEnded() {
     return phase.equals("Succeeded") || phase.equals("Failed");
-  }
-
-  /** Tells whether its image cannot be pulled. */
-  boolean lacksImage() {
-    return obstacle.startsWith("ImagePullBackOff")
-        || obstacle.startsWith("ErrImageNeverPull")
-        || obstacle.startsWith("InvalidImageName");
   }
 }
