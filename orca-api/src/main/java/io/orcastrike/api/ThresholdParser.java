@@ -2,6 +2,7 @@ package io.orcastrike.api;
 
 import io.orcastrike.api.Metric.OfLedger.Anomaly;
 import io.orcastrike.api.Threshold.Comparison;
+import io.orcastrike.api.internal.Formats;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * metric: {@code p95(size) < 800} checks a distribution, {@code p95(size) < 800 ms} a scenario.
  */
 final class ThresholdParser {
-  private static final String TIME = "(\\d{1,9}(?:\\.\\d{1,9})?) ?(ms|s|m|h)";
+  private static final String TIME = "\\d{1,9}(?:\\.\\d{1,9})? ?(?:ms|s|m|h)";
   private static final Pattern METRIC =
       Pattern.compile(
           "\\s*([A-Za-z]+[0-9.]*)\\s*(?:\\((.*)\\))?(\\s+including failures)?\\s*", Pattern.DOTALL);
@@ -86,9 +87,9 @@ final class ThresholdParser {
         parsed,
         comparison,
         value(),
-        Optional.ofNullable(bound.group(3)).map(all -> time(bound.group(4), bound.group(5))),
-        bound.group(6) == null ? Duration.ZERO : time(bound.group(7), bound.group(8)),
-        bound.group(9) != null);
+        Optional.ofNullable(bound.group(3)).map(this::time),
+        Optional.ofNullable(bound.group(4)).map(this::time).orElse(Duration.ZERO),
+        bound.group(5) != null);
   }
 
   private Metric metric() {
@@ -209,16 +210,12 @@ final class ThresholdParser {
     };
   }
 
-  private static Duration time(String value, String unit) {
-    long millis =
-        switch (unit) {
-          case "ms" -> 1;
-          case "s" -> 1_000;
-          case "m" -> 60_000;
-          default -> 3_600_000;
-        };
-    BigDecimal nanos = new BigDecimal(value).multiply(BigDecimal.valueOf(millis)).movePointRight(6);
-    return Duration.ofNanos(nanos.longValue());
+  private Duration time(String time) {
+    try {
+      return Formats.parseDuration(time);
+    } catch (ArithmeticException e) {
+      throw wrong(time + " is too long");
+    }
   }
 
   private IllegalArgumentException wrong(String rule) {

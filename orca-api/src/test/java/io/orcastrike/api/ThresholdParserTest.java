@@ -92,6 +92,7 @@ class ThresholdParserTest {
     refused("p95 < fast", "expected a metric, < or >, and a limit");
     refused("p95 < 800 ms sometimes", "expected a metric, < or >, and a limit");
     refused("p95 < 800 ms over long", "expected a metric, < or >, and a limit");
+    refused("p95 < 800 ms over 999999999 h", "999999999 h is too long");
     refused("< 800 ms", "expected a metric, < or >, and a limit");
     refused("95% < 800 ms", "expected a metric first, such as p95(checkout), errorRate");
     refused("p95(checkout < 800 ms", "expected a metric first");
