@@ -109,7 +109,6 @@ final class ThresholdTracker implements ThresholdEvaluator {
   }
 
   private void watchOnset(RunPlan plan, Second second, Sample sample) {
-
     if (reader.isCumulative() && threshold.comparison().isMinimum()) {
       return; // too low a total has no time
     }

@@ -6,7 +6,6 @@ import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DelayHistory;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.metrics.MetricLimits;
-import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
@@ -47,11 +46,10 @@ record ValidityCheck(Measurements run, Duration maxLag) {
 
   /** Returns why the run is invalid; empty if it is valid. */
   List<String> reasons() {
-    List<String> names = run.names();
     List<DroneAggregator> drones = run.drones();
     List<String> reasons = new ArrayList<>();
-    addLost(reasons, run.whole(), names, drones);
-    addShortages(reasons, names, drones);
+    addLost(reasons);
+    addShortages(reasons);
     for (int i = 0; i < drones.size(); i++) {
       long excess = drones.get(i).last().excess();
       if (excess > 0) {
@@ -59,7 +57,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
             String.format(
                 Locale.ROOT,
                 "%s started %,d iterations early because it received a load change too late",
-                names.get(i),
+                run.names().get(i),
                 excess));
       }
     }
@@ -111,12 +109,9 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     return wakeUps.build();
   }
 
-  private void addLost(
-      List<String> reasons,
-      MetricsAggregator whole,
-      List<String> names,
-      List<DroneAggregator> drones) {
-    long planned = whole.totals(workload -> true, false).planned();
+  private void addLost(List<String> reasons) {
+    List<DroneAggregator> drones = run.drones();
+    long planned = run.whole().totals(workload -> true, false).planned();
     long lost = 0;
     long max = -1;
     int worst = 0;
@@ -136,7 +131,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
                       + " %s",
                   lost,
                   planned,
-                  names.get(worst))
+                  run.names().get(worst))
               + " (CPU up to %s, GC up to %s)"
                   .formatted(
                       Formats.percent(drones.get(worst).worst().cpuShare()),
@@ -149,11 +144,11 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     return lost > Math.max(FEW, MAX_LOST * planned);
   }
 
-  private static void addShortages(
-      List<String> reasons, List<String> names, List<DroneAggregator> drones) {
+  private void addShortages(List<String> reasons) {
+    List<DroneAggregator> drones = run.drones();
     for (int i = 0; i < drones.size(); i++) {
       DroneAggregator drone = drones.get(i);
-      String name = names.get(i);
+      String name = run.names().get(i);
       long planned = drone.sums().totals(workload -> true, true).planned();
       drone
           .last()
