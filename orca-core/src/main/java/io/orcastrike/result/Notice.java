@@ -8,7 +8,7 @@ package io.orcastrike.result;
  *
  * @param kind what it is about
  * @param subject the expression of a threshold that did not pass, or the name of a required sink
- *     that is missing data; otherwise empty
+ *     that is missing data; otherwise empty, as in the reason why a run ended early
  * @param text what happened
  * @param explanation details that follow the text; may be empty
  */

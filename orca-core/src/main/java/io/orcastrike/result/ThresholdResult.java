@@ -43,7 +43,10 @@ public interface ThresholdResult {
   /** Returns the outcome. */
   State state();
 
-  /** Returns the evaluated value, in the bound's unit; with windows, the worst one. */
+  /**
+   * Returns the evaluated value, in the bound's unit; with windows, the worst one. It is empty if
+   * it is unknown or beyond any bound.
+   */
   OptionalDouble observed();
 
   /**
