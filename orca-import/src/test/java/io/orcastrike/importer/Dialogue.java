@@ -86,6 +86,6 @@ record Dialogue(List<Message> messages) {
       Message response = messages.get(i + 1);
       response.addTo(entry, "response", "content").put("status", response.head());
     }
-    return Files.writeString(file, har.toString());
+    return Files.write(file, new ObjectMapper().writeValueAsBytes(har));
   }
 }

@@ -141,6 +141,19 @@ class HostileRecordingTest {
         .containsSubsequence("Accept", "$BODY", "Accept-Language", code, "/*");
   }
 
+  @Test
+  void unpairedSurrogateDoesNotEndComment() throws IOException {
+    List<String> sources = new ArrayList<>();
+    String attack = Character.MIN_HIGH_SURROGATE + "\\u000a int injected; //";
+    for (String name : List.of("harmless", attack)) {
+      Dialogue dialogue = Dialogue.parse("GET http://a/ | Sec-$N: a\n200", Map.of("N", name));
+      sources.add(importHar(dialogue, "Test" + sources.size()).source());
+    }
+
+    List<ParsedSource> parsed = ParsedSource.of(sources);
+    assertThat(parsed.getLast().structure()).isEqualTo(parsed.getFirst().structure());
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"/etc/passwd", "../../passwd", "C:\\Users\\passwd", "C:passwd"})
   void uploadsOnlyFilesOfTheWorkingDirectory(String fileName) throws IOException {

@@ -68,32 +68,32 @@ public final class Escaping {
 
   /** Doubles backslashes in comments too, where the compiler would read a Unicode escape. */
   private static String escaped(String text) {
-    StringBuilder escaped = new StringBuilder();
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      switch (c) {
-        case '"', '\\' -> escaped.append('\\').append(c);
-        case '\n' -> escaped.append("\\n");
-        case '\r' -> escaped.append("\\r");
-        case '\t' -> escaped.append("\\t");
-        default ->
-            escaped.append(
-                isInvisible(text, i) ? String.format(Locale.ROOT, "\\u%04x", (int) c) : c);
-      }
-    }
-    return escaped.toString();
+    return text.codePoints().mapToObj(Escaping::escaped).collect(joining());
   }
 
-  private static boolean isInvisible(String text, int at) {
-    boolean endsPair = at > 0 && Character.isSupplementaryCodePoint(text.codePointAt(at - 1));
-    return switch (Character.getType(text.codePointAt(at))) {
-      case Character.CONTROL,
-          Character.FORMAT,
-          Character.LINE_SEPARATOR,
-          Character.PARAGRAPH_SEPARATOR ->
-          Character.isBmpCodePoint(text.codePointAt(at));
-      case Character.SURROGATE -> !endsPair;
-      default -> false;
+  private static String escaped(int codePoint) {
+    String character = Character.toString(codePoint);
+    return switch (codePoint) {
+      case '"', '\\' -> "\\" + character;
+      case '\n' -> "\\n";
+      case '\r' -> "\\r";
+      case '\t' -> "\\t";
+      default ->
+          switch (Character.getType(codePoint)) {
+            // After half a pair, javac miscounts backslashes and takes a doubled one for an escape.
+            // Browsers send the replacement character for it, too.
+            case Character.SURROGATE -> "\uFFFD";
+            case Character.CONTROL,
+                Character.FORMAT,
+                Character.LINE_SEPARATOR,
+                Character.PARAGRAPH_SEPARATOR ->
+                character.chars().mapToObj(Escaping::unicodeEscape).collect(joining());
+            default -> character;
+          };
     };
+  }
+
+  private static String unicodeEscape(int unit) {
+    return String.format(Locale.ROOT, "\\u%04x", unit);
   }
 }
