@@ -122,6 +122,11 @@ class ReplayTest {
   }
 
   @Test
+  void readsUserFromColumnWithSeparatorInItsName() throws Exception {
+    replay("POST /in | $FORM | form%7Cuser=ann&password=$P\n200");
+  }
+
+  @Test
   void writesSharedHeadersOnce() throws Exception {
     String call = "GET /a | Authorization: Bearer $S | Tenant: shop\n200\n";
 

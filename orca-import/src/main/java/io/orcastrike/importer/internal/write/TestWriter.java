@@ -99,9 +99,10 @@ public final class TestWriter {
     return row.isEmpty() ? "" : csv(row.keySet()) + csv(row.values());
   }
 
+  /** Also quotes the other separators, which a feeder would detect in the header. */
   private static String csv(Collection<String> values) {
     return values.stream()
-        .map(each -> each.matches("[^\",\\s]*") ? each : '"' + each.replace("\"", "\"\"") + '"')
+        .map(each -> each.matches("[^\",;|\\s]*") ? each : '"' + each.replace("\"", "\"\"") + '"')
         .collect(joining(",", "", "\n"));
   }
 
