@@ -8,6 +8,7 @@ import io.orcastrike.importer.internal.write.TestWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -15,26 +16,29 @@ import java.util.Map;
  * A load test generated from a recording. Whatever the recording contains is only text in the test,
  * never code.
  *
- * @param source the Java source of the test's class
- * @param users the test data in CSV, to be saved beside the class as {@code <type>.csv}; empty:
- *     none
- * @param secrets the names of the secrets that the test asks for
- * @param hosts the origins that it calls besides the target, by the names of their parameters
- * @param calls the number of calls
- * @param leftOut the number of omitted calls, by kind
- * @param differences how its requests differ from the recorded ones, one sentence each
- * @param isSanitized whether the recording has no cookies and tokens, perhaps since they were left
- *     out
+ * <p>Immutable.
  */
-public record TestFromRecording(
-    String source,
-    String users,
-    List<String> secrets,
-    Map<String, String> hosts,
-    int calls,
-    Map<String, Integer> leftOut,
-    List<String> differences,
-    boolean isSanitized) {
+public final class TestFromRecording {
+  private final String source;
+  private final String users;
+  private final List<String> secrets;
+  private final Map<String, String> hosts;
+  private final int calls;
+  private final Map<String, Integer> leftOut;
+  private final List<String> differences;
+  private final boolean isSanitized;
+
+  private TestFromRecording(Visit visit, String type, boolean withResources) {
+    TestWriter writer = new TestWriter(visit, type, withResources);
+    this.source = writer.source();
+    this.users = writer.users();
+    this.secrets = writer.secrets();
+    this.hosts = Collections.unmodifiableMap(writer.hosts());
+    this.calls = visit.exchanges().size();
+    this.leftOut = Collections.unmodifiableMap(visit.leftOut());
+    this.differences = writer.differences();
+    this.isSanitized = visit.isSanitized();
+  }
 
   /**
    * Generates a test from a HAR.
@@ -43,7 +47,8 @@ public record TestFromRecording(
    * @param hosts names of hosts whose calls are wanted although they look like third parties
    * @param withResources whether pages load their images, scripts and styles
    * @throws IOException if the file is not a HAR, or has no usable call
-   * @throws IllegalArgumentException if {@code type} is not a class name
+   * @throws IllegalArgumentException if {@code type} is not a class name, or a request cannot be
+   *     reproduced
    */
   public static TestFromRecording ofHar(
       Path har, String type, Collection<String> hosts, boolean withResources) throws IOException {
@@ -51,7 +56,7 @@ public record TestFromRecording(
     if (visit.exchanges().isEmpty()) {
       throw new IOException("the recording contains no page or API requests");
     }
-    return of(visit, type, withResources);
+    return new TestFromRecording(visit, type, withResources);
   }
 
   /**
@@ -64,14 +69,15 @@ public record TestFromRecording(
   }
 
   /**
-   * Generates a test from one or more curl commands, quoted for bash or cmd.exe.
+   * Generates a test from one or more curl commands, quoted for bash or cmd.exe. Like curl, it
+   * reads any file that a command names, also outside the directory, and may copy it into the test.
    *
    * @param type the simple name of the test's class
    * @param directory where the files are that the commands name, as in {@code -d @cart.json}
    * @throws IllegalArgumentException naming an option or shell syntax that cannot be reproduced
    */
   public static TestFromRecording ofCurl(String commands, String type, Path directory) {
-    return of(Visit.ofAll(Curl.read(commands, directory)), type, false);
+    return new TestFromRecording(Visit.ofAll(Curl.read(commands, directory)), type, false);
   }
 
   /**
@@ -85,16 +91,46 @@ public record TestFromRecording(
     return Mark.describe(file, source);
   }
 
-  private static TestFromRecording of(Visit visit, String type, boolean withResources) {
-    TestWriter writer = new TestWriter(visit, type, withResources);
-    return new TestFromRecording(
-        writer.source(),
-        writer.users(),
-        writer.secrets(),
-        writer.hosts(),
-        visit.exchanges().size(),
-        visit.leftOut(),
-        writer.differences(),
-        visit.isSanitized());
+  /** Returns the Java source of the test's class, to be saved in UTF-8. */
+  public String source() {
+    return source;
+  }
+
+  /**
+   * Returns the test data in CSV, to be saved beside the class as {@code <type>.csv}. It is empty
+   * if the test needs none.
+   */
+  public String users() {
+    return users;
+  }
+
+  /** Returns the names of the secrets that the test asks for. */
+  public List<String> secrets() {
+    return secrets;
+  }
+
+  /** Returns the origins that the test calls besides the target, by their parameters' names. */
+  public Map<String, String> hosts() {
+    return hosts;
+  }
+
+  /** Returns the number of calls that the test makes. A poll counts as one. */
+  public int calls() {
+    return calls;
+  }
+
+  /** Returns the numbers of omitted calls, by a description such as "calls to ads.example". */
+  public Map<String, Integer> leftOut() {
+    return leftOut;
+  }
+
+  /** Returns how the test's requests differ from the recorded ones, one sentence each. */
+  public List<String> differences() {
+    return differences;
+  }
+
+  /** Tells whether a HAR has no cookies and tokens, perhaps because the browser left them out. */
+  public boolean isSanitized() {
+    return isSanitized;
   }
 }
