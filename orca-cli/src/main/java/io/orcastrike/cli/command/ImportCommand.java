@@ -87,10 +87,12 @@ public final class ImportCommand implements Callable<Integer> {
       throw LoadOptions.slip("--name must be a valid class name, was " + type, "--name VisitTest");
     }
     TestFromRecording test = test(type);
-    write(type + ".java", test.source());
+    requireAbsent(type + ".java");
     if (!test.users().isEmpty()) {
+      requireAbsent(type + ".csv");
       write(type + ".csv", test.users());
     }
+    write(type + ".java", test.source());
     console.print(summary(type, test));
     return 0;
   }
@@ -127,16 +129,17 @@ public final class ImportCommand implements Callable<Integer> {
     return type.replace("TestTest", "Test").replaceFirst("^(?=\\d|LoadTest$)", "Visit");
   }
 
+  private void requireAbsent(String file) throws CliException {
+    Path path = console.directory().resolve(file);
+    if (Files.exists(path)) {
+      throw CliException.of(
+          "file already exists: " + file, path, "it was created earlier", "--name Other");
+    }
+  }
+
   private void write(String file, String text) throws CliException {
     Path path = console.directory().resolve(file);
     try {
-      if (Files.exists(path)) {
-        throw CliException.of(
-            "file already exists: %s".formatted(file),
-            path,
-            "it was created earlier",
-            "--name Other");
-      }
       Files.writeString(path, text);
     } catch (IOException e) {
       throw CliException.of(

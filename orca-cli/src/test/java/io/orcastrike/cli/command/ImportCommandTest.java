@@ -257,6 +257,18 @@ class ImportCommandTest {
   }
 
   @Test
+  void writesNoTestIfItsUsersFileExists() throws Exception {
+    recordVisit();
+    Files.writeString(folder.resolve("MyVisitTest.csv"), "mine");
+    TestConsole console = new TestConsole().in(folder);
+
+    assertThat(console.run("import", "my-visit.har")).isEqualTo(2);
+    assertThat(console.err()).contains("file already exists: MyVisitTest.csv");
+    assertThat(folder.resolve("MyVisitTest.csv")).hasContent("mine");
+    assertThat(folder.resolve("MyVisitTest.java")).doesNotExist();
+  }
+
+  @Test
   void rejectsInvalidRecording() throws Exception {
     Files.writeString(folder.resolve("x.har"), "{\"log\": 1}");
     for (String[] wrong :
