@@ -5,7 +5,8 @@ import java.time.Duration;
 
 /**
  * Exercises a client's code against a stand-in for the target, so that the first seconds of the
- * load do not measure class loading and compilation. It must not touch the target.
+ * load do not measure class loading and compilation. It must not touch the target, or start another
+ * warm-up.
  *
  * @see ClientContext#warmUp
  */
@@ -20,7 +21,8 @@ public interface WarmUp {
     /**
      * Runs a body like real iterations, a few at a time and back to back, without recording them.
      *
-     * @param length for all calls together, at most {@link ClientContext#warmUpLength()}
+     * @param length how long to run them; zero runs none. The lengths of all calls should add up to
+     *     at most {@link ClientContext#warmUpLength()}
      */
     void run(Scenario.Body body, Duration length) throws InterruptedException;
   }

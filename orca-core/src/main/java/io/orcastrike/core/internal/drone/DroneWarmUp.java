@@ -134,8 +134,10 @@ public final class DroneWarmUp {
   }
 
   private void runIterations(Scenario.Body body, Duration length) throws InterruptedException {
-    warmedNanos.addAndGet(length.toNanos());
-    EngineWarmUp.run(body, length, clock, DroneWarmUp::roundTrip);
+    if (length.isPositive()) {
+      warmedNanos.addAndGet(length.toNanos());
+      EngineWarmUp.run(body, length, clock, DroneWarmUp::roundTrip);
+    }
   }
 
   /**

@@ -73,6 +73,15 @@ class DroneWarmUpTest {
   }
 
   @Test
+  void runsNoClientIterationsForLowRates() throws InterruptedException {
+    Duration length = warmUp.clientLength(plan(5));
+
+    warmUp.warm(runner -> runner.run(it -> touched.incrementAndGet(), length));
+
+    assertThat(touched).hasValue(0);
+  }
+
+  @Test
   void doesNothingWhenDisabled() throws InterruptedException {
     DroneWarmUp disabled = new DroneWarmUp(clock, JvmWarmUp.NONE);
     disabled.warm(plan(100));
