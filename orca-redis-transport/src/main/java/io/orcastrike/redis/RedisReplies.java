@@ -8,7 +8,6 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -102,12 +101,10 @@ final class RedisReplies {
       } else if (c instanceof RedisCommandTimeoutException) {
         return timedOut();
       }
-      Optional<ConnectionError> connection = ConnectionError.of(c);
-      if (connection.isPresent()) {
-        return reason(connection.get());
-      }
     }
-    return place + " failed: " + causes.getLast().getMessage();
+    return ConnectionError.of(causes.getFirst())
+        .map(this::reason)
+        .orElseGet(() -> place + " failed: " + causes.getLast().getMessage());
   }
 
   private String reason(ConnectionError error) {

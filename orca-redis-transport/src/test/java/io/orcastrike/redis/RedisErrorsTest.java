@@ -10,7 +10,9 @@ import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.file.Path;
+import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -43,6 +45,14 @@ class RedisErrorsTest {
     assertThat(failure(RedisAddress.of("redis://nowhere.invalid")))
         .hasMessageContaining("Redis at nowhere.invalid:6379 cannot be reached")
         .hasMessageContaining("unknown host");
+  }
+
+  @Test
+  void blamesTlsIfSocketBreaksDuringHandshake() {
+    SSLException failure = new SSLException("handshake ended", new SocketException("Broken pipe"));
+
+    assertThat(new RedisReplies("Redis").explain(failure))
+        .hasMessageContainingAll("TLS failed: handshake ended", "check that it uses TLS");
   }
 
   @Test
