@@ -77,8 +77,10 @@ public record ConnectionError(Kind kind, String text) {
   /** Returns the operating system's message, as a part of a sentence. */
   private static String messageOr(Throwable cause, String otherwise) {
     String message = cause.getMessage();
-    return message == null || message.isEmpty()
-        ? otherwise
-        : Character.toLowerCase(message.charAt(0)) + message.substring(1);
+    if (message == null || message.isEmpty()) {
+      return otherwise;
+    }
+    boolean isAcronym = message.length() > 1 && Character.isUpperCase(message.charAt(1));
+    return isAcronym ? message : Character.toLowerCase(message.charAt(0)) + message.substring(1);
   }
 }

@@ -38,6 +38,12 @@ class ConnectionErrorTest {
   }
 
   @Test
+  void keepsAcronymAtStartOfMessage() {
+    assertThat(ConnectionError.of(new SocketException("SOCKS: Host unreachable")))
+        .contains(new ConnectionError(Kind.BROKEN, "SOCKS: Host unreachable"));
+  }
+
+  @Test
   void findsUnknownHostInsideConnectException() {
     Throwable failure = new ConnectException().initCause(new UnresolvedAddressException());
 
