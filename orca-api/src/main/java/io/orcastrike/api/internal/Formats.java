@@ -53,7 +53,7 @@ public final class Formats {
     }
     BigDecimal rounded = new BigDecimal(value, new MathContext(digits));
     return rounded.precision() - rounded.scale() >= digits
-        ? String.format(Locale.ROOT, "%,.0f", value)
+        ? String.format(Locale.ROOT, "%,.0f", value + 0.0) // turns -0.0 into 0
         : withDecimals(rounded);
   }
 
