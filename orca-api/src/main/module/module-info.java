@@ -10,6 +10,7 @@ module io.orcastrike.api {
       io.orcastrike.http,
       io.orcastrike.http.websocket,
       io.orcastrike.maven,
+      io.orcastrike.otlp,
       io.orcastrike.report,
       io.orcastrike.testkit;
 }

@@ -232,7 +232,7 @@ class ArchitectureTest {
         "org.conscrypt");
     usesOnly(
         Module.OTLP.classes(),
-        "otlp result spi core.internal.net",
+        "otlp api.internal result spi core.internal.net",
         "javax.net.ssl",
         "io.opentelemetry");
     usesOnly(Module.GRPC.classes(), "grpc api", "io.grpc");

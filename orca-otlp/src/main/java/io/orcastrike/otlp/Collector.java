@@ -5,6 +5,7 @@ import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.common.export.MemoryMode;
 import io.opentelemetry.sdk.common.export.RetryPolicy;
 import io.opentelemetry.sdk.metrics.data.MetricData;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.net.ConnectionError;
 import java.io.IOException;
 import java.net.URI;
@@ -101,7 +102,7 @@ final class Collector {
   }
 
   private String noAnswer() {
-    return "no answer within %s ms".formatted(timeout.toMillis());
+    return "no answer within " + Formats.duration(timeout);
   }
 
   /** Leaves out the query and the causes, which may hold secrets. */

@@ -5,7 +5,6 @@ import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -80,13 +79,11 @@ final class Polling {
 
   private TimeoutException timedOut(String late, long attempts, @Nullable Object last) {
     return new TimeoutException(
-        String.format(
-            Locale.ROOT,
-            "condition not met within %s%s (%,d %s); last result: %s",
-            Formats.duration(Duration.ofNanos(timeout)),
-            late,
-            attempts,
-            attempts == 1 ? "attempt" : "attempts",
-            last instanceof ResponseDetails response ? response.responseText() : last));
+        "condition not met within %s%s (%s); last result: %s"
+            .formatted(
+                Formats.duration(Duration.ofNanos(timeout)),
+                late,
+                Formats.plural(attempts, "attempt"),
+                last instanceof ResponseDetails response ? response.responseText() : last));
   }
 }
