@@ -28,7 +28,7 @@ public record Target(String host, int port) {
    * @throws IllegalArgumentException if either is invalid
    */
   public Target {
-    host = host.contains(":") ? shortened(host) : host.toLowerCase(Locale.ROOT);
+    host = host.contains(":") ? canonical(host) : host.toLowerCase(Locale.ROOT);
     host = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
     if (!host.contains(":") && !NAME.matcher(host).matches()) {
       throw new IllegalArgumentException(
@@ -68,7 +68,7 @@ public record Target(String host, int port) {
   }
 
   /** Normalizes an IPv6 address. A host with a colon causes no DNS lookup. */
-  private static String shortened(String address) {
+  private static String canonical(String address) {
     try {
       return InetAddress.getByName(address).getHostAddress();
     } catch (UnknownHostException e) {

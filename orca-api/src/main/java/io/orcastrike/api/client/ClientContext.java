@@ -35,10 +35,11 @@ public interface ClientContext {
 
   /**
    * Reports something about a client that affects the figures, such as its TLS provider. The
-   * summary shows it, and a comparison lists it if it differs between runs. It is kept as the
-   * {@link DroneContext#result} {@code setup.<name>}, in which a drone lists all distinct values.
+   * summary shows it, and a comparison lists it if it differs between runs. The drone keeps all
+   * distinct values of a name.
    *
-   * @throws IllegalArgumentException if this drone's results would exceed 32 KB
+   * @throws IllegalArgumentException if this drone's setup and {@linkplain DroneContext#result
+   *     results} together would exceed 32 KB
    */
   void reportSetup(String name, String value);
 }

@@ -7,7 +7,7 @@ import io.orcastrike.api.Iteration;
  * Errors are then grouped by status, and the result includes the start of one response per group.
  * If a result of {@link Iteration#poll} implements it, a timeout shows its text.
  *
- * <p>Called on the iteration's thread, for only a few of the exceptions.
+ * <p>Its methods are called on the thread that records the error.
  */
 public interface ResponseDetails {
   /** Returns the status, such as 503, or 0 if there is none. Called for every exception. */
@@ -15,7 +15,7 @@ public interface ResponseDetails {
 
   /**
    * Returns the response as text, its status line first. The first 1,000 characters are kept, with
-   * the test's secrets masked.
+   * the test's secrets masked. Called for only a few of the exceptions.
    */
   String responseText();
 }
