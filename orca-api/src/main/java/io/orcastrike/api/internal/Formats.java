@@ -84,10 +84,13 @@ public final class Formats {
     return Double.isFinite(share) ? percentNumber(share) + "%" : NONE;
   }
 
-  /** Returns {@link #percent} without the sign. Only a share of zero is shown as 0. */
+  /** Returns {@link #percent} without the sign. A share is never rounded to 0, or up to 100. */
   public static String percentNumber(double share) {
     double percent = share * 100;
     double size = Math.abs(percent);
+    if (size >= 99.5 && size < 100) {
+      return number(Math.clamp(percent, -99.9, 99.9));
+    }
     return size >= 0.01 && size < 9.95
         ? withDecimals(BigDecimal.valueOf(percent).setScale(2, RoundingMode.HALF_UP))
         : number(percent, 1);

@@ -56,6 +56,12 @@ class FormatsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"0.994, 99%", "0.996, 99.6%", "0.999999, 99.9%", "-0.996, -99.6%"})
+  void doesNotRoundNearlyAllToAll(double share, String text) {
+    assertThat(Formats.percent(share)).isEqualTo(text);
+  }
+
+  @ParameterizedTest
   @CsvSource({"41, 00:41", "3599, 59:59", "3723, 1:02:03"})
   void showsHoursOnlyAfterTheFirst(long seconds, String text) {
     assertThat(Formats.clock(seconds)).isEqualTo(text);

@@ -23,6 +23,7 @@ function percentNumber(share) {
   if (!isFinite(percent)) return '–';
   if (percent === 0) return '0';
   const size = Math.abs(percent);
+  if (size >= 99.5 && size < 100) return (Math.sign(percent) * Math.min(size, 99.9)).toFixed(1);
   if (size >= 9.95) return count(percent);
   return size >= 0.01 ? String(Number(percent.toFixed(2))) : percent.toPrecision(1);
 }
