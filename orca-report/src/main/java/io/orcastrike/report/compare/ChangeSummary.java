@@ -1,5 +1,6 @@
 package io.orcastrike.report.compare;
 
+import static io.orcastrike.api.internal.Formats.number;
 import static io.orcastrike.api.internal.Formats.percent;
 import static io.orcastrike.api.internal.Formats.threeDigits;
 import static java.util.stream.Collectors.groupingBy;
@@ -76,7 +77,8 @@ final class ChangeSummary {
           "%s from %s to %s"
               .formatted(change.figure(), time(change.before()), time(change.after()));
       case ERRORS, CHECK ->
-          "from %s to %s".formatted(percent(change.before()), percent(change.after()));
+          "from %s%% to %s%%"
+              .formatted(number(100 * change.before()), number(100 * change.after()));
       case THROUGHPUT ->
           "from %s to %s per second"
               .formatted(threeDigits(change.before()), threeDigits(change.after()));
