@@ -6,7 +6,6 @@ import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.DebugRun;
 import io.orcastrike.core.DebugRun.ScenarioResult;
 import io.orcastrike.core.Orca;
-import io.orcastrike.report.internal.table.ErrorTable;
 import io.orcastrike.report.internal.text.ErrorText;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TerminalText;
@@ -126,7 +125,7 @@ final class DebugRunPrinter {
 
   private void add(ErrorGroup error, StringBuilder to) {
     ErrorText text = new ErrorText(error, capabilities, 0);
-    to.append("%n     %s%n".formatted(ErrorTable.where(error.key())));
+    to.append("%n     %s%n".formatted(text.where()));
     to.append("     %s%n".formatted(TextStyle.BAD.on(text.message(), capabilities)));
     text.more().forEach(line -> to.append("     %s%n".formatted(line)));
   }

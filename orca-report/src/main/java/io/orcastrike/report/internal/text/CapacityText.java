@@ -54,7 +54,9 @@ public record CapacityText(
         .formatted(
             report.info().runId(),
             report.verdict().name().replace('_', ' '),
-            report.reasons().isEmpty() ? "" : ", " + report.reasons().get(0));
+            report.reasons().isEmpty()
+                ? ""
+                : ", " + TerminalText.harmless(report.reasons().getFirst().toString()));
   }
 
   private String answer() {

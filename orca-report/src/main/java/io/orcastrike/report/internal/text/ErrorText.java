@@ -1,11 +1,16 @@
 package io.orcastrike.report.internal.text;
 
+import io.orcastrike.report.internal.table.ErrorTable;
 import io.orcastrike.result.ErrorGroup;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Formats an error group. On a terminal, lines are truncated to {@code columns}. */
 public record ErrorText(ErrorGroup group, TerminalCapabilities capabilities, int columns) {
+
+  public String where() {
+    return TerminalText.harmless(ErrorTable.where(group.key()));
+  }
 
   public String message() {
     return capabilities.brief(group.message(), columns);

@@ -1,0 +1,31 @@
+package io.orcastrike.report.internal.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.report.TextSummary;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.testkit.SampleReports;
+import org.junit.jupiter.api.Test;
+
+/** Names and messages of a test or its target cannot control the terminal. */
+class ControlCharactersTest {
+  private static final String ESCAPE = "\u001b";
+  private static final RunReport REPORT = SampleReports.named(ESCAPE + "[2J");
+
+  @Test
+  void replacesThemInSummary() {
+    assertThat(TextSummary.of(REPORT).text()).contains("?[2J").doesNotContain(ESCAPE);
+  }
+
+  @Test
+  void replacesThemInPlaceOfError() {
+    ErrorText text = new ErrorText(REPORT.errors().getFirst(), TerminalCapabilities.PLAIN, 0);
+
+    assertThat(text.where()).contains("?[2J").doesNotContain(ESCAPE);
+  }
+
+  @Test
+  void replacesThemInReasonThatEndedSearch() {
+    assertThat(CapacityText.endedBy(REPORT)).contains("?[2J").doesNotContain(ESCAPE);
+  }
+}
