@@ -90,7 +90,6 @@ public final class GitHubAnnotations {
   }
 
   private static String text(ThresholdResult threshold) {
-
     String breach = new ThresholdRow(threshold).breachText();
     String since = breach.isEmpty() ? "" : ", " + breach;
     String why =

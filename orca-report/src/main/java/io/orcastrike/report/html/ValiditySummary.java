@@ -52,7 +52,6 @@ record ValiditySummary(StatusStyle tone, String headline, List<String> remarks) 
     if (report.drones().isEmpty()) {
       return "";
     }
-
     double cpu = 0;
     double gc = 0;
     for (DroneResult drone : report.drones()) {
