@@ -10,6 +10,7 @@ import io.orcastrike.core.internal.leader.RunSinks;
 import io.orcastrike.core.internal.leader.TestLifecycle;
 import io.orcastrike.core.internal.probe.RunProbes;
 import io.orcastrike.core.internal.verdict.StopReason;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -119,12 +120,12 @@ final class StartedRun implements Run {
 
   @Override
   public void stop(Verdict verdict, String reason) {
-    leader.end(new StopReason(verdict, reason, false));
+    leader.end(new StopReason(verdict, Notice.Kind.STEERING, reason, false));
   }
 
   @Override
   public void abort(Verdict verdict, String reason) {
-    leader.end(new StopReason(verdict, reason, true));
+    leader.end(new StopReason(verdict, Notice.Kind.STEERING, reason, true));
   }
 
   @Override

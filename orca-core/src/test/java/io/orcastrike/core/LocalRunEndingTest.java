@@ -94,7 +94,7 @@ class LocalRunEndingTest {
     run.abort(Verdict.INTERRUPTED, "at last");
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(report.reasons()).map(Notice::toString).startsWith("by hand");
+    assertThat(report.reasons()).startsWith(Notice.of(Notice.Kind.STEERING, "by hand"));
     assertThat(report.totals().interrupted()).isEqualTo(1);
     run.abort(Verdict.INTERRUPTED, "too late");
     assertThat(run.await()).isEqualTo(report);
@@ -133,6 +133,7 @@ class LocalRunEndingTest {
     assertThat(report.reasons().getFirst().toString())
         .startsWith("threshold")
         .endsWith("ended the run early");
+    assertThat(report.reasons().getFirst().kind()).isEqualTo(Notice.Kind.THRESHOLD);
     assertThat(report.complete()).isTrue();
     assertThat(report.totals().balanced()).isTrue();
     assertThat(report.elapsed()).isLessThan(Duration.ofSeconds(20));

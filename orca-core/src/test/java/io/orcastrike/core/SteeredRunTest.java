@@ -124,7 +124,7 @@ class SteeredRunTest {
     refused(run, new SteeringCommand.Stop(), "already stopping");
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
-    assertThat(report.reasons()).map(Notice::toString).contains("stopped by a test");
+    assertThat(report.reasons()).contains(Notice.of(Notice.Kind.STEERING, "stopped by a test"));
     refused(run, new SteeringCommand.Abort(), "the run has ended");
   }
 

@@ -244,11 +244,12 @@ public final class Leader {
     Optional<Threshold> failed = running.results().abortDemanded();
     if (failed.isPresent() && !reports.isEnding()) {
       String reason = "threshold %s ended the run early".formatted(failed.get());
-      control.endLoad(new StopReason(Verdict.FAILED, reason, true));
+      control.endLoad(new StopReason(Verdict.FAILED, Notice.Kind.THRESHOLD, reason, true));
     }
     if (running.isOverdue(now())) {
       // Also applies if an earlier stop had no effect.
-      control.endLoad(new StopReason(Verdict.NOT_COMPLETED, "the run did not end in time", true));
+      String reason = "the run did not end in time";
+      control.endLoad(new StopReason(Verdict.NOT_COMPLETED, Notice.Kind.RUN, reason, true));
     }
     if (clock.nanos() >= progressAt) {
       progressAt = clock.nanos() + SECOND;

@@ -72,7 +72,7 @@ final class ReportAssembler {
 
   /** Records a failure that prevents the run from proceeding. */
   StopReason fail(Verdict verdict, String reason) {
-    failure = new StopReason(verdict, reason, true);
+    failure = new StopReason(verdict, Kind.RUN, reason, true);
     return failure;
   }
 

@@ -8,6 +8,7 @@ import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.core.internal.protocol.LeaderStateMachine;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.verdict.StopReason;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.Verdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,7 +125,9 @@ final class RunControl {
     if (interrupts) {
       skipsVerification = true;
     }
-    effects.addAll(order(machine, new StopReason(Verdict.NOT_COMPLETED, reason, interrupts), now));
+    StopReason ending =
+        new StopReason(Verdict.NOT_COMPLETED, Notice.Kind.STEERING, reason, interrupts);
+    effects.addAll(order(machine, ending, now));
     return SteeringResponse.yes(
         interrupts
             ? "aborting: interrupting running iterations"

@@ -15,6 +15,7 @@ import io.orcastrike.core.internal.protocol.LeaderSettingsBuilder;
 import io.orcastrike.core.internal.protocol.LeaderStateMachine;
 import io.orcastrike.core.internal.protocol.RunSettings;
 import io.orcastrike.core.internal.verdict.StopReason;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
@@ -101,7 +102,8 @@ public final class RunRecovery implements AutoCloseable {
       load.ifPresent(RunningLoad::end);
       intervals.sync();
     }
-    reports.ending(new StopReason(Verdict.NOT_COMPLETED, "partial result: the leader died", true));
+    String reason = "partial result: the leader died";
+    reports.ending(new StopReason(Verdict.NOT_COMPLETED, Notice.Kind.RUN, reason, true));
     if (load.isPresent()) {
       reports.verified(load.get().verify(started.run(), clock, () -> true));
     }

@@ -65,7 +65,7 @@ class VerdictRulesTest {
   }
 
   private void ends(Verdict verdict) {
-    ending = Optional.of(new StopReason(verdict, "why it ended", true));
+    ending = Optional.of(new StopReason(verdict, Kind.STEERING, "why it ended", true));
   }
 
   private void everythingIsWrong() {

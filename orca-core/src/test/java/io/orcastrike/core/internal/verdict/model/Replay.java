@@ -13,6 +13,7 @@ import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.internal.verdict.Verified;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Totals;
@@ -112,7 +113,11 @@ final class Replay {
                     .abortDemanded()
                     .map(
                         threshold ->
-                            new StopReason(Verdict.FAILED, "aborted by " + threshold, true)))
+                            new StopReason(
+                                Verdict.FAILED,
+                                Notice.Kind.THRESHOLD,
+                                "aborted by " + threshold,
+                                true)))
             .failure(Optional.empty())
             .complete(true)
             .workloads(workloads)
