@@ -152,7 +152,7 @@ public final class Distribution {
 
   /** Returns how many values are at least as large as the given one, to three digits. */
   public long countFrom(long value) {
-    long lowest = value <= 0 ? 0 : histogram().lowestEquivalentValue(value);
+    long lowest = value <= 0 ? 0 : PRECISION.lowestEquivalentValue(value);
     return lowest == 0 ? count : count - Math.round(shareAtOrBelow(lowest - 1) * count);
   }
 

@@ -47,6 +47,22 @@ class DistributionTest {
   }
 
   @Test
+  void countsValuesFromLimit() {
+    for (int count : List.of(10, 1_000)) {
+      DistributionBuilder builder = new DistributionBuilder();
+      for (int i = 1; i <= count; i++) {
+        builder.record(i * 100_000L);
+      }
+      for (Distribution values : List.of(builder.build(), builder.build().packed())) {
+        assertThat(values.countFrom(0)).isEqualTo(count);
+        assertThat(values.countFrom(400_000)).isEqualTo(count - 3);
+        assertThat(values.countFrom(450_000)).isEqualTo(count - 4);
+        assertThat(values.countFrom(Long.MAX_VALUE)).isZero();
+      }
+    }
+  }
+
+  @Test
   void buildsIdenticalResultAfterBuilderHeldLargeValues() {
     DistributionBuilder used = new DistributionBuilder();
     used.record(Long.MAX_VALUE);
