@@ -9,7 +9,7 @@ public interface Finding {
   /** Returns one sentence with the evidence. */
   String text();
 
-  /** Returns the series that shows it. */
+  /** Returns the metric that shows it. */
   TargetMetric metric();
 
   /** Returns how much of the waiting time it could account for, 0 to 1. */

@@ -57,7 +57,7 @@ public interface RunReport {
   /** Returns the slowest iterations of each scenario, slowest first, excluding warm-up. */
   List<SlowIteration> slowest();
 
-  /** Returns the checks, in the order of their names. */
+  /** Returns the checks, in the order of the plan's scenarios and then of their names. */
   List<CheckResult> checks();
 
   /** Returns the custom counters, summed over the swarm, excluding warm-up. */

@@ -43,7 +43,7 @@ public record TimeSeries(SeriesKey key, List<Point> points) {
   }
 
   /** Returns a point's response times for iterations, or its service times for steps. */
-  public Distribution judged(Point block) {
-    return key.isIteration() ? block.response() : block.service();
+  public Distribution judged(Point point) {
+    return key.isIteration() ? point.response() : point.service();
   }
 }

@@ -30,14 +30,12 @@ public record TimeShare(String scenario, String step, double share) {
     List<TimeShare> shares = new ArrayList<>();
     scenarios.forEach(
         (scenario, spent) ->
-            spent.places().forEach((step, time) -> shares.add(share(scenario, step, time / all))));
+            spent
+                .places()
+                .forEach((step, time) -> shares.add(new TimeShare(scenario, step, time / all))));
     shares.removeIf(share -> !(share.share() > 0));
     shares.sort(Comparator.comparingDouble((TimeShare share) -> -share.share()));
     return shares;
-  }
-
-  private static TimeShare share(String scenario, String step, double share) {
-    return new TimeShare(scenario, step, share);
   }
 
   /** The time of a scenario in microseconds. */
