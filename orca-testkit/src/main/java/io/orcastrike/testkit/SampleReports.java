@@ -72,9 +72,7 @@ public final class SampleReports {
   /** Returns a run with a failed threshold and some failed iterations. */
   public static RunReport failed() {
     return new Canned("shop", 2, 3, 3, SECONDS)
-        .report(
-            Verdict.FAILED,
-            List.of(Notice.of(Kind.THRESHOLD, "threshold p95(scenario-0) < 5 ms failed")));
+        .failed("threshold failed: p95(shop) was 9.5 ms (limit 5 ms)");
   }
 
   /** Returns a run whose load never started, so nothing was measured. */
@@ -90,8 +88,7 @@ public final class SampleReports {
 
   /** Returns a run in which a threshold failed and whose every name and text is the same. */
   public static RunReport named(String name) {
-    return new Canned(name, 2, 2, 2, SECONDS)
-        .report(Verdict.FAILED, List.of(Notice.of(Kind.THRESHOLD, name)));
+    return new Canned(name, 2, 2, 2, SECONDS).failed(name);
   }
 
   /** Returns a run as large as they get: 200 series, 200 drones, 600 intervals, 100 errors. */
@@ -146,6 +143,11 @@ public final class SampleReports {
           totals.planned() / time,
           totals.started() / time,
           totals.succeeded() / time);
+    }
+
+    RunReport failed(String reason) {
+      String subject = thresholds(Verdict.FAILED).getFirst().expression();
+      return report(Verdict.FAILED, List.of(new Notice(Kind.THRESHOLD, subject, reason, "")));
     }
 
     RunReport report(Verdict verdict, List<Notice> reasons) {
@@ -249,7 +251,7 @@ public final class SampleReports {
       return List.of(
           ThresholdResultData.builder(
                   Metric.p95(name).below(Duration.ofMillis(5)), Origin.PLAN, state)
-              .observed(OptionalDouble.of(9.5))
+              .observed(OptionalDouble.of(state == State.FAILED ? 9.5 : 4.5))
               .firstBreach(breach)
               .build(),
           ThresholdResultData.builder(Metric.counter(name).below(0.01), Origin.PLAN, State.PASSED)

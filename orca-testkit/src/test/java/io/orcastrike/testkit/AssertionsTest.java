@@ -46,7 +46,7 @@ class AssertionsTest {
     fails(() -> assertThat(failed).passed())
         .hasMessageContaining("expected the verdict to be PASSED")
         .hasMessageContaining("plan \"shop\": FAILED")
-        .hasMessageContaining("because: threshold p95(scenario-0) < 5 ms failed")
+        .hasMessageContaining("because: threshold failed: p95(shop) was 9.5 ms (limit 5 ms)")
         .hasMessageContaining("totals: 2,006 planned, 2,003 started, 2,000 succeeded, 3 failed")
         .hasMessageContaining("threshold: p95(shop) < 5 ms failed, observed 9.5 ms")
         .hasMessageContaining("error: once in shop-0/shop: shop 0")

@@ -19,7 +19,7 @@ class ChatTextTest {
         .asString()
         .startsWith("❌ ")
         .endsWith("FAILED");
-    assertThat(ChatText.of(SampleReports.failed())).contains("failed: p95(", "slowest: ", "p99 ");
+    assertThat(ChatText.of(SampleReports.failed())).contains("\nfailed: p95(", "slowest: ", "p99 ");
     assertThat(ChatText.of(SampleReports.passed())).startsWith("✅ ").doesNotContain("failed: ");
   }
 
