@@ -2,6 +2,9 @@
  * The API for writing load tests. A {@link io.orcastrike.api.LoadTest} returns a {@link
  * io.orcastrike.api.Plan}, whose scenarios receive an {@link io.orcastrike.api.Iteration}. Needs
  * only the JDK.
+ *
+ * <p>Create the parts of a plan with their factory methods and builders. Their records may gain
+ * components, so their constructors and record patterns may change in any release.
  */
 @NullMarked
 package io.orcastrike.api;
