@@ -138,15 +138,15 @@ public final class TestLifecycle {
   /** Calls the test's {@code tearDown}, whatever the run's outcome. Returns the failure, if any. */
   public Optional<String> tearDown() throws InterruptedException {
     Map<String, String> given = Map.copyOf(values);
-    Optional<Throwable> thrown =
-        TestCodeRunner.call(
-            "orca-teardown",
-            loaded.classLoader(),
-            MAX_TEAR_DOWN,
-            () -> false,
-            () -> loaded.test().tearDown(parameters, given));
-    loaded.close();
-    return thrown.map(e -> "tearDown failed: " + TestCodeRunner.text(e, mask()));
+    try (loaded) {
+      return TestCodeRunner.call(
+              "orca-teardown",
+              loaded.classLoader(),
+              MAX_TEAR_DOWN,
+              () -> false,
+              () -> loaded.test().tearDown(parameters, given))
+          .map(e -> "tearDown failed: " + TestCodeRunner.text(e, mask()));
+    }
   }
 
   /** Returns what readers and final checks are told about the run. */
