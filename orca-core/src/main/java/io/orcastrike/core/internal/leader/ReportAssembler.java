@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.api.Target;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.protocol.LeaderStateMachine;
@@ -282,8 +283,12 @@ final class ReportAssembler {
       SteeringEvent first = accepted.getFirst();
       warn(
           Kind.STEERING,
-          "the load was changed during the run and differs from the plan: %s commands, the first at %s s (%s, by %s)"
-              .formatted(accepted.size(), first.second(), first.command(), first.by()));
+          "the load was changed during the run and differs from the plan: %s, the first at %s s (%s, by %s)"
+              .formatted(
+                  Formats.plural(accepted.size(), "command"),
+                  first.second(),
+                  first.command(),
+                  first.by()));
     }
   }
 
