@@ -102,6 +102,14 @@ class CurlTest {
         .hasMessageNotContaining("hunter2");
   }
 
+  @Test
+  void sendsCookiesOfLaterCommandAsGiven() {
+    String commands = "curl http://a/one\ncurl http://a/two -b 'cart=12345678; lang=en'";
+
+    assertThat(TestFromRecording.ofCurl(commands, "CartTest").source())
+        .contains("\"cart=12345678; lang=en\"");
+  }
+
   private static List<Exchange> read(String command) {
     return Curl.read(command, Path.of(""));
   }

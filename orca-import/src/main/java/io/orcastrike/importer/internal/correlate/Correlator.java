@@ -58,7 +58,11 @@ public final class Correlator {
         return Optional.of(variable);
       }
     }
-    return call > 0 ? ValueFinder.inCookies(exchanges.get(call), value) : Optional.empty();
+    // The cookies of a curl command are sent as they are, so the user does not have them.
+    Exchange request = exchanges.get(call);
+    return call > 0 && request.curl() == null
+        ? ValueFinder.inCookies(request, value)
+        : Optional.empty();
   }
 
   /** Returns the expression for a word or number within a text, where more may match by chance. */
