@@ -8,6 +8,7 @@ import io.orcastrike.testkit.ResultSinkContract;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import org.junit.jupiter.api.io.TempDir;
 
 class SummaryMarkdownContractTest extends ResultSinkContract {
@@ -31,7 +32,12 @@ class SummaryMarkdownContractTest extends ResultSinkContract {
         .contains("Orca: ")
         .contains(report.verdict().name().replace('_', ' '))
         .contains(report.info().runId())
-        .contains("| %s | %s |".formatted(report.totals().planned(), report.totals().started()));
+        .contains(
+            String.format(
+                Locale.ROOT,
+                "| %,d | %,d |",
+                report.totals().planned(),
+                report.totals().started()));
     assertThat(text.lines().filter(line -> !line.startsWith("Run `"))) // code shows markup as it is
         .noneMatch(line -> line.contains("<script"));
     assertThat(text.lines().filter(line -> line.startsWith("|")))
