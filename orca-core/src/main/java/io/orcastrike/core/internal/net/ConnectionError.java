@@ -8,6 +8,7 @@ import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
+import java.security.cert.CertPathBuilderException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -56,6 +57,9 @@ public record ConnectionError(Kind kind, String text) {
     }
     if (cause instanceof HttpConnectTimeoutException) {
       return new ConnectionError(Kind.CONNECT_TIMEOUT, "connect timed out");
+    }
+    if (cause instanceof CertPathBuilderException) {
+      return new ConnectionError(Kind.TLS, "TLS failed: the certificate is not trusted");
     }
     if (cause instanceof SSLException) {
       return new ConnectionError(Kind.TLS, "TLS failed: " + cause.getMessage());

@@ -13,6 +13,7 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.http.HttpConnectTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
+import java.security.cert.CertPathBuilderException;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
 
@@ -59,6 +60,15 @@ class ConnectionErrorTest {
         .contains(new ConnectionError(Kind.CONNECT_TIMEOUT, "connect timed out"));
     assertThat(ConnectionError.of(new SocketTimeoutException()))
         .contains(new ConnectionError(Kind.READ_TIMEOUT, "read timed out"));
+  }
+
+  @Test
+  void explainsUntrustedCertificate() {
+    SSLException failure =
+        new SSLException("PKIX path building failed", new CertPathBuilderException());
+
+    assertThat(ConnectionError.of(failure))
+        .contains(new ConnectionError(Kind.TLS, "TLS failed: the certificate is not trusted"));
   }
 
   @Test
