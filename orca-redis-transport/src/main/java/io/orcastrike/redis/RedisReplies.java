@@ -1,5 +1,7 @@
 package io.orcastrike.redis;
 
+import static java.util.Objects.requireNonNullElseGet;
+
 import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisException;
 import io.orcastrike.core.internal.net.ConnectionError;
@@ -102,9 +104,11 @@ final class RedisReplies {
         return timedOut();
       }
     }
+    Throwable root = causes.getLast();
     return ConnectionError.of(causes.getFirst())
         .map(this::reason)
-        .orElseGet(() -> place + " failed: " + causes.getLast().getMessage());
+        .orElseGet(
+            () -> place + " failed: " + requireNonNullElseGet(root.getMessage(), root::toString));
   }
 
   private String reason(ConnectionError error) {

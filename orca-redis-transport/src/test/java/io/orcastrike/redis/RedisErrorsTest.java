@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,12 @@ class RedisErrorsTest {
 
     assertThat(new RedisReplies("Redis").explain(failure))
         .hasMessageContainingAll("TLS failed: handshake ended", "check that it uses TLS");
+  }
+
+  @Test
+  void namesExceptionThatHasNoMessage() {
+    assertThat(new RedisReplies("Redis").explain(new ClosedChannelException()))
+        .hasMessage("Redis failed: java.nio.channels.ClosedChannelException");
   }
 
   @Test

@@ -135,7 +135,7 @@ final class SwarmConnector {
         ErrorMessage.of(
             String.valueOf(thrown.getMessage()),
             "--on " + address,
-            "the server is not running, or the credentials are wrong",
+            "the server is not running, or its address or the credentials are wrong",
             address.diagnosticCommand() + "; orca run TEST needs no server"),
         thrown);
   }
