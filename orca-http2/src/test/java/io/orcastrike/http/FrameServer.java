@@ -9,6 +9,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -105,6 +107,9 @@ final class FrameServer implements AutoCloseable {
 
     private final DataInputStream in;
 
+    /** The frames of later streams that arrived within a request. */
+    private final Deque<Frame> postponed = new ArrayDeque<>();
+
     Peer(Socket socket, int number) throws IOException {
       this.socket = socket;
       this.number = number;
@@ -112,6 +117,10 @@ final class FrameServer implements AutoCloseable {
     }
 
     Frame next() throws IOException {
+      return postponed.isEmpty() ? read() : postponed.removeFirst();
+    }
+
+    private Frame read() throws IOException {
       int lengthAndType = in.readInt();
       return new Frame(
           lengthAndType & 0xff,
@@ -130,13 +139,21 @@ final class FrameServer implements AutoCloseable {
 
     /** Reads a whole request, whose body must fit the initial window. */
     Request request() throws IOException {
-      Frame frame = next(HEADERS);
+      Frame head = next(HEADERS);
       StringBuilder body = new StringBuilder();
-      while ((frame.flags() & END_STREAM) == 0) {
-        frame = next(DATA);
-        body.append(new String(frame.payload(), ISO_8859_1));
+      Deque<Frame> others = new ArrayDeque<>();
+      boolean isComplete = (head.flags() & END_STREAM) != 0;
+      while (!isComplete) {
+        Frame frame = next();
+        if (frame.type() == DATA && frame.stream() == head.stream()) {
+          body.append(new String(frame.payload(), ISO_8859_1));
+          isComplete = (frame.flags() & END_STREAM) != 0;
+        } else if (frame.stream() > head.stream()) {
+          others.add(frame);
+        }
       }
-      return new Request(frame.stream(), body.toString());
+      others.reversed().forEach(postponed::addFirst);
+      return new Request(head.stream(), body.toString());
     }
 
     void send(int type, int flags, int stream, byte[] payload) throws IOException {
