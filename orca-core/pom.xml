@@ -18,7 +18,7 @@
   <properties>
     <module.name>io.orcastrike.core</module.name>
     <!-- All other modules wait for this one. -->
-    <forks>4</forks>
+    <forks>2</forks>
     <!-- The simulations run long enough to benefit from the full JIT. -->
     <tests.jvm>-XX:+UseSerialGC -XX:MetaspaceSize=128m</tests.jvm>
   </properties>

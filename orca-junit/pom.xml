@@ -18,7 +18,7 @@
   <properties>
     <module.name>io.orcastrike.junit</module.name>
     <!-- The command line waits for this one. -->
-    <forks>4</forks>
+    <forks>2</forks>
   </properties>
 
   <dependencies>
