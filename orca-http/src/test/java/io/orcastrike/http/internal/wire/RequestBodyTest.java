@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -158,14 +159,27 @@ class RequestBodyTest {
 
   @Test
   void readsEarlyResponseWhenTargetStopsReading() throws Exception {
+    // The response must arrive before the buffers are full, since a blocked write does not see it.
+    CompletableFuture<Boolean> answered = new CompletableFuture<>();
+    WireRequest upload =
+        Sent.chunked(
+            "POST",
+            out -> {
+              out.flush();
+              answered.orTimeout(1, TimeUnit.MINUTES).join();
+              while (true) {
+                out.write(new byte[50_000]);
+              }
+            });
     try (ScriptedServer server =
         new ScriptedServer(
             line -> {
               line.head();
               line.send("HTTP/1.1 413 Too Large\r\nContent-Length: 2\r\n\r\nno");
+              answered.complete(true);
               line.holdWithoutReading();
             })) {
-      assertThat(send(server, endless(), new PhaseTimings())).isEqualTo("413 no");
+      assertThat(send(server, upload, new PhaseTimings())).isEqualTo("413 no");
     }
   }
 
