@@ -160,7 +160,7 @@ public final class RunResults {
         .totals(run.whole().totals(workload -> true, true))
         .rates(evaluator.rates(run))
         .series(run.whole().series(key -> !key.warmUp()))
-        .recent(aggregation.lastIntervals(SHOWN_SECONDS))
+        .recent(aggregation.recent())
         .targetSeries(target.series(target.seconds() - SHOWN_SECONDS, metric -> true))
         .oldestRunning(Duration.ofNanos(oldestMicros * 1_000))
         .thresholds(evaluator.thresholds(run))

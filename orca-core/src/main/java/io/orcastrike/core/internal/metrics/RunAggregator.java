@@ -225,9 +225,9 @@ public final class RunAggregator {
     return names.overflowed();
   }
 
-  /** Returns the latest intervals of the timeline. */
-  public List<Interval> lastIntervals(int count) {
-    return timeline.last(count);
+  /** Returns the seconds of the last minute. */
+  public List<Interval> recent() {
+    return timeline.recent();
   }
 
   /** Returns the sum of everything received. */

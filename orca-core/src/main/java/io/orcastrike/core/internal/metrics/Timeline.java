@@ -1,7 +1,9 @@
 package io.orcastrike.core.internal.metrics;
 
 import io.orcastrike.result.Interval;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 
 /**
@@ -10,33 +12,29 @@ import java.util.List;
  *
  * <p>Used by one thread at a time.
  */
-public final class Timeline {
+final class Timeline {
   /** The maximum number of intervals in a result. */
   static final int MAX_INTERVALS = 600;
 
+  private static final int RECENT_SECONDS = 60;
+
+  /** The last interval is still growing, and is not packed until the next one begins. */
   private final List<Interval> intervals = new ArrayList<>();
-  private final int max;
+
+  private final Deque<Interval> recent = new ArrayDeque<>();
+
+  /** The length of the intervals in seconds, a power of two. */
   private int grain = 1;
 
-  Timeline() {
-    this(MAX_INTERVALS);
-  }
-
-  /** Creates a timeline that keeps at most so many intervals. */
-  public Timeline(int max) {
-    this.max = max;
-  }
-
-  /** Returns the length of the intervals in seconds, a power of two. */
-  public int grain() {
-    return grain;
-  }
-
   /** Adds a second. Call once for each, in order. */
-  public void add(Interval second) {
+  void add(Interval second) {
+    recent.addLast(second.packed());
+    if (recent.size() > RECENT_SECONDS) {
+      recent.removeFirst();
+    }
     append(second);
-    if (intervals.size() > max) {
-      List<Interval> finer = intervals();
+    if (intervals.size() > MAX_INTERVALS) {
+      List<Interval> finer = List.copyOf(intervals);
       intervals.clear();
       grain *= 2;
       finer.forEach(this::append);
@@ -44,20 +42,26 @@ public final class Timeline {
   }
 
   /** Returns all intervals. */
-  public List<Interval> intervals() {
-    return List.copyOf(intervals);
+  List<Interval> intervals() {
+    return intervals.stream().map(Interval::packed).toList();
   }
 
-  /** Returns the last intervals. */
-  List<Interval> last(int count) {
-    return List.copyOf(intervals.subList(Math.max(0, intervals.size() - count), intervals.size()));
+  /** Returns the seconds of the last minute, which are never merged. */
+  List<Interval> recent() {
+    return List.copyOf(recent);
   }
 
   private void append(Interval next) {
-    boolean continuesLast =
-        !intervals.isEmpty()
-            && next.fromSecond() / grain == intervals.getLast().fromSecond() / grain;
-    Interval whole = continuesLast ? intervals.removeLast().join(next) : next;
-    intervals.add(whole.packed());
+    if (intervals.isEmpty()) {
+      intervals.add(next);
+      return;
+    }
+    Interval last = intervals.removeLast();
+    if (next.fromSecond() / grain == last.fromSecond() / grain) {
+      intervals.add(last.join(next));
+    } else {
+      intervals.add(last.packed());
+      intervals.add(next);
+    }
   }
 }

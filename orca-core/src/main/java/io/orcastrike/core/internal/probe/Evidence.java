@@ -41,9 +41,9 @@ record Evidence(
     if (slow.isEmpty()) {
       return Optional.empty();
     }
-    ToDoubleFunction<Second> value = s -> values.getOrDefault(s.interval().fromSecond(), 0.0);
+    ToDoubleFunction<Second> value = s -> values.getOrDefault(s.slot().fromSecond(), 0.0);
     double waiting = mean(slow, Second::waiting);
-    double inFlight = Math.max(waiting, mean(slow, second -> second.interval().inFlight()));
+    double inFlight = Math.max(waiting, mean(slow, second -> second.slot().inFlight()));
     // With few completions, Little's law underestimates.
     double more = Math.max(waiting - mean(fast, Second::waiting), Math.max(waiting / 2, 0.01));
     double before = fast.isEmpty() ? series.points().getFirst().mean() : mean(fast, value);
@@ -96,7 +96,7 @@ record Evidence(
   }
 
   private static List<Second> covered(List<Second> seconds, Map<Integer, Double> values) {
-    return seconds.stream().filter(s -> values.containsKey(s.interval().fromSecond())).toList();
+    return seconds.stream().filter(s -> values.containsKey(s.slot().fromSecond())).toList();
   }
 
   /** Returns the highest value that at least half of the seconds reach. */

@@ -4,7 +4,6 @@ import static java.util.Comparator.comparingDouble;
 
 import io.orcastrike.core.internal.probe.SlowSeconds.Second;
 import io.orcastrike.result.Finding;
-import io.orcastrike.result.Interval;
 import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.result.TargetSeries;
 import java.util.ArrayList;
@@ -50,11 +49,11 @@ public final class Findings {
    * Returns at most three findings, the most important first; none if the run was not slow, or if
    * nothing stands out.
    *
-   * @param load the intervals after warm-up, in order
-   * @param series with points as long as the intervals; they may include warm-up
+   * @param load the slots after warm-up, in order
+   * @param series with points as long as the slots; they may include warm-up
    * @param failed whether a threshold on time or throughput failed
    */
-  public static List<Finding> of(List<Interval> load, List<TargetSeries> series, boolean failed) {
+  public static List<Finding> of(List<LoadSlot> load, List<TargetSeries> series, boolean failed) {
     if (series.isEmpty()) {
       return List.of();
     }

@@ -2,8 +2,6 @@ package io.orcastrike.core.internal.probe;
 
 import static java.util.Comparator.comparingDouble;
 
-import io.orcastrike.result.Distribution;
-import io.orcastrike.result.Interval;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -35,14 +33,14 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
   private static final int COLD_SECONDS = 10;
 
   /**
-   * One interval of the load.
+   * One slot of the load.
    *
    * @param latency the p95 of the iterations that were under way
    * @param waiting the average number of iterations that waited for the target, by Little's law
    */
-  record Second(Interval interval, double latency, double waiting) {}
+  record Second(LoadSlot slot, double latency, double waiting) {}
 
-  static SlowSeconds of(List<Interval> load, boolean failed) {
+  static SlowSeconds of(List<LoadSlot> load, boolean failed) {
     List<Second> measured = load.stream().map(SlowSeconds::measure).toList();
     List<Second> all = underWay(withFailures(measured));
     if (all.isEmpty()) {
@@ -53,7 +51,7 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
     double limit = Math.max(floor, CONTRAST * best);
     List<Second> warm = withoutColdStart(all, limit);
     List<Second> slow = atLeast(warm, limit);
-    boolean few = slow.size() < (failed ? 1 : SECONDS_IF_PASSED);
+    boolean few = sum(slow, second -> second.slot.seconds()) < (failed ? 1 : SECONDS_IF_PASSED);
     boolean brief = sum(slow, Second::waiting) < sum(warm, Second::waiting) / 3;
     boolean mostlyCold = sum(warm, Second::waiting) < sum(all, Second::waiting) * 2 / 3;
     if (best >= floor && (best >= ALWAYS_SLOW ? brief || few : few && !mostlyCold)) {
@@ -70,7 +68,7 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
 
   /** Tells whether most iterations failed in the slow seconds, so that p95 says little. */
   boolean failing() {
-    return sum(slow, s -> s.interval.failed()) > sum(slow, s -> s.interval.succeeded());
+    return sum(slow, s -> s.slot.failed()) > sum(slow, s -> s.slot.succeeded());
   }
 
   static double sum(List<Second> seconds, ToDoubleFunction<Second> value) {
@@ -78,35 +76,31 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
   }
 
   /**
-   * Leaves out idle intervals. A latency is recorded when the iteration ends, but was caused
-   * earlier, so it also counts for the intervals that the iteration spanned.
+   * Leaves out idle slots. A latency is recorded when the iteration ends, but was caused earlier,
+   * so it also counts for the slots that the iteration spanned.
    */
   private static List<Second> underWay(List<Second> measured) {
     List<Second> seconds = new ArrayList<>();
     double began = Double.MAX_VALUE;
     double spanning = 0;
     for (Second own : measured.reversed()) {
-      Interval interval = own.interval;
-      boolean spanned = began < interval.toSecond() - 0.25; // more than its very end
+      LoadSlot slot = own.slot;
+      boolean spanned = began < slot.toSecond() - 0.25; // more than its very end
       double latency = Math.max(own.latency, spanned ? spanning : 0);
-      double ownBegan = (interval.fromSecond() + interval.toSecond()) / 2.0 - own.latency;
+      double ownBegan = (slot.fromSecond() + slot.toSecond()) / 2.0 - own.latency;
       if (ownBegan < began) {
         began = ownBegan;
         spanning = own.latency;
       }
       if (latency > 0) {
-        seconds.add(new Second(interval, latency, own.waiting));
+        seconds.add(new Second(slot, latency, own.waiting));
       }
     }
     return seconds.reversed();
   }
 
-  private static Second measure(Interval interval) {
-    // Only open workloads have response times.
-    boolean open = interval.response().count() >= interval.service().count();
-    Distribution micros = open ? interval.response() : interval.service();
-    double total = micros.isEmpty() ? 0 : micros.mean() * micros.count() / 1e6;
-    return new Second(interval, micros.percentile(95) / 1e6, total / interval.seconds());
+  private static Second measure(LoadSlot slot) {
+    return new Second(slot, slot.latency(), slot.waited() / slot.seconds());
   }
 
   /**
@@ -117,18 +111,18 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
     List<Second> seconds = new ArrayList<>();
     int stalledUntil = 0;
     for (Second second : measured.reversed()) {
-      Interval interval = second.interval;
-      long ended = interval.failed() + interval.succeeded();
+      LoadSlot slot = second.slot;
+      long ended = slot.failed() + slot.succeeded();
       double latency = 0;
-      if (interval.failed() > interval.succeeded()) {
-        stalledUntil = interval.toSecond();
-        latency = Math.max(second.latency, 1.0 * interval.inFlight() * interval.seconds() / ended);
-      } else if (ended == 0 && interval.inFlight() > 0) {
-        latency = stalledUntil - interval.fromSecond();
+      if (slot.failed() > slot.succeeded()) {
+        stalledUntil = slot.toSecond();
+        latency = Math.max(second.latency, 1.0 * slot.inFlight() * slot.seconds() / ended);
+      } else if (ended == 0 && slot.inFlight() > 0) {
+        latency = stalledUntil - slot.fromSecond();
       } else {
         stalledUntil = 0;
       }
-      seconds.add(latency > 0 ? new Second(interval, latency, interval.inFlight()) : second);
+      seconds.add(latency > 0 ? new Second(slot, latency, slot.inFlight()) : second);
     }
     return seconds.reversed();
   }
@@ -136,7 +130,7 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
   private static List<Second> withoutColdStart(List<Second> all, double limit) {
     List<Second> warm = all.stream().dropWhile(second -> second.latency >= limit).toList();
     boolean recovered = warm.size() > all.size() / 2;
-    return recovered && warm.getFirst().interval.fromSecond() <= COLD_SECONDS ? warm : all;
+    return recovered && warm.getFirst().slot.fromSecond() <= COLD_SECONDS ? warm : all;
   }
 
   /** Returns the slowest seconds that hold 90% of the waiting. Milder ones blur the evidence. */
@@ -153,8 +147,8 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
 
   /** The first seconds of an overload are the fastest, but the target is already saturated. */
   private static boolean keptUp(List<Second> fast) {
-    double ended = sum(fast, second -> second.interval.succeeded() + second.interval.failed());
-    return ended >= 0.9 * sum(fast, second -> second.interval.started());
+    double ended = sum(fast, second -> second.slot.succeeded() + second.slot.failed());
+    return ended >= 0.9 * sum(fast, second -> second.slot.started());
   }
 
   private static List<Second> atLeast(List<Second> seconds, double latency) {

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.probe;
 
-import io.orcastrike.core.internal.metrics.Timeline;
 import io.orcastrike.core.internal.probe.ProbeBatch.Definition;
 import io.orcastrike.core.internal.probe.ProbeBatch.Sample;
 import io.orcastrike.result.Interval;
@@ -27,7 +26,7 @@ public final class TargetHistory {
   private static final int MAX_POINTS = 300;
   private static final MathContext DIGITS = new MathContext(10);
 
-  private final Timeline load = new Timeline(MAX_SLOTS);
+  private final List<LoadSlot> load = new ArrayList<>();
   private final Map<Integer, Slots> series = new TreeMap<>();
 
   /** By source, the last second for which a value was set. */
@@ -36,14 +35,24 @@ public final class TargetHistory {
   /** The seconds of the load so far. */
   private int end;
 
+  /** The seconds in a slot, a power of two. */
+  private int grain = 1;
+
   /** Adds a second of the load. Call once for each, in order. */
   public void add(Interval second) {
-    int grain = load.grain();
     end = second.toSecond();
-    load.add(second);
-    if (load.grain() != grain) {
+    append(LoadSlot.of(second));
+    if (load.size() > MAX_SLOTS) {
+      List<LoadSlot> finer = List.copyOf(load);
+      load.clear();
+      grain *= 2;
+      finer.forEach(this::append);
       series.values().forEach(Slots::halve);
     }
+  }
+
+  private void append(LoadSlot next) {
+    load.add(next.fromSecond() % grain == 0 ? next : load.removeLast().join(next));
   }
 
   /** Adds what the probes have recorded. */
@@ -54,7 +63,7 @@ public final class TargetHistory {
     for (Sample sample : batch.samples()) {
       Slots slots = series.get(sample.series());
       if (slots != null) {
-        slots.add(sample.second() / load.grain(), sample);
+        slots.add(sample.second() / grain, sample);
         if (!slots.definition.isSum()) {
           lastValues.merge(slots.definition.metric().source(), sample.second(), Math::max);
         }
@@ -68,13 +77,13 @@ public final class TargetHistory {
   }
 
   /** Returns the load from a second on, at full resolution. */
-  public List<Interval> load(int fromSecond) {
-    return load.intervals().stream().filter(each -> each.fromSecond() >= fromSecond).toList();
+  public List<LoadSlot> load(int fromSecond) {
+    return load.stream().filter(each -> each.fromSecond() >= fromSecond).toList();
   }
 
   /** Returns the selected series from a second on, at full resolution. */
   public List<TargetSeries> series(int fromSecond, Predicate<TargetMetric> selected) {
-    return series(Math.ceilDiv(Math.max(0, fromSecond), load.grain()), 1, selected);
+    return series(Math.ceilDiv(Math.max(0, fromSecond), grain), 1, selected);
   }
 
   /** Returns all series, with at most 300 points each. */
@@ -91,7 +100,7 @@ public final class TargetHistory {
   }
 
   private int slots() {
-    return Math.ceilDiv(end, load.grain());
+    return Math.ceilDiv(end, grain);
   }
 
   /** The values of one series. */
@@ -118,7 +127,7 @@ public final class TargetHistory {
       boolean isFirst = seconds[slot] == 0;
       sums[slot] += sample.sum();
       seconds[slot] += sample.seconds();
-      if (load.grain() == 1) {
+      if (grain == 1) {
         peaks[slot] = definition.isSum() ? sums[slot] : sums[slot] / seconds[slot];
       } else {
         peaks[slot] = isFirst ? value : Math.max(peaks[slot], value);
@@ -137,7 +146,7 @@ public final class TargetHistory {
     /** Returns the slot after the last one with data. A sum has none once its source is silent. */
     private int endSlot() {
       int heard = lastValues.getOrDefault(definition.metric().source(), end);
-      return definition.isSum() ? Math.ceilDiv(Math.min(end, heard + 1), load.grain()) : slots();
+      return definition.isSum() ? Math.ceilDiv(Math.min(end, heard + 1), grain) : slots();
     }
 
     List<Point> points(int from, int width) {
@@ -145,8 +154,8 @@ public final class TargetHistory {
       int until = endSlot();
       for (int slot = from; slot < until; slot += width) {
         Range range = new Range(slot, Math.min(until, slot + width));
-        int first = slot * load.grain();
-        int last = Math.min(end, Math.min(until, slot + width) * load.grain());
+        int first = slot * grain;
+        int last = Math.min(end, Math.min(until, slot + width) * grain);
         if (definition.isSum() || range.covered > 0) {
           double mean = range.sum / (definition.isSum() ? last - first : range.covered);
           points.add(new Point(first, last, rounded(mean), rounded(Math.max(mean, range.peak))));

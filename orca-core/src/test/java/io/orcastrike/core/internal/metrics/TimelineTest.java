@@ -48,14 +48,15 @@ class TimelineTest {
   }
 
   @Test
-  void returnsLatestIntervals() {
-    assertThat(timeline(100).last(60))
+  void keepsLastMinuteBySecond() {
+    assertThat(timeline(10_000).recent())
         .hasSize(60)
+        .allMatch(second -> second.seconds() == 1)
         .last()
         .extracting(Interval::fromSecond)
-        .isEqualTo(99);
-    assertThat(timeline(5).last(60)).hasSize(5);
-    assertThat(timeline(0).last(60)).isEmpty();
+        .isEqualTo(9_999);
+    assertThat(timeline(5).recent()).hasSize(5);
+    assertThat(timeline(0).recent()).isEmpty();
   }
 
   @Test

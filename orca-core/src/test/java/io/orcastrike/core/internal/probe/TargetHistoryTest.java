@@ -79,7 +79,7 @@ class TargetHistoryTest {
         .isBetween(2.0 * length - 0.01, 2.0 * length + 0.01);
     assertThat(history.series(0, metric -> true).getFirst().points())
         .extracting(Point::toSecond)
-        .isEqualTo(history.load(0).stream().map(Interval::toSecond).toList());
+        .isEqualTo(history.load(0).stream().map(LoadSlot::toSecond).toList());
   }
 
   @Test

@@ -72,7 +72,9 @@ final class TargetModel {
 
   List<Finding> findings(boolean failed) {
     return Findings.of(
-        IntStream.range(0, seconds).mapToObj(this::interval).toList(), series, failed);
+        IntStream.range(0, seconds).mapToObj(this::interval).map(LoadSlot::of).toList(),
+        series,
+        failed);
   }
 
   private double underWay(int second) {
