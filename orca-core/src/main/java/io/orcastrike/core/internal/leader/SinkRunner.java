@@ -6,12 +6,15 @@ import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Calls one sink on its own thread, so that a slow or broken sink delays nothing else. A slow sink
@@ -27,6 +30,7 @@ final class SinkRunner {
   private final PeriodicTask between;
   private final LinkedBlockingQueue<Call> calls = new LinkedBlockingQueue<>();
   private final List<String> warnings = new CopyOnWriteArrayList<>();
+  private final Set<String> failedCalls = new HashSet<>();
   private final Thread thread;
   private boolean begun;
   private volatile boolean ended;
@@ -169,8 +173,10 @@ final class SinkRunner {
     } catch (Exception | Error e) {
       // Catch Errors too: a sink must not kill this thread before the run ends.
       String warning = "sink %s failed on %s: %s".formatted(sink.name(), call.what, e.getMessage());
-      LOG.warn(warning, e);
-      if (!warnings.contains(warning)) {
+      // A sink that is down for a night fails every second, with a new message each time.
+      boolean isFirst = failedCalls.add(call.what);
+      LOG.atLevel(isFirst ? Level.WARN : Level.DEBUG).setCause(e).log(warning);
+      if (isFirst) {
         warnings.add(warning);
       }
       return false;

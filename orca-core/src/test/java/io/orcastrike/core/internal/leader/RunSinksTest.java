@@ -19,6 +19,7 @@ import io.orcastrike.result.internal.IntervalDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.SwarmIntervalData;
+import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -136,6 +138,35 @@ class RunSinksTest {
     Delivery delivery = new Delivery("elsewhere", true, "50 intervals have arrived");
     assertThat(report.deliveries()).containsExactly(delivery, delivery);
     assertThat(RunReportData.toBuilder(report).deliveries(List.of()).build()).isEqualTo(PASSED);
+  }
+
+  @Test
+  void warnsOnceOfSinkThatKeepsFailingWithNewMessages() throws Exception {
+    AtomicInteger calls = new AtomicInteger();
+    ResultSink failing =
+        new ResultSink() {
+          @Override
+          public String name() {
+            return "chat";
+          }
+
+          @Override
+          public void refused(String drone, String reason) throws IOException {
+            throw new IOException("request " + calls.incrementAndGet() + " timed out");
+          }
+
+          @Override
+          public void ended(RunReport report) {}
+        };
+    RunSinks feeds = new RunSinks(List.of(failing), Optional.empty());
+    for (int i = 0; i < 50; i++) {
+      feeds.refused("drone", "busy");
+    }
+
+    assertThat(feeds.end(PASSED).warnings())
+        .extracting(Notice::text)
+        .containsExactly("sink chat failed on refusal: request 1 timed out");
+    assertThat(calls).hasValue(50);
   }
 
   @Test
