@@ -6,13 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A bounded history of a run's intervals. Neighbours are merged when it overflows.
+ * A bounded history of a run's intervals. When it overflows, all but the latest are merged into
+ * intervals of equal length.
  *
  * <p>Used by one thread at a time.
  */
 final class LiveHistory {
   private final int max;
-  private List<ChartPoint> moments = new ArrayList<>();
+  private final List<ChartPoint> moments = new ArrayList<>();
 
   LiveHistory(int max) {
     this.max = max;
@@ -21,26 +22,30 @@ final class LiveHistory {
   /** Adds those of the latest intervals that are new. */
   void add(List<Interval> recent) {
     for (Interval interval : recent) {
-      if (moments.isEmpty() || interval.fromSecond() >= last().toSecond()) {
+      if (moments.isEmpty() || interval.fromSecond() >= moments.getLast().toSecond()) {
         moments.add(moment(interval));
       }
     }
-    while (moments.size() > max) {
-      List<ChartPoint> joined = new ArrayList<>();
-      for (int i = 0; i < moments.size(); i += 2) {
-        joined.add(
-            i + 1 < moments.size() ? join(moments.get(i), moments.get(i + 1)) : moments.get(i));
-      }
-      moments = joined;
+    if (moments.size() > max) {
+      merge(moments.subList(0, moments.size() - max / 5));
     }
+  }
+
+  /** Leaves at most about half of the maximum. */
+  private void merge(List<ChartPoint> older) {
+    int width = Integer.highestOneBit(4 * older.getLast().toSecond() / max);
+    List<ChartPoint> joined = new ArrayList<>();
+    for (ChartPoint next : older) {
+      boolean continuesLast =
+          !joined.isEmpty() && next.fromSecond() / width == joined.getLast().fromSecond() / width;
+      joined.add(continuesLast ? join(joined.removeLast(), next) : next);
+    }
+    older.clear();
+    older.addAll(joined);
   }
 
   List<ChartPoint> moments() {
     return List.copyOf(moments);
-  }
-
-  private ChartPoint last() {
-    return moments.get(moments.size() - 1);
   }
 
   private static ChartPoint join(ChartPoint one, ChartPoint next) {

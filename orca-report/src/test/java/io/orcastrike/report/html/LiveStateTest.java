@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LiveStateTest {
@@ -100,14 +99,22 @@ class LiveStateTest {
     history.add(intervals);
     history.add(intervals.subList(20, 25));
     List<ChartPoint> moments = history.moments();
-    assertThat(moments).hasSize(7);
-    assertThat(moments.get(6).toSecond()).isEqualTo(25);
-    assertThat(IntStream.range(1, 7))
-        .allMatch(i -> moments.get(i).fromSecond() == moments.get(i - 1).toSecond());
+    assertThat(moments).extracting(ChartPoint::fromSecond).containsExactly(0, 8, 16, 23, 24);
+    assertThat(moments).extracting(ChartPoint::toSecond).containsExactly(8, 16, 23, 24, 25);
     assertThat(moments.stream().mapToLong(moment -> moment.interval().started()).sum())
         .isEqualTo(intervals.stream().mapToLong(Interval::started).sum());
-    Interval second = intervals.subList(4, 8).stream().reduce(Interval::join).orElseThrow();
+    Interval second = intervals.subList(8, 16).stream().reduce(Interval::join).orElseThrow();
     assertThat(moments.get(1).percentiles().p99()).isEqualTo(second.response().percentile(99));
+  }
+
+  @Test
+  void keepsBeginningOfLongRunAsDetailedAsItsMiddle() {
+    LiveHistory history = new LiveHistory(40);
+    MadeUpRun.of(500).timeline().forEach(second -> history.add(List.of(second)));
+
+    assertThat(history.moments())
+        .hasSizeLessThanOrEqualTo(40)
+        .allMatch(moment -> moment.interval().seconds() <= 32);
   }
 
   @Test

@@ -43,14 +43,16 @@ public final class StaticCharts {
     double[] p50 = timeline.millis(50, true);
     double[] p95 = timeline.millis(95, true);
     double[] p99 = timeline.millis(99, true);
+    double[] max = timeline.millis(100, true); // in a long run, only this shows a short stall
     double[] service = timeline.millis(99, false);
     double[] at = timeline.middles();
     return marked(
         new SvgChart(
-                "Percentiles over time in milliseconds, logarithmic: response p50, p95 and p99,"
-                    + " service p99",
+                "Percentiles over time in milliseconds, logarithmic: response p50, p95, p99 and"
+                    + " max, service p99",
                 time,
-                Axis.latency(min(p50, service), max(p99, service)))
+                Axis.latency(min(p50, service), max(max, service)))
+            .line("response max", ChartColor.GREY, true, at, max)
             .line("response p99", ChartColor.RED, false, at, p99)
             .line("response p95", ChartColor.ORANGE, false, at, p95)
             .line("response p50", ChartColor.BLUE, false, at, p50)
