@@ -51,9 +51,7 @@ final class Slowdowns {
       if (!key.isPart() && series.pausedMicros() == 0) {
         Distribution micros = second.counts().judgedOf(key);
         long delay =
-            micros.max() > StepHistory.FLOOR_MICROS
-                ? lag.delay(Selection.of(key), micros.max())
-                : 0;
+            micros.max() > TimeCounts.FLOOR_MICROS ? lag.delay(Selection.of(key), micros.max()) : 0;
         histories.computeIfAbsent(key, unused -> new StepHistory()).add(second, micros, delay);
       }
     }

@@ -6,7 +6,6 @@ import io.orcastrike.result.SeriesKey;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -20,18 +19,12 @@ import java.util.stream.Stream;
  * <p>Used by one thread at a time.
  */
 final class StepHistory {
-  /** Shorter times count as this long, so that a slowdown by 2 takes calls of a second. */
-  static final long FLOOR_MICROS = 500_000;
-
   /** A target that slowed down by this factor has fallen behind. */
   static final double BEHIND = 2;
 
   private static final int GROUPS = 10;
   private static final int MIN_GROUP_SIZE = 10;
   private static final int MAX_SLOTS = 256;
-
-  /** Times are kept to this many binary digits, which is within 2%. */
-  private static final int BITS = 7;
 
   private NavigableMap<Integer, Calls> slots = new TreeMap<>();
   private int secondsPerSlot = 1;
@@ -60,31 +53,22 @@ final class StepHistory {
 
   /** The calls that began in a period, and the number of those that ended in it. */
   private static final class Calls {
-    private final NavigableMap<Long, Long> times = new TreeMap<>();
-    private final NavigableMap<Long, Long> withoutLag = new TreeMap<>();
-    private long started;
+    private final TimeCounts times = new TimeCounts();
+    private final TimeCounts withoutLag = new TimeCounts();
     private long ended;
     private int from = Integer.MAX_VALUE;
     private int to;
 
     void add(Calls other) {
-      other.times.forEach((time, count) -> times.merge(time, count, Long::sum));
-      other.withoutLag.forEach((time, count) -> withoutLag.merge(time, count, Long::sum));
-      started += other.started;
+      times.add(other.times);
+      withoutLag.add(other.withoutLag);
       ended += other.ended;
       from = Math.min(from, other.from);
       to = Math.max(to, other.to);
     }
 
-    long percentile(NavigableMap<Long, Long> values, int percent) {
-      long seen = 0;
-      for (Map.Entry<Long, Long> each : values.entrySet()) {
-        seen += each.getValue();
-        if (100 * seen >= percent * started) {
-          return each.getKey();
-        }
-      }
-      return FLOOR_MICROS;
+    long started() {
+      return times.count();
     }
   }
 
@@ -94,14 +78,13 @@ final class StepHistory {
       coarsen();
     }
     List<Distribution.Bucket> buckets =
-        micros.max() <= FLOOR_MICROS
+        micros.max() <= TimeCounts.FLOOR_MICROS
             ? List.of(new Distribution.Bucket(0, micros.count()))
             : micros.buckets();
     for (Distribution.Bucket bucket : buckets) {
       Calls slot = slot(second.start(bucket.upTo()));
-      slot.times.merge(rounded(bucket.upTo()), bucket.count(), Long::sum);
-      slot.withoutLag.merge(rounded(bucket.upTo() - lagMicros), bucket.count(), Long::sum);
-      slot.started += bucket.count();
+      slot.times.add(bucket.upTo(), bucket.count());
+      slot.withoutLag.add(bucket.upTo() - lagMicros, bucket.count());
     }
     slot(second.number()).ended += micros.count();
   }
@@ -119,15 +102,15 @@ final class StepHistory {
     }
     long fastest =
         Stream.concat(groups.stream(), warmUp.groups().stream())
-            .mapToLong(group -> group.percentile(group.times, 90))
+            .mapToLong(group -> group.times.percentile(90))
             .min()
             .orElseThrow();
     double normal = (double) Math.max(floorMicros, fastest);
-    long slow = slowest(groups, group -> group.percentile(group.times, 10));
-    long withoutLag = slowest(groups, group -> group.percentile(group.withoutLag, 10));
+    long slow = slowest(groups, group -> group.times.percentile(10));
+    long withoutLag = slowest(groups, group -> group.withoutLag.percentile(10));
     double limit = Math.min((double) slow, BEHIND * normal);
     List<Calls> behind =
-        groups.stream().filter(group -> group.percentile(group.times, 10) >= limit).toList();
+        groups.stream().filter(group -> group.times.percentile(10) >= limit).toList();
     int first = behind.getFirst().from / secondsPerSlot;
     int last = (behind.getLast().to - 1) / secondsPerSlot;
     Calls during = new Calls();
@@ -142,7 +125,7 @@ final class StepHistory {
             .micros(slow)
             .from(during.from)
             .to(during.to)
-            .started(during.started / seconds)
+            .started(during.started() / seconds)
             .served(during.ended / seconds)
             .build());
   }
@@ -152,10 +135,10 @@ final class StepHistory {
     double limit = slowdown.micros() * Math.min(1, BEHIND / slowdown.factor());
     int onset = slowdown.from();
     for (Calls slot : slots.headMap(onset / secondsPerSlot, false).descendingMap().values()) {
-      if (slot.started > 0 && slot.percentile(slot.times, 50) < limit) {
+      if (slot.started() > 0 && slot.times.percentile(50) < limit) {
         break;
       }
-      onset = slot.started > 0 ? slot.from : onset;
+      onset = slot.started() > 0 ? slot.from : onset;
     }
     return onset;
   }
@@ -175,13 +158,13 @@ final class StepHistory {
   /** Splits the time into tenths. One with too few calls is joined with the next. */
   private List<Calls> groups() {
     List<Calls> groups = new ArrayList<>();
-    List<Calls> used = slots.values().stream().filter(slot -> slot.started > 0).toList();
+    List<Calls> used = slots.values().stream().filter(slot -> slot.started() > 0).toList();
     Calls open = new Calls();
     for (int i = 0; i < used.size(); i++) {
       open.add(used.get(i));
       boolean endsTenth =
           i + 1 == used.size() || tenth(used.get(i), used) < tenth(used.get(i + 1), used);
-      if (endsTenth && open.started >= MIN_GROUP_SIZE) {
+      if (endsTenth && open.started() >= MIN_GROUP_SIZE) {
         groups.add(open);
         open = new Calls();
       }
@@ -210,13 +193,5 @@ final class StepHistory {
         (index, slot) -> merged.computeIfAbsent(index / 2, unused -> new Calls()).add(slot));
     slots = merged;
     secondsPerSlot *= 2;
-  }
-
-  private static long rounded(long micros) {
-    if (micros <= FLOOR_MICROS) {
-      return FLOOR_MICROS;
-    }
-    int dropped = Long.SIZE - Long.numberOfLeadingZeros(micros) - BITS;
-    return Math.max(FLOOR_MICROS, micros >> dropped << dropped);
   }
 }
