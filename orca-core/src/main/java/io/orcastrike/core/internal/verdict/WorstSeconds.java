@@ -4,9 +4,10 @@ import io.orcastrike.api.Threshold;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
 
 /**
  * The breaches of a threshold by second, to leave out the worst seconds.
@@ -17,24 +18,35 @@ final class WorstSeconds implements MetricReader.Breaches {
   /** How many seconds are kept beyond those that are left out. */
   private static final int SPARE = 3_600;
 
-  private final int tolerated;
-  private final Comparator<Sample> worstFirst;
+  private final long tolerated;
   private final Map<Integer, Sample> seconds = new HashMap<>();
+
+  /** The keys of {@link #seconds}. One must be taken out while its sample changes. */
+  private final NavigableSet<Integer> worstFirst;
+
   private Map<Integer, Sample> latest = new HashMap<>();
 
   WorstSeconds(Threshold threshold, boolean isTotal) {
-    this.tolerated = (int) threshold.holdingFor().toSeconds();
+    this.tolerated = threshold.holdingFor().toSeconds();
     Comparator<Sample> byCount = Comparator.comparingDouble(each -> each.count + each.overflow);
     boolean lowerIsWorse = isTotal && threshold.comparison().isMinimum();
-    this.worstFirst = lowerIsWorse ? byCount : byCount.reversed();
+    this.worstFirst =
+        new TreeSet<>(
+            Comparator.comparing(this::sample, lowerIsWorse ? byCount : byCount.reversed())
+                .thenComparing(Comparator.naturalOrder()));
   }
 
   @Override
   public void add(int second, Sample breach) {
-    seconds.computeIfAbsent(second, unused -> new Sample()).add(breach);
+    Sample sum = seconds.computeIfAbsent(second, unused -> new Sample());
+    worstFirst.remove(second);
+    sum.add(breach);
+    worstFirst.add(second);
     latest.computeIfAbsent(second, unused -> new Sample()).add(breach);
-    if (seconds.size() > tolerated + 2L * SPARE) {
-      seconds.values().retainAll(new HashSet<>(worst(tolerated + SPARE)));
+    if (seconds.size() - 2 * SPARE > tolerated) {
+      while (seconds.size() - SPARE > tolerated) {
+        seconds.remove(worstFirst.removeLast());
+      }
     }
   }
 
@@ -47,10 +59,10 @@ final class WorstSeconds implements MetricReader.Breaches {
 
   /** Returns the sum of the breaches that are left out. */
   Sample sum() {
-    return Sample.sum(worst(tolerated).stream());
+    return Sample.sum(worstFirst.stream().limit(tolerated).map(this::sample));
   }
 
-  private List<Sample> worst(int count) {
-    return seconds.values().stream().sorted(worstFirst).limit(count).toList();
+  private Sample sample(int second) {
+    return Objects.requireNonNull(seconds.get(second));
   }
 }
