@@ -69,6 +69,19 @@ public final class DistributionBuilder {
     return this;
   }
 
+  /**
+   * Removes the values of a distribution that was added before.
+   *
+   * @throws IllegalArgumentException if it has values that this builder does not hold; some of the
+   *     others may have been removed by then
+   */
+  public DistributionBuilder subtract(Distribution other) {
+    if (!other.isEmpty()) {
+      collecting().subtract(other.histogram());
+    }
+    return this;
+  }
+
   private void recordAll(long[] values, int count) {
     for (int i = 0; i < count; i++) {
       record(values[i]);

@@ -14,6 +14,12 @@ final class Sample {
   /** The values of a time or a custom distribution. */
   final DistributionBuilder values = new DistributionBuilder();
 
+  /** How many values there are. A long {@link Window} holds a few more than it counts. */
+  long size;
+
+  /** How many of the values are on the upper side of the bound, tolerated or not. */
+  long upper;
+
   /** The numerator of a share or rate. For a distribution, the values beyond the bound. */
   double count;
 
@@ -64,6 +70,13 @@ final class Sample {
   /** Adds another sample, and returns this one. */
   Sample add(Sample other) {
     values.add(other.values);
+    return addCounts(other);
+  }
+
+  /** Adds all of another sample but its values, and returns this one. */
+  Sample addCounts(Sample other) {
+    size += other.size;
+    upper += other.upper;
     count += other.count;
     total += other.total;
     excused += other.excused;
@@ -75,6 +88,11 @@ final class Sample {
     stalledMicros += other.stalledMicros;
     delayMicros = Math.max(delayMicros, other.delayMicros);
     return this;
+  }
+
+  /** Tells whether nothing was counted. */
+  boolean isEmpty() {
+    return size == 0 && count == 0 && total == 0 && planned == 0 && overflow == 0 && lost == 0;
   }
 
   /** Returns a copy without the given breaches. */

@@ -12,6 +12,7 @@ import io.orcastrike.result.SeriesKey;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 
 /**
  * Reads a percentile, mean or maximum of times or of a custom distribution. Arrivals that were
@@ -27,11 +28,21 @@ final class StatisticReader implements MetricReader {
   /** The smallest recorded value that is not below the bound. */
   private final long limit;
 
+  /** The smallest recorded value that fails a maximum, or passes a minimum. */
+  private final long firstUpper;
+
   StatisticReader(Threshold threshold, Statistic statistic) {
     this.threshold = threshold;
     this.statistic = statistic;
     this.unit = threshold.metric().kind().unit() == Threshold.Unit.MILLISECONDS ? 1_000 : 1;
     this.limit = (long) Math.ceil(threshold.bound() * unit);
+    this.firstUpper =
+        LongStream.of(limit - 1, limit, limit + 1).filter(this::isUpper).min().orElse(limit);
+  }
+
+  private boolean isUpper(long value) {
+    Threshold.Comparison comparison = threshold.comparison();
+    return comparison.passes(value / unit, threshold.bound()) == comparison.isMinimum();
   }
 
   @Override
@@ -60,6 +71,8 @@ final class StatisticReader implements MetricReader {
             threshold.comparison().isMinimum() ? values.count() - above : above,
             statistic instanceof Statistic.Mean ? values.mean() * values.count() : 0);
     sample.values.add(values);
+    sample.size = values.count();
+    sample.upper = values.countFrom(firstUpper);
     return sample;
   }
 
@@ -97,7 +110,7 @@ final class StatisticReader implements MetricReader {
 
   @Override
   public Optional<MetricReading> read(Sample sample, long missing) {
-    if (sample.values.count() <= sample.tolerated) {
+    if (sample.size <= sample.tolerated) {
       return Optional.empty();
     }
     return Optional.of(
@@ -110,7 +123,7 @@ final class StatisticReader implements MetricReader {
   }
 
   private MetricReading mean(Sample sample, long missing) {
-    double count = (sample.values.count() - sample.tolerated) * unit;
+    double count = (sample.size - sample.tolerated) * unit;
     double value = sample.total / count;
     return missing > 0
         ? new MetricReading(value, 0, Double.POSITIVE_INFINITY, sample.count)
@@ -126,7 +139,7 @@ final class StatisticReader implements MetricReader {
     double overflow = sample.share((double) sample.overflow, missing);
     double excusedOverflow = Math.min(overflow, sample.share(sample.excusedOverflow, missing));
     double measured = Math.max(1e-9, 1 - unknown - overflow);
-    double excused = sample.excused / (values.count() - sample.tolerated);
+    double excused = sample.excused / (sample.size - sample.tolerated);
     return new MetricReading(
         valueAt(values, sample, rank * (1 - unknown) / measured),
         valueAt(values, sample, (rank - unknown - excusedOverflow) / measured - excused),
@@ -142,8 +155,23 @@ final class StatisticReader implements MetricReader {
       return Double.POSITIVE_INFINITY;
     }
     double below = threshold.comparison().isMinimum() ? sample.tolerated : 0;
-    double place = Math.ceil(below + rank * (values.count() - sample.tolerated) - 1e-6);
-    return place < 1 ? 0 : values.percentile(100 * (place - 0.5) / values.count()) / unit;
+    double place = Math.ceil(below + rank * (sample.size - sample.tolerated) - 1e-6);
+    return place < 1 ? 0 : valueAtPlace(values, sample, Math.min(place, sample.size) - 0.5) / unit;
+  }
+
+  /**
+   * Returns the value at a place among the counted ones. If more values are held than counted, the
+   * counts choose the side of the bound, and the place is scaled to the values on that side.
+   */
+  private long valueAtPlace(Distribution values, Sample sample, double place) {
+    long lower = sample.size - sample.upper;
+    long heldUpper = values.count() == sample.size ? sample.upper : values.countFrom(firstUpper);
+    long heldLower = values.count() - heldUpper;
+    double held =
+        place < lower
+            ? place * heldLower / lower
+            : heldLower + (place - lower) * heldUpper / sample.upper;
+    return values.percentile(100 * held / values.count());
   }
 
   @Override
@@ -153,7 +181,7 @@ final class StatisticReader implements MetricReader {
 
   @Override
   public String explain(Sample whole, Measurements run, boolean passed) {
-    long count = whole.values.count();
+    long count = whole.size;
     boolean isFew =
         statistic instanceof Statistic.Percentile(double percent)
             && percent < 100

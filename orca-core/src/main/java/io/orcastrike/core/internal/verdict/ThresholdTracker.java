@@ -7,9 +7,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.ThresholdResultData;
-import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -30,11 +28,10 @@ final class ThresholdTracker implements ThresholdEvaluator {
   private final Origin origin;
   private final MetricReader reader;
 
-  /** The length of the window in seconds; 0 for the run so far. */
-  private final int window;
+  /** Empty if the run so far is evaluated instead. */
+  private final Optional<Window> window;
 
   private final Sample seconds = new Sample();
-  private final Deque<Recent> recent = new ArrayDeque<>();
   private final WorstSeconds worstSeconds;
 
   /** Breaches that the drones cannot have caused. */
@@ -45,18 +42,17 @@ final class ThresholdTracker implements ThresholdEvaluator {
 
   private final BreachOnset onset = new BreachOnset();
 
-  private boolean nextStartsExactly = true;
   private OptionalDouble worstBreach = OptionalDouble.empty();
   private OptionalDouble worstPass = OptionalDouble.empty();
-
-  /** A second of the window, and the part of it that counts against the threshold. */
-  private record Recent(int end, Sample sample, Sample breaches, boolean startsExactly) {}
 
   ThresholdTracker(Threshold threshold, Origin origin, MetricReader reader) {
     this.threshold = threshold;
     this.origin = origin;
     this.reader = reader;
-    this.window = threshold.over().map(over -> (int) over.toSeconds()).orElse(0);
+    this.window =
+        threshold
+            .over()
+            .map(over -> new Window(Math.clamp(over.toSeconds(), 1, Integer.MAX_VALUE)));
     this.worstSeconds = new WorstSeconds(threshold, reader.isTotal());
     this.certain = breachTracker(reading -> reading.best(threshold));
     this.possible = breachTracker(reading -> reading.worst(threshold));
@@ -64,24 +60,19 @@ final class ThresholdTracker implements ThresholdEvaluator {
 
   private BreachTracker breachTracker(ToDoubleFunction<MetricReading> value) {
     // Without windows, the tolerated seconds are already left out of what is evaluated.
-    long tolerated = window == 0 ? 0 : threshold.holdingFor().toSeconds();
+    long tolerated = window.isEmpty() ? 0 : threshold.holdingFor().toSeconds();
     return new BreachTracker(tolerated, from -> isBreachedFrom(from, value));
   }
 
   private boolean isBreachedFrom(long end, ToDoubleFunction<MetricReading> value) {
+    Window current = window.orElseThrow();
     if (reader.isTotal()) {
-      return recent.getFirst().end >= end; // only a full window can be compared with the bound
+      return current.start() + 1 >= end; // only a full window can be compared with the bound
     }
-    Sample earlier =
-        Sample.sum(recent.stream().filter(each -> each.end < end).map(Recent::breaches));
     return reader
-        .read(windowSum().without(earlier), 0)
+        .read(current.sum().without(current.breachesBefore((int) end - 1)), 0)
         .filter(reading -> isBreach(reading, value))
         .isPresent();
-  }
-
-  private Sample windowSum() {
-    return Sample.sum(recent.stream().map(Recent::sample));
   }
 
   @Override
@@ -92,11 +83,13 @@ final class ThresholdTracker implements ThresholdEvaluator {
     Collection<Sample> breaches = worstSeconds.takeLatest();
     // Calls that crossed the bound in several seconds and end in one show a breach that began
     // earlier.
-    long began = second.end() - (window > 0 ? Math.max(0, breaches.size() - 1L) : 0);
+    long began = second.end() - (window.isPresent() ? Math.max(0, breaches.size() - 1L) : 0);
     seconds.add(sample);
     watchOnset(plan, second, sample);
     Optional<Sample> evaluated =
-        window > 0 ? slide(plan, second, sample, Sample.sum(breaches.stream())) : runSoFar();
+        window.isPresent()
+            ? slide(plan, second, sample, Sample.sum(breaches.stream()))
+            : runSoFar();
     evaluated
         .flatMap(sum -> reader.read(sum, 0))
         .ifPresent(
@@ -128,21 +121,13 @@ final class ThresholdTracker implements ThresholdEvaluator {
 
   /** Moves the window, and returns its sum if it can be evaluated. */
   private Optional<Sample> slide(RunPlan plan, Second second, Sample sample, Sample breaches) {
-    recent.addLast(new Recent(second.end(), sample, breaches, nextStartsExactly));
-    nextStartsExactly = second.endsExactly();
-    if (recent.size() > window) {
-      recent.removeFirst();
-    }
-    int start = second.end() - window;
+    Window moved = window.orElseThrow();
+    moved.add(sample, breaches, second.endsExactly());
     boolean isMeasured =
-        plan.schedules().stream().anyMatch(each -> start >= Selection.warmUpEnd(each));
-    if (!isMeasured
-        || !recent.getFirst().startsExactly
-        || !second.endsExactly()
-        || !reader.accepts(start)) {
-      return Optional.empty();
-    }
-    return Optional.of(windowSum());
+        plan.schedules().stream().anyMatch(each -> moved.start() >= Selection.warmUpEnd(each));
+    return isMeasured && moved.isExact() && reader.accepts(moved.start())
+        ? Optional.of(moved.sum())
+        : Optional.empty();
   }
 
   /** Returns the run so far, if a breach counts that the rest of the run could make up for. */
@@ -160,7 +145,7 @@ final class ThresholdTracker implements ThresholdEvaluator {
   private void remember(MetricReading reading) {
     if (isBreach(reading, MetricReading::value)) {
       worstBreach = worse(worstBreach, reading.value());
-    } else if (window > 0 && passes(reading.value())) {
+    } else if (window.isPresent() && passes(reading.value())) {
       worstPass = worse(worstPass, reading.value());
     }
   }
@@ -232,7 +217,7 @@ final class ThresholdTracker implements ThresholdEvaluator {
 
   /** Windows can miss a trickle of failures. But a counter's bound is meant for each window. */
   private boolean wholeRunCounts() {
-    boolean hasWindows = window > 0 && (worstPass.isPresent() || worstBreach.isPresent());
+    boolean hasWindows = window.isPresent() && (worstPass.isPresent() || worstBreach.isPresent());
     return !(reader.isCumulative() && hasWindows);
   }
 
@@ -278,7 +263,7 @@ final class ThresholdTracker implements ThresholdEvaluator {
 
   /** Returns the end of the first window that failed or, without one, the onset. */
   private OptionalLong firstBreach(State state, Measurements run) {
-    if (possible.held() ? window > 0 : state != State.FAILED) {
+    if (possible.held() ? window.isPresent() : state != State.FAILED) {
       return possible.first();
     }
     return Stream.of(reader.onset(run), onset.second(), possible.first())
