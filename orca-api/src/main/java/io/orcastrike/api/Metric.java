@@ -174,7 +174,7 @@ public sealed interface Metric {
   }
 
   /**
-   * Returns the highest second of a metric that a probe reads from the system under test, after the
+   * Returns the highest value of a metric that a probe reads from the system under test, after the
    * warm-up. If the name matches several series, each must pass. Not available in windows.
    *
    * @param metric with or without labels, such as {@code hikaricp_connections_pending}
@@ -411,7 +411,7 @@ public sealed interface Metric {
   /**
    * A metric of the system under test.
    *
-   * @param isMax whether its highest second counts, or else its mean
+   * @param isMax whether its highest value counts, or else its mean
    */
   record OfTarget(boolean isMax, String name) implements Metric {
 

@@ -23,7 +23,7 @@ public record TargetSeries(TargetMetric metric, List<Point> points) {
    * @param fromSecond of the run
    * @param toSecond of the run, exclusive
    * @param mean of its seconds
-   * @param max the value of its highest second
+   * @param max its highest measurement; for a metric that adds up events, its highest second
    */
   public record Point(int fromSecond, int toSecond, double mean, double max) {}
 }

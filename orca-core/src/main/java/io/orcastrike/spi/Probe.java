@@ -27,8 +27,11 @@ public interface Probe {
   /**
    * Takes a probe's measurements. Each covers a period, by the leader's wall clock, and is spread
    * over the seconds of that period. Parts outside the load are dropped, as is NaN. Infinity counts
-   * as 1e18, with a warning. A probe may have 100 metrics, plus those that thresholds name; further
-   * ones are dropped with a warning. If a metric's description changes, the last one is kept.
+   * as 1e18, with a warning. If a metric's description changes, the last one is kept.
+   *
+   * <p>A probe may have 100 metrics, plus 100 that thresholds name. Further ones cost a warning:
+   * they are dropped, or combined into one if a threshold names them. A metric's texts are clipped
+   * to 300 characters; a clipped source or name ends with a digest that keeps it distinct.
    *
    * <p>Safe for use by many threads, and never blocks for long.
    */
@@ -37,15 +40,16 @@ public interface Probe {
     Set<String> required();
 
     /**
-     * Records the value that a metric had during a period. Values in one second are averaged, and
-     * seconds without one have no data.
+     * Records the value that a metric had during a period. Values in one second are averaged, the
+     * highest is kept as its maximum, and seconds without one have no data.
      */
     void set(TargetMetric metric, Instant from, Instant to, double value);
 
     /**
      * Adds to a metric for a period, such as 1 for a thread that waited then. Values that overlap
      * are summed, and seconds without one count as 0. If the source also has metrics that are
-     * {@linkplain #set set}, the series ends where the last of those does.
+     * {@linkplain #set set}, the series ends where the last of those does, and begins with the
+     * first value of the source.
      */
     void add(TargetMetric metric, Instant from, Instant to, double value);
 

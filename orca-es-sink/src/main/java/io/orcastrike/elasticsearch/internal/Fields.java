@@ -154,7 +154,7 @@ public final class Fields {
 
   public static final String TARGET_MEAN = "orca.target.mean";
 
-  /** The value of the interval's highest second. */
+  /** The interval's highest value. */
   public static final String TARGET_MAX = "orca.target.max";
 
   // Summaries

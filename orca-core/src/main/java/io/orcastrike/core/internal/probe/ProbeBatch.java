@@ -20,14 +20,19 @@ public record ProbeBatch(List<Definition> definitions, List<Sample> samples) {
   public record Definition(int series, TargetMetric metric, boolean isSum) {}
 
   /**
-   * A part of one second of a series.
+   * A part of one second of a series, or the same part of each of several seconds.
    *
-   * @param sum the values, each multiplied by its seconds
+   * @param toSecond exclusive
+   * @param sum the values in one second, each multiplied by its seconds
    * @param seconds the total length of their periods
+   * @param peak the highest of the values
    */
-  public record Sample(int series, int second, double sum, double seconds) {
+  public record Sample(
+      int series, int fromSecond, int toSecond, double sum, double seconds, double peak) {
     Sample plus(Sample other) {
-      return new Sample(series, second, sum + other.sum, seconds + other.seconds);
+      double highest = Math.max(peak, other.peak);
+      return new Sample(
+          series, fromSecond, toSecond, sum + other.sum, seconds + other.seconds, highest);
     }
   }
 

@@ -4,10 +4,12 @@ import io.orcastrike.core.internal.metrics.TextClipper;
 import io.orcastrike.core.internal.probe.ProbeBatch.Definition;
 import io.orcastrike.core.internal.probe.ProbeBatch.Sample;
 import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.Probe;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -37,11 +39,14 @@ final class ProbeBuffer {
   private final Clock clock;
   private final Set<String> required;
   private final UnaryOperator<String> mask;
-  private final Map<List<String>, Definition> known = new HashMap<>();
+  private final Map<List<String>, Series> known = new HashMap<>();
   private final Map<Integer, Definition> changed = new LinkedHashMap<>();
   private final Map<List<Integer>, Sample> samples = new LinkedHashMap<>();
   private final Set<String> warnings = new LinkedHashSet<>();
   private @Nullable Instant start;
+
+  /** What is needed to notice that a metric has changed. */
+  private record Series(int number, Kind kind, String description) {}
 
   ProbeBuffer(Clock clock, Set<String> required, UnaryOperator<String> mask) {
     this.clock = clock;
@@ -59,28 +64,10 @@ final class ProbeBuffer {
     if (samples.isEmpty()) {
       return Optional.empty();
     }
-    ProbeBatch batch =
-        new ProbeBatch(
-            changed.values().stream().map(this::harmless).toList(), List.copyOf(samples.values()));
+    ProbeBatch batch = new ProbeBatch(List.copyOf(changed.values()), List.copyOf(samples.values()));
     changed.clear();
     samples.clear();
     return Optional.of(batch);
-  }
-
-  private Definition harmless(Definition given) {
-    TargetMetric metric = given.metric();
-    return new Definition(
-        given.series(),
-        new TargetMetric(
-            text(metric.source(), MAX_TEXT),
-            text(metric.name(), MAX_TEXT),
-            metric.kind(),
-            text(metric.description(), MAX_TEXT)),
-        given.isSum());
-  }
-
-  private String text(String text, int max) {
-    return TextClipper.text(mask.apply(text), max);
   }
 
   synchronized List<String> warnings() {
@@ -96,6 +83,7 @@ final class ProbeBuffer {
     private final String probe;
     private int metrics;
     private int warned;
+    private boolean sawInfinity;
 
     OfProbe(String probe) {
       this.probe = probe;
@@ -127,63 +115,101 @@ final class ProbeBuffer {
         double end =
             Math.min(from.equals(to) && !isSum ? begin + INSTANT : seconds(start, to), now + 1);
         begin = Math.max(0, begin);
-        Definition definition = begin < end ? define(metric, isSum) : null;
-        if (definition != null) {
-          spread(definition.series(), begin, end, finite(metric, value));
+        Series series = begin < end ? seriesOf(metric, isSum) : null;
+        if (series != null) {
+          spread(series.number(), begin, end, finite(metric, value));
         }
       }
     }
 
     /** Dropping an infinite value would let a threshold pass. */
     private double finite(TargetMetric metric, double value) {
-      if (Double.isInfinite(value)) {
+      if (Double.isFinite(value)) {
+        return value;
+      }
+      if (!sawInfinity) {
+        sawInfinity = true;
         warn(metric.name() + " was infinite, which is recorded as 1e18");
-        return Math.copySign(1e18, value);
       }
-      return value;
+      return Math.copySign(1e18, value);
     }
 
+    /** Adds at most three samples, however long the period is. */
     private void spread(int series, double begin, double end, double value) {
-      for (int second = (int) begin; second < end; second++) {
-        double length = Math.min(end, second + 1.0) - Math.max(begin, second);
-        Sample part = new Sample(series, second, value * length, length);
-        samples.merge(List.of(series, second), part, Sample::plus);
+      int from = (int) begin;
+      while (from < end) {
+        double length = Math.min(end, from + 1.0) - Math.max(begin, from);
+        int to = length < 1 ? from + 1 : Math.max(from + 1, (int) end);
+        Sample part = new Sample(series, from, to, value * length, length, value);
+        samples.merge(List.of(series, from, to), part, Sample::plus);
+        from = to;
       }
     }
 
-    /** Returns the series of a metric, or null if the probe has too many. */
-    private @Nullable Definition define(TargetMetric metric, boolean isSum) {
-      List<String> key = List.of(metric.source(), metric.name());
-      Definition before = known.get(key);
-      if (before != null && before.metric().equals(metric)) {
-        return before;
+    /** Returns the series that takes a metric's values, or null if the probe has too many. */
+    private @Nullable Series seriesOf(TargetMetric metric, boolean isSum) {
+      if (known.containsKey(key(metric))) {
+        return define(metric, isSum);
       }
-      if (before == null && !admits(metric)) {
+      Optional<String> wanted =
+          required.stream().filter(metric::isNamed).max(Comparator.comparingInt(String::length));
+      if (metrics < (wanted.isPresent() ? 2 * MAX_METRICS : MAX_METRICS)) {
+        metrics++;
+        return define(metric, isSum);
+      }
+      if (wanted.isEmpty()) {
         warn("it has too many series; only the first %s are kept".formatted(MAX_METRICS));
         return null;
       }
-      Definition next =
-          new Definition(before == null ? known.size() : before.series(), metric, isSum);
+      // Dropping the values would let the threshold pass.
+      String name = wanted.get();
+      warn("it has too many series; the rest of %s are combined into one".formatted(name));
+      return define(new TargetMetric(probe, name, Kind.NUMBER, "the rest of " + name), isSum);
+    }
+
+    private Series define(TargetMetric metric, boolean isSum) {
+      List<String> key = key(metric);
+      String description = TextClipper.name(metric.description(), MAX_TEXT);
+      Series before = known.get(key);
+      if (before != null
+          && before.kind() == metric.kind()
+          && before.description().equals(description)) {
+        return before;
+      }
+      int number = before == null ? known.size() : before.number();
+      Series next = new Series(number, metric.kind(), description);
       known.put(key, next);
-      changed.put(next.series(), next);
+      changed.put(number, new Definition(number, harmless(metric), isSum));
       return next;
     }
 
-    private boolean admits(TargetMetric metric) {
-      boolean isRequired = required.stream().anyMatch(metric::isNamed);
-      boolean hasRoom = metrics < (isRequired ? 2 * MAX_METRICS : MAX_METRICS);
-      metrics += hasRoom ? 1 : 0;
-      return hasRoom;
+    /** Masks before it clips, since a part of a secret would not be recognized. */
+    private TargetMetric harmless(TargetMetric metric) {
+      String name = mask.apply(metric.name());
+      if (name.length() > MAX_TEXT && !required.contains(name)) {
+        warn("names of series longer than %s characters are clipped".formatted(MAX_TEXT));
+      }
+      return new TargetMetric(
+          TextClipper.name(mask.apply(metric.source()), MAX_TEXT),
+          required.contains(name) ? name : TextClipper.name(name, MAX_TEXT),
+          metric.kind(),
+          TextClipper.text(mask.apply(metric.description()), MAX_TEXT));
     }
 
     @Override
     public void warn(String text) {
       synchronized (ProbeBuffer.this) {
-        if (warned < MAX_WARNINGS && warnings.add(text(probe + ": " + text, MAX_WARNING))) {
+        if (warned < MAX_WARNINGS
+            && warnings.add(TextClipper.text(mask.apply(probe + ": " + text), MAX_WARNING))) {
           warned++;
         }
       }
     }
+  }
+
+  private static List<String> key(TargetMetric metric) {
+    return List.of(
+        TextClipper.name(metric.source(), MAX_TEXT), TextClipper.name(metric.name(), MAX_TEXT));
   }
 
   private static double seconds(Instant from, Instant to) {

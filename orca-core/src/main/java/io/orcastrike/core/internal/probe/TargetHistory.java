@@ -29,6 +29,9 @@ public final class TargetHistory {
   private final List<LoadSlot> load = new ArrayList<>();
   private final Map<Integer, Slots> series = new TreeMap<>();
 
+  /** By source, the first second for which anything was recorded. */
+  private final Map<String, Integer> firstValues = new TreeMap<>();
+
   /** By source, the last second for which a value was set. */
   private final Map<String, Integer> lastValues = new TreeMap<>();
 
@@ -63,9 +66,13 @@ public final class TargetHistory {
     for (Sample sample : batch.samples()) {
       Slots slots = series.get(sample.series());
       if (slots != null) {
-        slots.add(sample.second() / grain, sample);
+        for (int second = sample.fromSecond(); second < sample.toSecond(); second++) {
+          slots.add(second / grain, sample);
+        }
+        String source = slots.definition.metric().source();
+        firstValues.merge(source, sample.fromSecond(), Math::min);
         if (!slots.definition.isSum()) {
-          lastValues.merge(slots.definition.metric().source(), sample.second(), Math::max);
+          lastValues.merge(source, sample.toSecond() - 1, Math::max);
         }
       }
     }
@@ -109,7 +116,7 @@ public final class TargetHistory {
     private double[] sums = {};
     private double[] seconds = {};
 
-    /** The highest value of a sample, once a slot holds several seconds. */
+    /** The highest value that was set; of a sum, the highest second. */
     private double[] peaks = {};
 
     Slots(Definition definition) {
@@ -123,12 +130,12 @@ public final class TargetHistory {
         seconds = Arrays.copyOf(seconds, length);
         peaks = Arrays.copyOf(peaks, length);
       }
-      double value = definition.isSum() ? sample.sum() : sample.sum() / sample.seconds();
+      double value = definition.isSum() ? sample.sum() : sample.peak();
       boolean isFirst = seconds[slot] == 0;
       sums[slot] += sample.sum();
       seconds[slot] += sample.seconds();
-      if (grain == 1) {
-        peaks[slot] = definition.isSum() ? sums[slot] : sums[slot] / seconds[slot];
+      if (grain == 1 && definition.isSum()) {
+        peaks[slot] = sums[slot];
       } else {
         peaks[slot] = isFirst ? value : Math.max(peaks[slot], value);
       }
@@ -143,6 +150,12 @@ public final class TargetHistory {
       }
     }
 
+    /** Returns the first slot with data. A sum has none before its source is heard. */
+    private int startSlot() {
+      String source = definition.metric().source();
+      return lastValues.containsKey(source) ? firstValues.getOrDefault(source, 0) / grain : 0;
+    }
+
     /** Returns the slot after the last one with data. A sum has none once its source is silent. */
     private int endSlot() {
       int heard = lastValues.getOrDefault(definition.metric().source(), end);
@@ -152,7 +165,7 @@ public final class TargetHistory {
     List<Point> points(int from, int width) {
       List<Point> points = new ArrayList<>();
       int until = endSlot();
-      for (int slot = from; slot < until; slot += width) {
+      for (int slot = Math.max(from, startSlot() / width * width); slot < until; slot += width) {
         Range range = new Range(slot, Math.min(until, slot + width));
         int first = slot * grain;
         int last = Math.min(end, Math.min(until, slot + width) * grain);

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.core.internal.probe.ProbeBatch.Sample;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.result.Distribution;
@@ -17,6 +18,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** From a probe's values, through the journal's encoding, to the series of a result. */
 class TargetHistoryTest {
@@ -41,7 +44,7 @@ class TargetHistoryTest {
     recorder.set(QUEUE, at(3), at(9), 5);
 
     assertThat(points(4))
-        .containsExactly(new Point(0, 1, 3, 3), new Point(2, 3, 7, 7), new Point(3, 4, 5, 5));
+        .containsExactly(new Point(0, 1, 3, 4), new Point(2, 3, 7, 7), new Point(3, 4, 5, 5));
   }
 
   @Test
@@ -60,6 +63,68 @@ class TargetHistoryTest {
     recorder.set(metric("cpu"), at(0), at(2), 0.5);
 
     assertThat(points(9)).containsExactly(new Point(0, 1, 1, 1), new Point(1, 2, 0, 0));
+  }
+
+  @Test
+  void beginsSumWhenItsSourceIsFirstHeard() throws Exception {
+    recorder.add(QUEUE, at(3), at(4), 1);
+    recorder.set(metric("cpu"), at(2), at(4), 0.5);
+
+    assertThat(points(4)).containsExactly(new Point(2, 3, 0, 0), new Point(3, 4, 1, 1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {10, 30_000})
+  void keepsPeakThatStraddlesTwoSeconds(int length) throws Exception {
+    for (int second = 0; second < length; second++) {
+      double value = second == 5 ? -1 : second == length - 3 ? 100 : -7;
+      recorder.set(QUEUE, at(second - 0.5), at(second + 0.5), value);
+      history.add(buffer.take().orElseThrow());
+      history.add(interval(second));
+    }
+
+    assertThat(history.thinned().getFirst().points().stream().map(Point::max).distinct())
+        .containsExactlyInAnyOrder(-7.0, -1.0, 100.0);
+  }
+
+  @Test
+  void storesLongPeriodInThreeSamples() {
+    recorder.set(QUEUE, at(0.5), at(80_000.25), 2);
+
+    assertThat(buffer.take().orElseThrow().samples())
+        .containsExactly(
+            new Sample(0, 0, 1, 1, 0.5, 2),
+            new Sample(0, 1, 80_000, 2, 1, 2),
+            new Sample(0, 80_000, 80_001, 0.5, 0.25, 2));
+  }
+
+  @Test
+  void clipsLongNamesAndKeepsThemApart() throws Exception {
+    String start = "x".repeat(100_000);
+    recorder.set(metric(start + "a"), at(0), at(1), 1);
+    recorder.set(metric(start + "b"), at(0), at(1), 2);
+    recorder.set(metric(start + "a"), at(1), at(2), 1);
+    points(2);
+
+    assertThat(history.thinned()).extracting(each -> each.points().size()).containsExactly(2, 1);
+    assertThat(history.thinned())
+        .extracting(each -> each.metric().name())
+        .doesNotHaveDuplicates()
+        .allMatch(name -> name.length() == 300);
+    assertThat(buffer.warnings()).singleElement().asString().contains("are clipped");
+  }
+
+  @Test
+  void keepsPeakOfThresholdWithTooManySeries() throws Exception {
+    for (int i = 0; i < 1_000; i++) {
+      recorder.set(metric("needed{pool=\"" + i + "\"}"), at(0), at(1), i);
+    }
+    points(1);
+
+    List<TargetSeries> needed = history.series(0, metric -> metric.isNamed("needed"));
+    assertThat(needed).hasSize(201);
+    assertThat(needed.getLast().points().getFirst().max()).isEqualTo(999);
+    assertThat(buffer.warnings()).singleElement().asString().contains("the rest of needed");
   }
 
   @Test
@@ -106,10 +171,11 @@ class TargetHistoryTest {
   @Test
   void masksSecrets() throws Exception {
     recorder.set(metric("calls{token=\"hunter2\"}"), at(0), at(1), 1);
+    recorder.set(metric("x".repeat(283) + "hunter2" + "x".repeat(99)), at(0), at(1), 1);
     recorder.warn("rejected hunter2");
     points(1);
 
-    assertThat(history.thinned().toString() + buffer.warnings()).doesNotContain("hunter2");
+    assertThat(history.thinned().toString() + buffer.warnings()).doesNotContain("hun");
   }
 
   private List<Point> points(int seconds) throws Exception {

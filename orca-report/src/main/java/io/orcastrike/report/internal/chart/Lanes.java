@@ -90,7 +90,7 @@ public record Lanes(int step, int cells, List<Lane> all, int open, int omitted) 
       };
     }
 
-    /** Returns the value of its highest second, with the unit. */
+    /** Returns its highest value, with the unit. */
     public String peak() {
       return Formats.number(peak * scale()) + unit();
     }
