@@ -3,7 +3,6 @@ package io.orcastrike.core.internal.drone;
 import io.orcastrike.api.Iterations;
 import io.orcastrike.core.internal.load.Assignment;
 import io.orcastrike.core.internal.load.Schedule;
-import io.orcastrike.core.internal.load.SteeredTime;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -53,7 +52,8 @@ final class IterationDriver implements WorkloadDriver {
   }
 
   private void share(User user) {
-    while (awaitResumption()) {
+    long free = 0;
+    while (await(free)) {
       long own = next.getAndIncrement();
       if (own >= ownNumbers) {
         return;
@@ -71,18 +71,22 @@ final class IterationDriver implements WorkloadDriver {
       run.counts().planned(iteration.isWarmUp(), now);
       iteration.run(now, now);
       Thread.interrupted(); // test code may have left the flag set
+      free = run.freeAt(now, run.clock().nanos());
     }
   }
 
-  /** Waits while the load is paused; false when it was stopped. */
-  private boolean awaitResumption() {
-    while (!stopping && run.isPaused(run.clock().nanos())) {
+  /** Waits until the load has passed a profile time; false when it was stopped. */
+  private boolean await(long profileTime) {
+    while (!stopping) {
       long seen = sleep.wakeUps();
-      SteeredTime time = run.schedule().time();
-      long paused = time.profileAt(run.clock().nanos() - run.t0());
-      sleep.sleepUntil(run.clock(), run.t0() + time.leaves(paused), seen);
+      long now = run.clock().nanos();
+      long at = run.t0() + run.schedule().time().leaves(Math.max(profileTime, run.profileAt(now)));
+      if (at <= now) {
+        return true;
+      }
+      sleep.sleepUntil(run.clock(), at, seen);
     }
-    return !stopping;
+    return false;
   }
 
   /** Wakes the threads that wait for the end of a pause. */

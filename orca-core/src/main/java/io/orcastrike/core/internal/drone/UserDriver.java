@@ -169,7 +169,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
     long now = run.clock().nanos();
     long free = run.profileAt(now);
     long due = free;
-    while (isActive(user, now)) {
+    while (now != SteeredTime.NEVER && isActive(user, now)) {
       long number = slot.turn() * maxUsers + user;
       if (run.schedule().hasRunOut(number)) {
         if (number < run.schedule().numbers() && !slot.hasMoved()) {
@@ -195,8 +195,9 @@ final class UserDriver implements WorkloadDriver, Runnable {
       if (!iterate(number, slot.user(), due, free, now)) {
         return;
       }
-      now = run.clock().nanos();
-      free = run.profileAt(now);
+      long end = run.clock().nanos();
+      free = run.freeAt(now, end);
+      now = awaitDue(user, free, end);
       due = pacing > 0 ? due + pacing : free;
     }
   }

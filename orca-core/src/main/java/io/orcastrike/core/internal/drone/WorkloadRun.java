@@ -22,7 +22,7 @@ public final class WorkloadRun {
   private final Clock clock;
   private final Lease lease;
   private final long t0;
-  private final long warmUpEnd;
+  private final long warmUp;
   private final MetricsRecorder recorder;
   private final WorkloadRecorder counts;
   private final List<ScenarioRecorder> scenarios;
@@ -40,7 +40,7 @@ public final class WorkloadRun {
     this.clock = clock;
     this.lease = lease;
     this.t0 = t0;
-    this.warmUpEnd = t0 + schedule.profile().bounds().warmUp().toNanos();
+    this.warmUp = schedule.profile().bounds().warmUp().toNanos();
     this.recorder = recorder;
     this.counts = recorder.workload(schedule.workload().name());
     this.scenarios =
@@ -80,8 +80,12 @@ public final class WorkloadRun {
     return schedule.time().profileAt(nanos - t0);
   }
 
-  boolean isPaused(long nanos) {
-    return schedule.time().isPaused(nanos - t0);
+  /**
+   * Returns the profile time at which a user is free after an iteration. All its time counts, even
+   * in a pause, so that users resume as far apart as they were, and not all at once.
+   */
+  long freeAt(long begin, long end) {
+    return profileAt(begin) + (end - begin);
   }
 
   WorkloadRecorder counts() {
@@ -97,7 +101,7 @@ public final class WorkloadRun {
   }
 
   boolean isWarmUp(long due) {
-    return due < warmUpEnd;
+    return profileAt(due) < warmUp;
   }
 
   /**

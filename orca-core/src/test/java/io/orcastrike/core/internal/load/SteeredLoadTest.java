@@ -53,6 +53,20 @@ class SteeredLoadTest {
   }
 
   @Test
+  void postponesTheEndOfTheWarmUp() {
+    Bench bench =
+        Bench.started(Plans.of(TEN.warmUp(Duration.ofSeconds(2)), it -> begun.incrementAndGet()));
+    bench.load.steer(SECOND, 1, true);
+    bench.load.steer(4 * SECOND, 1, false);
+    through(bench, 0, 13_000, 100);
+
+    assertThat(bench.ended().workloads())
+        .filteredOn(MetricsSnapshot.WorkloadCounts::warmUp)
+        .extracting(MetricsSnapshot.WorkloadCounts::planned)
+        .containsExactly(20L);
+  }
+
+  @Test
   void increasesRateAtGivenInstant() {
     Bench bench = Bench.started(Plans.of(TEN, it -> begun.incrementAndGet()));
     bench.load.steer(5 * SECOND, 2, false);
@@ -164,7 +178,9 @@ class SteeredLoadTest {
     bench.at(6_000);
     assertThat(begun).hasValue(2);
     bench.load.steer(7 * SECOND, 1, false);
-    bench.at(7_000).until(() -> begun.get() == 4);
+    bench.at(7_499);
+    assertThat(begun).as("they ended half a second into the pause").hasValue(2);
+    bench.at(7_500).until(() -> begun.get() == 4);
     bench.at(8_900);
     target.release();
     bench.until(() -> begun.get() == 5);
@@ -215,7 +231,9 @@ class SteeredLoadTest {
     bench.load.steer(3 * SECOND, 1, false);
     assertThat(begun).hasValue(2);
     target.release(4);
-    bench.at(3_000);
+    bench.at(3_499);
+    assertThat(begun).as("they ended half a second into the pause").hasValue(2);
+    bench.at(3_500);
     Counts counts = bench.counts().checkBalance();
     assertThat(counts.succeeded()).isEqualTo(6);
   }
