@@ -2,25 +2,35 @@ package io.orcastrike.core;
 
 import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.users;
+import static io.orcastrike.api.Metric.throughput;
 import static io.orcastrike.api.Rate.perSecond;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Plan;
+import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
+import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.bundle.PrivateFolder;
+import io.orcastrike.core.loader.ClassPathLoader;
+import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.ResultSink;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Runs in this process that somebody steers while they make load. */
 @Timeout(60)
@@ -95,6 +105,51 @@ class SteeredRunTest {
     long length = second(resume) - second(pause);
     assertThat(length).isPositive();
     assertThat(report.elapsed()).isGreaterThanOrEqualTo(Duration.ofSeconds(3 + length));
+  }
+
+  @Test
+  @Tag("machine")
+  void recoversTheThresholdsOfAPausedSwarm(@TempDir Path folder, @TempDir Path copy)
+      throws Exception {
+    Plan plan =
+        Plan.named("paused")
+            .load("load", arrivalRate(perSecond(50)).hold(Duration.ofSeconds(6)))
+            .scenario("a", it -> begun.countDown())
+            .threshold(throughput().above(perSecond(40)))
+            .threshold(throughput().above(perSecond(10)).over(Duration.ofSeconds(2)))
+            .finalCheck(
+                "copies the journal",
+                run ->
+                    Files.copy(
+                        PrivateFolder.in(folder).resolve("journal"),
+                        PrivateFolder.makeIn(copy).resolve("journal")))
+            .build();
+    ClassPathLoader loader = new ClassPathLoader(() -> parameters -> plan);
+    CountDownLatch paused = new CountDownLatch(1);
+    RunReport live;
+    try (InProcessTransport transport = new InProcessTransport()) {
+      Swarm swarm = Swarm.on(transport).timing(ProtocolTiming.SWARM.scaled(0.3));
+      try (SwarmDrone drone = Orca.drone(loader, swarm).start();
+          Run run =
+              Orca.test(loader, loader.name())
+                  .on(swarm)
+                  .folder(folder)
+                  .maxLag(LONG)
+                  .sink(new Watching(progress -> progress.steering().paused(), paused))
+                  .start()) {
+        begun.await();
+        run.steer(new SteeringCommand.Pause(), "a test");
+        paused.await();
+        run.steer(new SteeringCommand.Resume(), "a test");
+        live = run.await();
+      }
+    }
+
+    RunReport recovered = Orca.recover(loader, copy).report();
+
+    assertThat(live.verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(recovered.thresholds())
+        .startsWith(live.thresholds().get(0), live.thresholds().get(1));
   }
 
   /** Tells when a run stands so. */

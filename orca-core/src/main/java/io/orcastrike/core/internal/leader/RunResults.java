@@ -77,6 +77,11 @@ public final class RunResults {
     RunAggregator.Listener listener =
         new RunAggregator.Listener() {
           @Override
+          public boolean isMeasured(MetricsSnapshot snapshot) {
+            return plan.get().isMeasured(snapshot.from(), snapshot.to());
+          }
+
+          @Override
           public long failed(Unfinished iterations, Second second) {
             return evaluator.failed(plan.get(), iterations, second);
           }

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,14 +95,22 @@ public final class RunPlan {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Returns the first whole second in which no workload warms up. */
+  /** Tells whether any workload has measured load, unpaused, between two seconds of the run. */
+  public boolean isMeasured(int fromSecond, int toSecond) {
+    SteeredTime time = schedules.getFirst().time();
+    long from = time.profileAt(fromSecond * 1_000_000_000L);
+    long to = time.profileAt(toSecond * 1_000_000_000L);
+    return from < to && warmUps().anyMatch(warmUp -> warmUp < to);
+  }
+
+  private LongStream warmUps() {
+    return schedules.stream().mapToLong(each -> each.profile().bounds().warmUp().toNanos());
+  }
+
+  /** Returns the first whole second in which no workload warms up. Pauses postpone it. */
   public int measuredFrom() {
-    long nanos =
-        schedules.stream()
-            .mapToLong(each -> each.profile().bounds().warmUp().toNanos())
-            .max()
-            .orElse(0);
-    return (int) Math.ceilDiv(nanos, 1_000_000_000L);
+    long reached = schedules.getFirst().time().reaches(warmUps().max().orElse(0));
+    return Math.clamp(Math.ceilDiv(reached, 1_000_000_000L), 0, Integer.MAX_VALUE);
   }
 
   /** Says which feeders have too few rows for their loads, as far as that is known beforehand. */

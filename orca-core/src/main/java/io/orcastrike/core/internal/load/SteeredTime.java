@@ -90,7 +90,7 @@ public final class SteeredTime {
    * Returns when τ first reaches a profile time, or {@code NEVER} if an open-ended pause comes
    * first.
    */
-  long reaches(long profile) {
+  public long reaches(long profile) {
     for (int i = 0; i < pieces.size(); i++) {
       Piece piece = pieces.get(i);
       boolean within = i == pieces.size() - 1 || profile <= pieces.get(i + 1).profile;

@@ -27,14 +27,19 @@ public final class DroneAggregator {
   private int covered;
   private boolean finished;
 
-  void add(MetricsSnapshot snapshot, boolean closes) {
+  /**
+   * Adds a part of a snapshot.
+   *
+   * @param isMeasured whether its wake-ups count; those of a pause say nothing about the load
+   */
+  void add(MetricsSnapshot snapshot, boolean closes, boolean isMeasured) {
     received.add(snapshot);
     sums.add(MetricsSnapshotBuilder.builder(snapshot).unfinished(List.of()).build());
     if (closes) {
       covered = Math.max(covered, snapshot.to());
       last = snapshot.drone();
       lag.add(last.lag());
-      probe.add(last.probe());
+      probe.add(isMeasured ? last.probe() : Distribution.EMPTY);
       worst = worst.worst(last.health());
       namesOverflowed |= last.namesOverflowed();
     }

@@ -30,12 +30,15 @@ final class FailedTimeReader implements MetricReader {
   public Sample sample(RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
     Second second = lag.second();
     Schedule schedule = Selection.workload(plan, workload);
-    double end = second.number() + 0.5;
-    double afterLoad = Math.max(0, end - schedule.end() / 1e9);
+    LoadClock clock = LoadClock.of(plan);
+    double middle = second.number() + 0.5;
     Sample sample = new Sample();
     for (SeriesStats series : second.counts().series(this::isFailure)) {
       double micros =
           series.service().mean() + (double) series.pausedMicros() / Math.max(1, series.count());
+      // A user's iteration takes the same time of the load, whether or not it ran in a pause.
+      double end = middle - clock.pausedBefore(middle - micros / 1e6);
+      double afterLoad = Math.max(0, end - LoadClock.end(schedule));
       double measured =
           series.key().warmUp()
               ? Math.min(micros / 1e6, end - Selection.warmUpEnd(schedule))
@@ -83,7 +86,7 @@ final class FailedTimeReader implements MetricReader {
 
   @Override
   public Optional<MetricReading> readSecond(Sample sample, RunPlan plan, int second) {
-    double users = Math.max(1, Selection.workload(plan, workload).targetAt(second + 0.5));
+    double users = Math.max(1, Selection.workload(plan, workload).target(second + 0.5));
     double share = Math.min(1, sample.count / users);
     return Optional.of(new MetricReading(share, share, share, sample.count));
   }
@@ -92,7 +95,7 @@ final class FailedTimeReader implements MetricReader {
   public OptionalLong onset(Measurements run) {
     Schedule schedule = Selection.workload(run.plan(), workload);
     return stalls.seconds(run, schedule) / run.seconds(schedule) >= HANG
-        ? stalls.start(workload)
+        ? stalls.start(run.clock(), workload)
         : OptionalLong.empty();
   }
 

@@ -128,7 +128,8 @@ record GeneratorLag(Second second, Duration maxLag, Map<SeriesKey, Long> doubtfu
     return most;
   }
 
-  private static long longest(MetricsAggregator counts, Selector of) {
+  /** Returns the longest successful iteration of the selected scenarios, in microseconds. */
+  static long longest(MetricsAggregator counts, Selector of) {
     return counts.longestSuccess((workload, scenario) -> of.covers(scenario)).orElse(0);
   }
 

@@ -30,6 +30,10 @@ public record Measurements(
     TargetHistory target) {
   private static final int STEPS_PER_SECOND = 10;
 
+  LoadClock clock() {
+    return LoadClock.of(plan);
+  }
+
   /** Returns how long a workload's measured load lasted, in seconds. */
   double seconds(Schedule workload) {
     return between(start(workload), end(workload));
@@ -108,11 +112,11 @@ public record Measurements(
     return workloads.stream().mapToDouble(Measurements::start).min().orElse(0);
   }
 
-  /** Uses the profile's time, which stands still while the run is paused. */
   private static double start(Schedule workload) {
-    return workload.time().profileAt(workload.profile().bounds().warmUp().toNanos()) / 1e9;
+    return Selection.warmUpEnd(workload);
   }
 
+  /** Uses the time of the load, which stands still while the run is paused. */
   private double end(Schedule workload) {
     long nanos = (long) (stopped.applyAsDouble(workload.workload().name()) * 1e9);
     return workload.time().profileAt(Math.min(workload.end(), nanos)) / 1e9;

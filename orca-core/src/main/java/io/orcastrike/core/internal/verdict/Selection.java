@@ -44,7 +44,7 @@ final class Selection {
         .orElseThrow();
   }
 
-  /** Returns the end of a workload's warm-up, in seconds of the run. */
+  /** Returns the end of a workload's warm-up, in seconds of the {@linkplain LoadClock load}. */
   static double warmUpEnd(Schedule workload) {
     return workload.profile().bounds().warmUp().toNanos() / 1e9;
   }

@@ -61,16 +61,18 @@ record SlowdownReader(Slowdowns slowdowns, Function<SeriesKey, OptionalLong> flo
 
   @Override
   public String explain(Sample whole, Measurements run, boolean passed) {
-    return passed ? "" : slowdowns.worst(floorMicros).map(SlowdownReader::describe).orElse("");
+    return passed
+        ? ""
+        : slowdowns.worst(floorMicros).map(worst -> describe(worst, run.clock())).orElse("");
   }
 
-  private static String describe(StepHistory.Slowdown worst) {
+  private static String describe(StepHistory.Slowdown worst, LoadClock clock) {
     return "%s slowed to %s s; from %s to %s the target served %s/s%s"
         .formatted(
             Selection.name(worst.step().scenario(), worst.step().step()),
             Formats.number(worst.micros() / 1e6, 2),
-            Formats.clock(worst.from()),
-            Formats.clock(worst.to()),
+            Formats.clock(clock.runSecond(worst.from())),
+            Formats.clock(clock.runSecond(worst.to())),
             Formats.number(worst.served()),
             worst.started() - worst.served() < 0.1
                 ? ""

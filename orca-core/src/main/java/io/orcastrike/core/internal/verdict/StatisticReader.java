@@ -156,7 +156,9 @@ final class StatisticReader implements MetricReader {
     }
     double below = threshold.comparison().isMinimum() ? sample.tolerated : 0;
     double place = Math.ceil(below + rank * (sample.size - sample.tolerated) - 1e-6);
-    return place < 1 ? 0 : valueAtPlace(values, sample, Math.min(place, sample.size) - 0.5) / unit;
+    return place < 1
+        ? 0
+        : valueAtPlace(values, sample, Math.min(place, (double) sample.size) - 0.5) / unit;
   }
 
   /**

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * The times of a step's successful calls, ordered by their start. The start is inferred from the
- * second in which a call ended, so it is accurate to half a second.
+ * second in which a call ended, so it is accurate to half a second. Times are those of the
+ * {@linkplain LoadClock load}.
  *
  * <p>Used by one thread at a time.
  */
@@ -73,8 +74,9 @@ final class StepHistory {
   }
 
   /** Adds the calls that ended in a second, and by how much the drones may have delayed them. */
-  void add(Second second, Distribution micros, long lagMicros) {
-    while (second.number() / secondsPerSlot >= MAX_SLOTS) {
+  void add(LoadClock clock, Second second, Distribution micros, long lagMicros) {
+    int now = clock.at(second.number());
+    while (now / secondsPerSlot >= MAX_SLOTS) {
       coarsen();
     }
     List<Distribution.Bucket> buckets =
@@ -82,11 +84,11 @@ final class StepHistory {
             ? List.of(new Distribution.Bucket(0, micros.count()))
             : micros.buckets();
     for (Distribution.Bucket bucket : buckets) {
-      Calls slot = slot(second.start(bucket.upTo()));
+      Calls slot = slot(clock.at(second.start(bucket.upTo())));
       slot.times.add(bucket.upTo(), bucket.count());
       slot.withoutLag.add(bucket.upTo() - lagMicros, bucket.count());
     }
-    slot(second.number()).ended += micros.count();
+    slot(now).ended += clock.isPaused(second.number()) ? 0 : micros.count();
   }
 
   /**

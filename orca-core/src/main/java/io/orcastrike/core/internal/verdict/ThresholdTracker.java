@@ -7,8 +7,9 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.ThresholdResultData;
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
@@ -16,7 +17,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * Evaluates a threshold on what the drones measure, each second during the run and at the end.
+ * Evaluates a threshold on what the drones measure, each second during the run and at the end. It
+ * counts the seconds of the {@linkplain LoadClock load}, so no window or breach includes a pause.
  *
  * <p>Used by one thread at a time.
  */
@@ -42,6 +44,8 @@ final class ThresholdTracker implements ThresholdEvaluator {
 
   private final BreachOnset onset = new BreachOnset();
 
+  private final Postponed postponed = new Postponed();
+  private int evaluated;
   private OptionalDouble worstBreach = OptionalDouble.empty();
   private OptionalDouble worstPass = OptionalDouble.empty();
 
@@ -77,36 +81,62 @@ final class ThresholdTracker implements ThresholdEvaluator {
 
   @Override
   public void add(RunPlan plan, GeneratorLag lag) {
+    LoadClock clock = LoadClock.of(plan);
     Second second = lag.second();
-    Sample sample =
-        reader.sample(plan, lag, tolerates() ? Optional.of(worstSeconds) : Optional.empty());
-    Collection<Sample> breaches = worstSeconds.takeLatest();
+    Map<Integer, Sample> breaches = new HashMap<>();
+    MetricReader.Breaches collector =
+        (at, breach) -> breaches.merge(clock.place(at), breach, Sample::add);
+    Sample sample = reader.sample(plan, lag, Optional.of(collector).filter(any -> tolerates()));
+    int place = clock.place(second.number());
+    if (clock.isPaused(second.number())) {
+      postponed.add(place, sample, breaches);
+    } else {
+      postponed.release(place, sample, breaches);
+      evaluate(plan, sample, breaches, second.endsExactly() && reader.endsExactly(place));
+    }
+  }
+
+  @Override
+  public void end(RunPlan plan) {
+    while (!postponed.isEmpty()) {
+      Sample sample = new Sample();
+      Map<Integer, Sample> breaches = new HashMap<>();
+      postponed.release(postponed.first(), sample, breaches);
+      // These seconds have no load, so their totals mean nothing.
+      evaluate(plan, sample, breaches, !reader.isTotal());
+    }
+  }
+
+  /** Evaluates the next second of the load. */
+  private void evaluate(
+      RunPlan plan, Sample sample, Map<Integer, Sample> breaches, boolean isExact) {
+    int second = evaluated++;
+    if (tolerates() && reader.isBreach(sample, second)) {
+      breaches.put(second, Sample.of((long) sample.count, 1));
+    }
+    breaches.forEach(worstSeconds::add);
     // Calls that crossed the bound in several seconds and end in one show a breach that began
     // earlier.
-    long began = second.end() - (window.isPresent() ? Math.max(0, breaches.size() - 1L) : 0);
+    long began = evaluated - (window.isPresent() ? Math.max(0, breaches.size() - 1L) : 0);
     seconds.add(sample);
     watchOnset(plan, second, sample);
-    Optional<Sample> evaluated =
-        window.isPresent()
-            ? slide(plan, second, sample, Sample.sum(breaches.stream()))
-            : runSoFar();
-    evaluated
+    window.ifPresent(it -> it.add(sample, Sample.sum(breaches.values().stream()), isExact));
+    (window.isPresent() ? sum(window.get(), plan) : runSoFar())
         .flatMap(sum -> reader.read(sum, 0))
         .ifPresent(
             reading -> {
               remember(reading);
-
-              certain.observe(isBreach(reading, it -> it.best(threshold)), second.end(), began);
-              possible.observe(isBreach(reading, it -> it.worst(threshold)), second.end(), began);
+              certain.observe(isBreach(reading, it -> it.best(threshold)), evaluated, began);
+              possible.observe(isBreach(reading, it -> it.worst(threshold)), evaluated, began);
             });
   }
 
-  private void watchOnset(RunPlan plan, Second second, Sample sample) {
+  private void watchOnset(RunPlan plan, int second, Sample sample) {
     if (reader.isCumulative() && threshold.comparison().isMinimum()) {
       return; // too low a total has no time
     }
     Optional<MetricReading> read =
-        reader.readSecond(reader.isCumulative() ? seconds : sample, plan, second.number());
+        reader.readSecond(reader.isCumulative() ? seconds : sample, plan, second);
     if (read.isEmpty()) {
       return;
     }
@@ -114,15 +144,12 @@ final class ThresholdTracker implements ThresholdEvaluator {
       onset.passed();
     } else {
       double events = reader.isTotal() ? MIN_BEYOND : read.get().beyond();
-      onset.failed(
-          second.end(), !tolerates() && reader.failsAtOnce(threshold.bound()) ? 0 : events);
+      onset.failed(second + 1L, !tolerates() && reader.failsAtOnce(threshold.bound()) ? 0 : events);
     }
   }
 
-  /** Moves the window, and returns its sum if it can be evaluated. */
-  private Optional<Sample> slide(RunPlan plan, Second second, Sample sample, Sample breaches) {
-    Window moved = window.orElseThrow();
-    moved.add(sample, breaches, second.endsExactly());
+  /** Returns the sum of a window if it can be evaluated. */
+  private Optional<Sample> sum(Window moved, RunPlan plan) {
     boolean isMeasured =
         plan.schedules().stream().anyMatch(each -> moved.start() >= Selection.warmUpEnd(each));
     return isMeasured && moved.isExact() && reader.accepts(moved.start())
@@ -256,7 +283,10 @@ final class ThresholdTracker implements ThresholdEvaluator {
       State state, OptionalDouble observed, Measurements run, String explanation) {
     return ThresholdResultData.builder(threshold, origin, state)
         .observed(observed.stream().filter(Double::isFinite).findAny())
-        .firstBreach(state == State.PASSED ? OptionalLong.empty() : firstBreach(state, run))
+        .firstBreach(
+            state == State.PASSED
+                ? OptionalLong.empty()
+                : firstBreach(state, run).stream().map(run.clock()::runSecond).findAny())
         .explanation(explanation)
         .build();
   }

@@ -22,6 +22,7 @@ final class TotalReader implements MetricReader {
   private final Slowdowns slowdowns;
   private final Selector of;
   private final boolean isMinimum;
+  private final PauseWake wake = new PauseWake();
   private int fullLoadFrom = Integer.MAX_VALUE;
   private boolean isLoaded;
 
@@ -41,44 +42,52 @@ final class TotalReader implements MetricReader {
             ? counts.counters().getOrDefault(counter(), 0L)
             : counts.count(Selection.series(of, IterationOutcome.SUCCEEDED));
     List<Schedule> workloads = Selection.workloads(plan, of);
+    LoadClock clock = LoadClock.of(plan);
     boolean isMeasured =
-        workloads.stream().anyMatch(each -> second.end() > Selection.warmUpEnd(each));
+        !clock.isPaused(second.number())
+            && workloads.stream()
+                .anyMatch(each -> clock.at(second.end()) > Selection.warmUpEnd(each));
     Sample sample = Sample.of(count, isMeasured ? 1 : 0);
     sample.load(counts.totals(Selection.workloadNames(plan, of), false), of, lag);
     sample.stalledMicros = lag.stalled();
     sample.delayMicros = lag.stalledDuring(of);
-    watchLoad(workloads, second, sample);
-    boolean isBreach =
-        isCounter()
-            ? !isMinimum && count > 0
-            : accepts(second.number())
-                && !threshold.comparison().passes((double) count, threshold.bound());
-    if (breaches.isPresent() && isBreach) {
-
-      breaches.get().add(second.number(), Sample.of(count, 1));
-    }
+    watchLoad(workloads, clock, second, sample);
+    wake.add(clock, second, GeneratorLag.longest(second.whole(), of));
     return sample;
   }
 
-  private void watchLoad(List<Schedule> workloads, Second second, Sample sample) {
+  @Override
+  public boolean isBreach(Sample sample, int second) {
+    return isCounter()
+        ? !isMinimum && sample.count > 0
+        : sample.total > 0
+            && accepts(second)
+            && endsExactly(second)
+            && !threshold.comparison().passes(sample.count, threshold.bound());
+  }
+
+  @Override
+  public boolean endsExactly(int second) {
+    return !wake.covers(second + 1);
+  }
+
+  private void watchLoad(List<Schedule> workloads, LoadClock clock, Second second, Sample sample) {
     double start = workloads.stream().mapToDouble(Selection::warmUpEnd).max().orElse(0);
     double end =
         workloads.stream().mapToLong(each -> each.profile().duration().toNanos()).max().orElse(0)
             / 1e9;
     long oldest = second.counts().oldestMicros();
-    boolean firstHaveFinished = second.end() - oldest / 1e6 >= start + 1;
-    if (second.endsExactly() && (firstHaveFinished || second.end() >= (start + end) / 2)) {
-      fullLoadFrom = Math.min(fullLoadFrom, second.end());
+    int now = clock.place(second.number()) + 1;
+    boolean firstHaveFinished = clock.at(second.end() - oldest / 1e6) >= start + 1;
+    if (second.endsExactly() && (firstHaveFinished || now >= (start + end) / 2)) {
+      fullLoadFrom = Math.min(fullLoadFrom, now);
     }
     // Users that wait for the target start nothing, but their load has not ended.
     boolean usersWait =
         oldest > 0
             && workloads.stream()
                 .anyMatch(
-                    each ->
-                        each.profile() instanceof Users
-                            && each.time().changes() == 0
-                            && second.end() <= each.end() / 1e9);
+                    each -> each.profile() instanceof Users && second.end() <= each.end() / 1e9);
     isLoaded = sample.planned > 0 || usersWait;
   }
 
@@ -121,7 +130,12 @@ final class TotalReader implements MetricReader {
 
   @Override
   public String explain(Sample whole, Measurements run, boolean passed) {
-    return isCounter() && !run.whole().counters().containsKey(counter()) ? "never counted" : "";
+    if (isCounter() && !run.whole().counters().containsKey(counter())) {
+      return "never counted";
+    }
+    return passed && wake.occurred() && threshold.over().isPresent()
+        ? "windows just after a pause were left out, because iterations outlasted it"
+        : "";
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Threshold;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,7 +13,7 @@ import java.util.TreeSet;
  *
  * <p>Used by one thread at a time.
  */
-final class WorstSeconds implements MetricReader.Breaches {
+final class WorstSeconds {
   /** How many seconds are kept beyond those that are left out. */
   private static final int SPARE = 3_600;
 
@@ -23,8 +22,6 @@ final class WorstSeconds implements MetricReader.Breaches {
 
   /** The keys of {@link #seconds}. One must be taken out while its sample changes. */
   private final NavigableSet<Integer> worstFirst;
-
-  private Map<Integer, Sample> latest = new HashMap<>();
 
   WorstSeconds(Threshold threshold, boolean isTotal) {
     this.tolerated = threshold.holdingFor().toSeconds();
@@ -36,25 +33,16 @@ final class WorstSeconds implements MetricReader.Breaches {
                 .thenComparing(Comparator.naturalOrder()));
   }
 
-  @Override
-  public void add(int second, Sample breach) {
+  void add(int second, Sample breach) {
     Sample sum = seconds.computeIfAbsent(second, unused -> new Sample());
     worstFirst.remove(second);
     sum.add(breach);
     worstFirst.add(second);
-    latest.computeIfAbsent(second, unused -> new Sample()).add(breach);
     if (seconds.size() - 2 * SPARE > tolerated) {
       while (seconds.size() - SPARE > tolerated) {
         seconds.remove(worstFirst.removeLast());
       }
     }
-  }
-
-  /** Returns the breaches added since the last call, one for each second in which some happened. */
-  Collection<Sample> takeLatest() {
-    Collection<Sample> taken = latest.values();
-    latest = new HashMap<>();
-    return taken;
   }
 
   /** Returns the sum of the breaches that are left out. */

@@ -156,6 +156,12 @@ public final class Slices {
         Distribution.EMPTY, times(100, millis * 1_000), DroneHealthData.UNKNOWN, false);
   }
 
+  /** Sets the age of the oldest iteration that is still running. */
+  public Slices oldest(long millis) {
+    generator = DroneStatsBuilder.builder(generator).oldestMicros(millis * 1_000).build();
+    return this;
+  }
+
   public Slices check(String scenario, String name, long passed, long failed) {
     checks.add(new CheckResult(scenario, name, passed, failed));
     return this;

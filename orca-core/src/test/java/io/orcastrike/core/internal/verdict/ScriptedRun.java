@@ -7,6 +7,7 @@ import io.orcastrike.api.Workload;
 import io.orcastrike.core.internal.leader.RunResults;
 import io.orcastrike.core.internal.load.Plans;
 import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.load.SteeredTime;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
@@ -26,6 +27,8 @@ import java.util.stream.IntStream;
 final class ScriptedRun {
   private final Plan plan;
   private final RunResults results;
+  private SteeredTime time = SteeredTime.UNSTEERED;
+  private boolean isPaused;
   private int nextSecond;
 
   /** Creates a run with the drones "d1", "d2" and so on. */
@@ -33,7 +36,9 @@ final class ScriptedRun {
     RunPlan runPlan = Plans.runPlan(plan);
     List<String> names = IntStream.rangeClosed(1, drones).mapToObj(i -> "d" + i).toList();
     this.plan = plan;
-    this.results = new RunResults(() -> runPlan, names, maxLag, (cut, drone) -> {}, second -> {});
+    this.results =
+        new RunResults(
+            () -> runPlan.steered(time), names, maxLag, (cut, drone) -> {}, second -> {});
   }
 
   ScriptedRun(Plan plan, int drones) {
@@ -64,6 +69,19 @@ final class ScriptedRun {
 
   /** Adds the next seconds of the first drone. */
   ScriptedRun seconds(int count, UnaryOperator<Slices> each) {
+    return seconds(count, each, false);
+  }
+
+  /** Adds seconds in which the run is paused. The next other second resumes it. */
+  ScriptedRun paused(int count, UnaryOperator<Slices> each) {
+    return seconds(count, each, true);
+  }
+
+  private ScriptedRun seconds(int count, UnaryOperator<Slices> each, boolean paused) {
+    if (paused != isPaused) {
+      time = time.changed(nextSecond * 1_000_000_000L, 1, paused);
+      isPaused = paused;
+    }
     for (int i = 0; i < count; i++) {
       add(0, each.apply(Slices.second(nextSecond++)));
     }

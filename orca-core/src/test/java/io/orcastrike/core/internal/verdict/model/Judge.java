@@ -46,6 +46,29 @@ public final class Judge {
                 "%s%n  %s: %s%n  %s".formatted(problem, report.verdict(), report.reasons(), run));
   }
 
+  /** Returns what is wrong with Orca's result for a seed if the run is paused. */
+  static Optional<String> checkPaused(long seed) {
+    RandomGenerator random = new SplittableRandom(seed);
+    ModelRun run = withManyThresholds(ModelRun.of(seed), random);
+    Pauses pauses = Pauses.draw(random, run.design(), run.fault());
+    RunReport report = run.report(pauses);
+    return check(run, report)
+        .map(
+            problem ->
+                "%s%n  %s: %s%n  %s%n  %s"
+                    .formatted(problem, report.verdict(), report.reasons(), pauses, run));
+  }
+
+  /** Gives a run without a fault thresholds of many kinds, all of which its target keeps. */
+  private static ModelRun withManyThresholds(ModelRun run, RandomGenerator random) {
+    Thresholds source = new Thresholds(random, run.design(), run.healthy(), 0);
+    ModelRun extended = run;
+    for (int i = 0; i < 15 && run.fault() == Fault.NONE; i++) {
+      extended = source.any().map(extended::with).orElse(extended);
+    }
+    return extended;
+  }
+
   /** Tells whether the result for a seed is wrong with a mistake planted. */
   public static boolean finds(Mistake mistake, long seed) {
     ModelRun run = ModelRun.of(seed);

@@ -41,6 +41,17 @@ class JudgeTest {
         .isEqualTo(run.family() == ModelRun.Family.HEALTHY);
   }
 
+  static LongStream pausedSeeds() {
+    return LongStream.range(0, 30 + RandomCases.times(10))
+        .filter(seed -> ModelRun.familyOf(seed) != ModelRun.Family.DISTURBED);
+  }
+
+  @ParameterizedTest
+  @MethodSource("pausedSeeds")
+  void givesAPausedRunTheRightVerdict(long seed) {
+    assertThat(Judge.checkPaused(seed)).isEmpty();
+  }
+
   @Tag("machine")
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")

@@ -211,7 +211,7 @@ final class Replay {
     }
 
     private void schedule(History.Drop drop) {
-      boolean warm = History.isWarmUp(drop.load(), drop.due());
+      boolean warm = drop.isWarmUp();
       WorkloadRecorder counts = recorder.workload(drop.load().name());
       events.add(
           new Event(
