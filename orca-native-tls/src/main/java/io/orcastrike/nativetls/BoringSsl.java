@@ -23,7 +23,11 @@ public final class BoringSsl implements TlsProvider {
   /** The JDK's limit. Conscrypt's own, 10, would keep most users from resuming. */
   private static final int MAX_SESSIONS = 20_480;
 
-  private final Optional<String> failure = load();
+  /** Empty if the library did not load. */
+  private final Optional<Algorithms> algorithms = load();
+
+  private final Optional<String> failure =
+      algorithms.map(Algorithms::obstacle).orElse(Optional.of("the native library did not load"));
   private final BufferAllocator buffers = new DirectBuffers();
 
   /** Loads the native library, if it can be loaded. */
@@ -57,15 +61,16 @@ public final class BoringSsl implements TlsProvider {
 
   @Override
   public void configure(SSLEngine engine) {
+    algorithms.orElseThrow().restrict(engine);
     Conscrypt.setBufferAllocator(engine, buffers);
     Conscrypt.setUseSessionTickets(engine, true); // for TLS 1.2, as the JDK and browsers do
   }
 
-  private static Optional<String> load() {
+  private static Optional<Algorithms> load() {
     try {
       Conscrypt.checkAvailability();
-      return Optional.empty();
-    } catch (LinkageError | IllegalCallerException e) {
+      return Optional.of(new Algorithms());
+    } catch (LinkageError | IllegalCallerException | GeneralSecurityException e) {
       // Not part of the result, since it may name a random file.
       System.getLogger(BoringSsl.class.getName())
           .log(
@@ -73,7 +78,7 @@ public final class BoringSsl implements TlsProvider {
               "using the JDK's TLS, since the native library did not load; check that the platform"
                   + " is supported and that the temporary folder is not mounted noexec: "
                   + e.getMessage());
-      return Optional.of("the native library did not load");
+      return Optional.empty();
     }
   }
 }

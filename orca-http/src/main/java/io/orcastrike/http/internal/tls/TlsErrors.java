@@ -20,9 +20,18 @@ public final class TlsErrors {
     }
     String name = reason.group(2).toLowerCase(Locale.ROOT);
     String text = reason.group(1) == null ? name : "Received fatal alert: " + name; // as the JDK
-    if (name.equals("handshake_failure")) {
-      text += "; unless the server requires a client certificate, try withoutNativeTls()";
-    }
-    return new SSLException(text); // without the cause, whose message reports would append
+    // Without the cause, whose message reports would append.
+    return new SSLException(text + advice(name));
+  }
+
+  private static String advice(String reason) {
+    return switch (reason) {
+      case "handshake_failure" ->
+          "; the server may need a client certificate, a cipher in jdk.tls.disabledAlgorithms, or"
+              + " withoutNativeTls()";
+      case "protocol_version", "unsupported_protocol" ->
+          "; the server may need a TLS version in jdk.tls.disabledAlgorithms";
+      default -> "";
+    };
   }
 }

@@ -1,0 +1,94 @@
+package io.orcastrike.nativetls;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.http.Http;
+import io.orcastrike.http.HttpBuilder;
+import io.orcastrike.http.internal.socket.TlsSettings;
+import io.orcastrike.http.internal.socket.TlsSettings.Peer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import org.conscrypt.Conscrypt;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Timeout(120)
+class DisabledAlgorithmsTest {
+  @Test
+  void offersOnlyWhatJdkOffers() throws Exception {
+    SSLParameters jdk = SSLContext.getDefault().getDefaultSSLParameters();
+
+    SSLEngine engine = TlsSettings.STANDARD.engine(new Peer("localhost", 1, true), List.of("h2"));
+
+    assertThat(Conscrypt.isConscrypt(engine)).isTrue();
+    assertThat(engine.getEnabledCipherSuites())
+        .isSubsetOf(jdk.getCipherSuites())
+        .contains("TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256");
+    assertThat(engine.getEnabledProtocols()).isSubsetOf(jdk.getProtocols());
+  }
+
+  /** The JDK reads the property once, so each client has a JVM of its own. */
+  @ParameterizedTest
+  @Tag("machine")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          AES_128_CBC | TLSv1.2 | TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA | BoringSSL: .*a cipher in jdk.tls.disabledAlgorithms.*
+          AES_128_CBC | TLSv1.2 | TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA | BoringSSL: hello
+          TLSv1.2     | TLSv1.2 | TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA | BoringSSL: .*a TLS version in jdk.tls.disabledAlgorithms.*
+          TLS_AES_128_GCM_SHA256 | TLSv1.3 | TLS_AES_128_GCM_SHA256 | JDK .*cannot disable TLS_AES_128_GCM_SHA256.*handshake_failure.*
+          """)
+  void followsChangedProperty(
+      String disabled, String protocol, String suite, String outcome, @TempDir Path folder)
+      throws Exception {
+    Path properties =
+        Files.writeString(folder.resolve("security"), "jdk.tls.disabledAlgorithms=" + disabled);
+    TlsServer.Script onlySuite =
+        line -> {
+          line.tls().setEnabledCipherSuites(new String[] {suite});
+          line.greet();
+        };
+    try (TlsServer server = new TlsServer("server", protocol, onlySuite)) {
+      Process java =
+          new ProcessBuilder(
+                  Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                  "--enable-native-access=ALL-UNNAMED",
+                  "-Djava.security.properties=" + properties,
+                  "-cp",
+                  System.getProperty("java.class.path"),
+                  Client.class.getName(),
+                  "https://127.0.0.1:" + server.port())
+              .redirectErrorStream(true)
+              .start();
+
+      assertThat(java.getInputStream()).asString(UTF_8).containsPattern("(?m)^" + outcome + "$");
+      assertThat(java.waitFor()).isZero();
+    }
+  }
+
+  static final class Client {
+    private Client() {}
+
+    public static void main(String[] arguments) throws Exception {
+      HttpBuilder client = Http.to(arguments[0]).sharedConnections(1).trustAll();
+      String outcome;
+      try {
+        outcome = BothProviders.get(client);
+      } catch (SSLException e) {
+        outcome = e.getMessage();
+      }
+      System.out.println(CertificatesTest.reported(client) + ": " + outcome);
+    }
+  }
+}
