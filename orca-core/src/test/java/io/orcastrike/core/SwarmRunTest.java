@@ -9,6 +9,8 @@ import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.LossPolicy.Kind;
 import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.protocol.Channels;
+import io.orcastrike.core.internal.protocol.Header;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.result.DroneResult;
@@ -17,6 +19,8 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
+import io.orcastrike.spi.Transport;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -111,6 +115,26 @@ class SwarmRunTest {
         .map(Notice::toString)
         .containsExactly(
             "0 of 1 drones joined; strict refused: this drone may not run " + loader.name());
+  }
+
+  @Test
+  void refusesLeaderOfAnotherProtocolInLeadersVersion() throws Exception {
+    String announcement =
+        """
+        {"header": {"version": 999, "run": "r", "leader": "l", "sender": "l", "number": 1, "sentAt": 1},
+         "message": {"type": "unheard-of"}}
+        """;
+    Channels channels = new Channels("tests");
+    drone("a");
+    try (Transport.Subscription leader = transport.subscribe(channels.leader("r"))) {
+      transport.publish(channels.announce(), announcement.getBytes(StandardCharsets.UTF_8));
+
+      assertThat(leader.next(Duration.ofSeconds(30)).orElseThrow())
+          .asString(StandardCharsets.UTF_8)
+          .contains("\"version\":999", "\"type\":\"refuse\"")
+          .contains("protocol version 999 and this drone version " + Header.VERSION);
+    }
+    assertThat(drones.getFirst().isBusy()).isFalse();
   }
 
   @Test

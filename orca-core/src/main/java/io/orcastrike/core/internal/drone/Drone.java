@@ -6,10 +6,13 @@ import io.orcastrike.core.internal.protocol.ClockReading;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.CodecException;
 import io.orcastrike.core.internal.protocol.DroneStateMachine;
+import io.orcastrike.core.internal.protocol.DropLog;
 import io.orcastrike.core.internal.protocol.Effect;
 import io.orcastrike.core.internal.protocol.Envelope;
+import io.orcastrike.core.internal.protocol.Header;
 import io.orcastrike.core.internal.protocol.Identity;
 import io.orcastrike.core.internal.protocol.Message;
+import io.orcastrike.core.internal.protocol.VersionException;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.time.Duration;
@@ -38,6 +41,10 @@ public final class Drone implements Runnable, AutoCloseable {
   private final Channels channels;
   private final Codec codec = new Codec();
   private final DroneStateMachine machine;
+  private final DropLog dropped =
+      new DropLog(reason -> LOG.warn("drone {} dropped a message: {}", name(), reason));
+  private final DropLog mismatches =
+      new DropLog(reason -> LOG.warn("drone {} cannot join a run: {}", name(), reason));
   private @Nullable Preparation preparing;
   private @Nullable DroneTestContext prepared;
   private @Nullable DroneRun run;
@@ -144,8 +151,17 @@ public final class Drone implements Runnable, AutoCloseable {
         perform(machine.receive(envelope, now()));
       }
     } catch (CodecException e) {
-      LOG.warn("drone {} dropped a message: {}", settings.name(), e.getMessage());
+      if (announced && e instanceof VersionException) {
+        e.from().ifPresent(this::refuseVersion);
+      } else {
+        dropped.add(String.valueOf(e.getMessage()));
+      }
     }
+  }
+
+  private void refuseVersion(Header leader) {
+    mismatches.add(DroneStateMachine.mismatch(leader));
+    perform(machine.refuseVersion(leader, now()));
   }
 
   private void tick() throws InterruptedException {

@@ -64,8 +64,7 @@ public final class UnsentBatches {
           }
         }
       } catch (CodecException e) {
-        throw new IOException(
-            "drone result file is corrupt or from another Orca version: " + file, e);
+        throw e.inFile("drone result file", file);
       }
     }
     return all;

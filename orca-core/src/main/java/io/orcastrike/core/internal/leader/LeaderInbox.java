@@ -5,6 +5,7 @@ import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.ClockReading;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.CodecException;
+import io.orcastrike.core.internal.protocol.DropLog;
 import io.orcastrike.core.internal.protocol.Effect;
 import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.LeaderStateMachine;
@@ -19,7 +20,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Receives drone messages for the leader, and its own echoed heartbeats on a separate channel.
@@ -35,16 +35,14 @@ public final class LeaderInbox implements AutoCloseable {
   /** The minimum memory counted per message. */
   private static final long BASE_BYTES = 32 << 10;
 
-  /** Limits warnings, so that invalid messages cannot flood the log. */
-  private static final int MAX_LOGGED = 20;
-
   private final Codec codec;
   private final DroneMessageReader intake;
   private final Supplier<ClockReading> now;
   private final LongSupplier elapsedNanos;
   private final Transport.Subscription drones;
   private final Transport.Subscription heartbeats;
-  private int dropped;
+  private final DropLog dropped =
+      new DropLog(reason -> LOG.warn("the leader dropped a message: {}", reason));
 
   /**
    * Subscribes to a run's channels.
@@ -123,8 +121,7 @@ public final class LeaderInbox implements AutoCloseable {
   }
 
   private void drop(CodecException why) {
-    Level level = dropped++ < MAX_LOGGED ? Level.WARN : Level.DEBUG;
-    LOG.atLevel(level).log("the leader dropped a message: {}", why.getMessage());
+    dropped.add(String.valueOf(why.getMessage()));
   }
 
   @Override

@@ -148,7 +148,7 @@ public final class RunRecovery implements AutoCloseable {
     try {
       return codec.decodeEntry(entry);
     } catch (CodecException e) {
-      throw new IOException("journal is corrupt or from another Orca version: " + folder, e);
+      throw e.inFile("journal", folder);
     }
   }
 

@@ -36,8 +36,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes messages as JSON, with distributions in base64. Unknown fields are ignored, so that later
- * versions can add fields.
+ * Encodes messages as JSON, with distributions in base64. Each message and each journal entry
+ * states its {@linkplain Header#VERSION version}, and only this version's are read.
  *
  * <p>Safe for use by many threads.
  */
@@ -81,6 +81,8 @@ public final class Codec {
     @JsonSubTypes.Type(value = JournalEntry.SwarmMetrics.class, name = "swarm-metrics")
   })
   private interface TypedEntry {}
+
+  private record VersionedEntry(int version, JournalEntry entry) {}
 
   /** These Jackson mix-ins mark the only fields that may be null. */
   @SuppressWarnings("UnusedVariable")
@@ -172,7 +174,7 @@ public final class Codec {
 
   /** Returns the bytes of an entry of a journal. */
   public byte[] encode(JournalEntry entry) {
-    return bytes(entry);
+    return bytes(new VersionedEntry(Header.VERSION, entry));
   }
 
   private static byte[] bytes(Object written) {
@@ -188,7 +190,8 @@ public final class Codec {
   /**
    * Reads a message.
    *
-   * @throws CodecException if the bytes are not a message of a known type and version
+   * @throws VersionException if its header states another version, whatever its body is
+   * @throws CodecException if the bytes are not a message of a known type
    */
   public Envelope decode(byte[] bytes) throws CodecException {
     if (bytes.length > MAX_BYTES) {
@@ -203,49 +206,62 @@ public final class Codec {
     try {
       envelope = JSON.readValue(bytes, Envelope.class);
     } catch (IOException | RuntimeException e) {
-      throw new CodecException(reason(e), header(bytes, e), e);
+      Header from = part(bytes, "/header", Header.class);
+      if (from != null) {
+        check(from);
+      }
+      // An unknown type is dropped without blaming its sender.
+      throw new CodecException(reason(e), e instanceof InvalidTypeIdException ? null : from, e);
     }
     if (envelope == null || envelope.header() == null || envelope.message() == null) {
       throw new CodecException("malformed message: missing header or body");
     }
-    if (envelope.header().version() != Header.VERSION) {
-      throw new CodecException(
-          "unsupported protocol version: expected %s, was %s"
-              .formatted(Header.VERSION, envelope.header().version()));
-    }
-    if (!envelope.header().hasPlainIds()) {
+    check(envelope.header());
+    return envelope;
+  }
+
+  private static void check(Header header) throws CodecException {
+    if (!header.hasPlainIds()) {
       throw new CodecException(
           "malformed message: ids must be short and contain only letters, digits, dots, underscores"
               + " and hyphens");
     }
-    return envelope;
+    if (header.version() != Header.VERSION) {
+      throw new VersionException(header.version(), header);
+    }
   }
 
   /**
    * Reads an entry of a journal.
    *
+   * @throws VersionException if another version wrote it
    * @throws CodecException if the bytes are not an entry of a known type
    */
   public JournalEntry decodeEntry(byte[] bytes) throws CodecException {
     try {
-      return JSON.readValue(bytes, JournalEntry.class);
+      VersionedEntry read = JSON.readValue(bytes, VersionedEntry.class);
+      checkEntry(read.version());
+      return read.entry();
     } catch (IOException | RuntimeException e) {
+      // Version 1 wrote the bare entry.
+      boolean isBare = part(bytes, "/type", String.class) != null;
+      checkEntry(isBare ? Integer.valueOf(1) : part(bytes, "/version", Integer.class));
       throw new CodecException(reason(e), null, e);
     }
   }
 
-  /**
-   * Returns the header of an unreadable message, to identify the sender. Returns null for an
-   * unknown type, which a later version may use.
-   */
-  private static @Nullable Header header(byte[] bytes, Exception why) {
-    if (why instanceof InvalidTypeIdException) {
-      return null;
+  private static void checkEntry(@Nullable Integer version) throws VersionException {
+    if (version != null && version != Header.VERSION) {
+      throw new VersionException(version, null);
     }
+  }
+
+  /** Returns one part of otherwise unreadable bytes, or null if that is unreadable too. */
+  private static <T> @Nullable T part(byte[] bytes, String pointer, Class<T> type) {
     try {
-      return JSON.readerFor(Header.class)
+      return JSON.readerFor(type)
           .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          .at("/header")
+          .at(pointer)
           .readValue(bytes);
     } catch (IOException | RuntimeException e) {
       return null;

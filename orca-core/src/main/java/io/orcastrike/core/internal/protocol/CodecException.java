@@ -1,10 +1,12 @@
 package io.orcastrike.core.internal.protocol;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown if bytes are not a valid message. Hostile input causes no other exception. */
-public final class CodecException extends Exception {
+public sealed class CodecException extends Exception permits VersionException {
   private static final long serialVersionUID = 1L;
 
   @SuppressWarnings("serial") // never serialized
@@ -23,5 +25,14 @@ public final class CodecException extends Exception {
   /** Returns the message's header, where that could be read. */
   public Optional<Header> from() {
     return Optional.ofNullable(from);
+  }
+
+  /**
+   * Returns this error as one of a file.
+   *
+   * @param what the kind of file, such as "journal"
+   */
+  public IOException inFile(String what, Path file) {
+    return new IOException(what + " is corrupt: " + file, this);
   }
 }

@@ -96,6 +96,23 @@ public final class DroneStateMachine {
     return taken(now);
   }
 
+  /**
+   * Refuses a run that was announced in another version of the protocol. The refusal states the
+   * leader's version, so that the leader reads it like any other.
+   */
+  public List<Effect> refuseVersion(Header from, ClockReading now) {
+    Message.Refuse refusal = new Message.Refuse(name, mismatch(from), false);
+    Header header = envelopes.wrap(refusal, from.run(), from.sender(), now).header();
+    Envelope envelope = new Envelope(header.withVersion(from.version()), refusal);
+    return List.of(new Effect.Send(channels.leader(from.run()), envelope));
+  }
+
+  /** Explains why a drone cannot join a leader that sends this header. */
+  public static String mismatch(Header leader) {
+    return "the leader uses protocol version %s and this drone version %s; use the same Orca version on both"
+        .formatted(leader.version(), Header.VERSION);
+  }
+
   private @Nullable DroneSession find(String run) {
     if (current != null && current.run().equals(run)) {
       return current;

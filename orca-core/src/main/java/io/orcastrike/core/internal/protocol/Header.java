@@ -15,8 +15,12 @@ package io.orcastrike.core.internal.protocol;
 public record Header(
     int version, String run, String leader, String sender, long number, long sentAt) {
 
-  /** The protocol this code speaks. */
-  public static final int VERSION = 1;
+  /**
+   * The version of the messages and journal entries that this code reads and writes. This record
+   * and {@link Message.Refuse} stay the same in all versions, so that a drone can refuse any
+   * leader.
+   */
+  public static final int VERSION = 2;
 
   private static final int MAX_ID_LENGTH = 64;
 
@@ -29,6 +33,11 @@ public record Header(
     return id.length() <= MAX_ID_LENGTH
         && id.chars()
             .allMatch(c -> c < 128 && (Character.isLetterOrDigit(c) || "._-".indexOf(c) >= 0));
+  }
+
+  /** Returns a copy with another version. */
+  Header withVersion(int other) {
+    return new Header(other, run, leader, sender, number, sentAt);
   }
 
   /** Returns a copy with another sender. */

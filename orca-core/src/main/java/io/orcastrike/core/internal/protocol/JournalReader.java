@@ -62,7 +62,7 @@ public final class JournalReader implements AutoCloseable {
     try {
       return interval(codec.decodeEntry(entry));
     } catch (CodecException e) {
-      throw new IOException("interval file is corrupt or from another Orca version: " + file, e);
+      throw e.inFile("interval file", file);
     }
   }
 

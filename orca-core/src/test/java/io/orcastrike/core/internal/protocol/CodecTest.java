@@ -195,12 +195,17 @@ class CodecTest {
   }
 
   @Test
-  void rejectsOtherVersions() {
-    Header later = new Header(2, "run", "leader", "me", 7, -9);
-    byte[] bytes = codec.encode(new Envelope(later, new Message.Confirm(1)));
-    assertThatThrownBy(() -> codec.decode(bytes))
-        .isInstanceOf(CodecException.class)
-        .hasMessageContaining("version: expected 1, was 2");
+  void rejectsOtherVersionsWhateverTheirBody() {
+    Header later = HEADER.withVersion(999);
+    String text =
+        new String(
+            codec.encode(new Envelope(later, new Message.Confirm(1))), StandardCharsets.UTF_8);
+    for (String message : List.of(text, text.replace("confirm", "new"), text.replace("t0", "t1"))) {
+      assertThatExceptionOfType(VersionException.class)
+          .isThrownBy(() -> codec.decode(message.getBytes(StandardCharsets.UTF_8)))
+          .withMessageContaining("version: expected %s, was 999", Header.VERSION)
+          .satisfies(e -> assertThat(e.from()).contains(later));
+    }
   }
 
   /** They become parts of channels' names. */

@@ -12,6 +12,7 @@ import io.orcastrike.result.internal.DroneIntervalDataBuilder;
 import io.orcastrike.result.internal.DroneStatsData;
 import io.orcastrike.result.internal.SwarmIntervalData;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -147,11 +149,25 @@ class JournalReaderTest {
   }
 
   @Test
+  void namesBothVersionsForFileOfAnotherProtocol() throws IOException {
+    Map<String, Integer> versions =
+        Map.of("{\"type\":\"swarm-metrics\"}", 1, "{\"version\":999,\"entry\":[]}", 999);
+    for (var entry : versions.entrySet()) {
+      write(entry.getKey().getBytes(StandardCharsets.UTF_8));
+      assertThatThrownBy(this::read)
+          .isInstanceOf(IOException.class)
+          .hasMessageContaining("interval file is from another Orca version")
+          .hasMessageContaining("expected %s, was %s", Header.VERSION, entry.getValue())
+          .hasMessageContaining(file().toString());
+    }
+  }
+
+  @Test
   void rejectsEntryThatIsNotInterval() throws IOException {
     write(codec.encode(new JournalEntry.Steered(new SteeringEvent(1, "", "", true, ""))));
     assertThatThrownBy(this::read)
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("interval file is corrupt or from another Orca version")
+        .hasMessageContaining("interval file is corrupt")
         .hasMessageContaining(file().toString());
     write(new byte[] {1, 2, 3});
     assertThatThrownBy(this::read).hasMessageContaining("interval file is corrupt");

@@ -112,7 +112,8 @@ class RetransmissionQueueTest {
     for (Message.Batch batch : batches) {
       byte[] bytes =
           codec.encode(
-              new Envelope(new Header(1, "r".repeat(40), "l".repeat(40), "s", 1, 1), batch));
+              new Envelope(
+                  new Header(Header.VERSION, "r".repeat(40), "l".repeat(40), "s", 1, 1), batch));
       assertThat(bytes.length).isLessThanOrEqualTo(Codec.MAX_BYTES);
       Message.Batch read = (Message.Batch) codec.decode(bytes).message();
       if (read.snapshot() != null) {
@@ -159,7 +160,7 @@ class RetransmissionQueueTest {
     List<Message.Batch> batches = due(0);
     assertThat(batches).hasSizeGreaterThan(4);
     for (Message.Batch batch : batches) {
-      codec.decode(codec.encode(new Envelope(new Header(1, "", "", "", 1, 1), batch)));
+      codec.decode(codec.encode(new Envelope(new Header(Header.VERSION, "", "", "", 1, 1), batch)));
     }
   }
 }

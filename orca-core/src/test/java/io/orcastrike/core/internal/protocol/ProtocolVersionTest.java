@@ -1,0 +1,50 @@
+package io.orcastrike.core.internal.protocol;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.core.internal.bundle.Sha256;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Messages and journal entries change only together with {@link Header#VERSION}. */
+class ProtocolVersionTest {
+  /** The fingerprint of each version. Not a golden file, so that no tool can update it. */
+  private static final Map<Integer, String> FINGERPRINTS =
+      Map.ofEntries(entry(2, "386cc50ef239c6da"));
+
+  @Test
+  void formatChangesOnlyWithVersion() throws Exception {
+    String fingerprint = Sha256.hex(new WireFormat().describe().getBytes(UTF_8)).substring(0, 16);
+    int next = FINGERPRINTS.keySet().stream().max(Integer::compare).orElseThrow() + 1;
+
+    assertThat(FINGERPRINTS.get(Header.VERSION))
+        .withFailMessage(
+            "messages or journal entries have changed, so older drones and journals no longer fit:"
+                + " set Header.VERSION to %s, and add entry(%s, \"%s\") to FINGERPRINTS in"
+                + " ProtocolVersionTest",
+            next, next, fingerprint)
+        .isEqualTo(fingerprint);
+  }
+
+  /** With these, a drone tells a leader of any version why it does not join. */
+  @Test
+  void headerAndRefusalNeverChange() throws IOException {
+    WireFormat format = new WireFormat();
+
+    assertThat(format.shape(Header.class))
+        .isEqualTo(
+            "{leader: String, number: long, run: String, sender: String, sentAt: long,"
+                + " version: int}");
+    assertThat(format.shape(Message.Refuse.class))
+        .isEqualTo("refuse{name: String, prepareFailed: boolean, reason: String}");
+  }
+
+  @Test
+  void describesNestedTypesAndConstants() throws IOException {
+    assertThat(new WireFormat().shape(Envelope.class))
+        .contains("PUT_OUT", "snapshot?: {", "last?: {", "inFlight: ", ": Distribution");
+  }
+}
