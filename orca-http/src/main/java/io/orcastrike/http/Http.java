@@ -27,6 +27,9 @@ import java.util.function.Consumer;
  * <p>Safe for use by many threads.
  */
 public final class Http implements AutoCloseable {
+  /** The longest path or step name that is cached. Links and forms come from the target. */
+  private static final int MAX_CACHED = 2_000;
+
   private final HttpSettings settings;
   private final WireClient wire;
   private final OpenStreams streams = new OpenStreams();
@@ -115,7 +118,8 @@ public final class Http implements AutoCloseable {
   }
 
   Route route(String method, String path) {
-    return routes.of(new Route.Key(method, path));
+    Route.Key key = new Route.Key(method, path);
+    return path.length() > MAX_CACHED ? new Route(settings, key) : routes.of(key);
   }
 
   AccessToken token(OAuth.TokenKey key) {
@@ -123,7 +127,7 @@ public final class Http implements AutoCloseable {
   }
 
   PartNames names(String step) {
-    return names.of(step);
+    return step.length() > MAX_CACHED ? PartNames.of(step) : names.of(step);
   }
 
   Connections connections() {

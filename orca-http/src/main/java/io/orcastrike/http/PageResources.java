@@ -7,7 +7,10 @@ import io.orcastrike.http.internal.html.HtmlDocument;
 import io.orcastrike.http.internal.wire.Origin;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -24,6 +27,11 @@ import org.jsoup.nodes.Element;
  * up to the limit of connections or HTTP/2 streams.
  */
 final class PageResources {
+  /** Each resource takes a thread, and a long {@code <base>} is repeated in every address. */
+  private static final int MAX_RESOURCES = 2_000;
+
+  private static final int MAX_CHARACTERS = 1_000_000;
+
   private static final String LINKS =
       "link[rel~=(?i)(^|\\s)(stylesheet|icon|modulepreload)(\\s|$)]";
 
@@ -41,10 +49,28 @@ final class PageResources {
     this.page = page.page().html();
   }
 
-  /** Loads the resources that the user has not cached, and tells whether all succeeded. */
-  boolean load() throws InterruptedException {
-    List<Callable<Boolean>> loads =
-        addresses().<Callable<Boolean>>map(each -> () -> load(each)).toList();
+  /**
+   * Loads the resources that the user has not cached, and tells whether all succeeded.
+   *
+   * @throws IOException if the page has too many
+   */
+  boolean load() throws IOException, InterruptedException {
+    List<Callable<Boolean>> loads = new ArrayList<>();
+    long characters = 0;
+    for (Iterator<RequestAddress> all = addresses().iterator(); all.hasNext(); ) {
+      RequestAddress address = all.next();
+      loads.add(() -> load(address));
+      characters += address.target().length();
+      if (loads.size() > MAX_RESOURCES || characters > MAX_CHARACTERS) {
+        throw new IOException(
+            String.format(
+                Locale.ROOT,
+                "page has more than %,d resources, or their URLs exceed %,d characters: load it"
+                    + " without withResources()",
+                MAX_RESOURCES,
+                MAX_CHARACTERS));
+      }
+    }
     boolean isWhole = true;
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (Future<Boolean> one : threads.invokeAll(loads)) {

@@ -41,6 +41,7 @@ final class Http2Pool implements Connections.Pool {
   private final Set<Lease> open = new HashSet<>();
   private int opening;
   private int turn;
+  private boolean keepsNone;
   private volatile boolean closed;
 
   Http2Pool(Http2Connector connector, Supplier<EventLoop> loops) {
@@ -155,7 +156,7 @@ final class Http2Pool implements Connections.Pool {
   }
 
   private synchronized void add(Lease lease) {
-    lease.retired |= closed || !connector.settings().keepAlive();
+    lease.retired |= closed || keepsNone || !connector.settings().keepAlive();
     if (!lease.retired) {
       usable.add(lease);
     }
@@ -211,6 +212,12 @@ final class Http2Pool implements Connections.Pool {
   /** Tells whether a new connection is about to have room for more streams. */
   private boolean awaitsSettings() {
     return opening > 0 || usable.stream().anyMatch(lease -> !lease.hasSettings);
+  }
+
+  @Override
+  public synchronized void retire() {
+    keepsNone = true;
+    List.copyOf(usable).forEach(Lease::retire);
   }
 
   @Override

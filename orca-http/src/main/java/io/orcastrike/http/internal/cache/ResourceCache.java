@@ -11,10 +11,13 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by many threads.
  */
 public final class ResourceCache {
-  /** Above this limit, the entry that was stored first is evicted. */
+  /** Above either limit, the entry that was stored first is evicted. */
   static final int MAX_ENTRIES = 1_000;
 
+  static final int MAX_CHARACTERS = 1_000_000;
+
   private final Map<RequestAddress, StoredResponse> entries = new LinkedHashMap<>();
+  private int characters;
 
   /**
    * Returns the stored response, fresh or stale; null if there is none.
@@ -29,12 +32,20 @@ public final class ResourceCache {
 
   /** Replaces the stored response, or removes it if the new one must not be stored. */
   public synchronized void put(RequestAddress address, StoredResponse response) {
-    entries.remove(address);
+    remove(address);
     if (response.isStorable()) {
       entries.put(address, response);
+      characters += address.target().length() + response.length();
     }
-    if (entries.size() > MAX_ENTRIES) {
-      entries.remove(entries.keySet().iterator().next());
+    while (entries.size() > MAX_ENTRIES || characters > MAX_CHARACTERS) {
+      remove(entries.keySet().iterator().next());
+    }
+  }
+
+  private void remove(RequestAddress address) {
+    StoredResponse removed = entries.remove(address);
+    if (removed != null) {
+      characters -= address.target().length() + removed.length();
     }
   }
 }

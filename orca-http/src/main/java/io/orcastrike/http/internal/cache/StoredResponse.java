@@ -61,7 +61,7 @@ public final class StoredResponse {
     }
     this.status = validated == null ? status : validated.status;
     this.fields = Map.copyOf(kept);
-    this.cookies = cookies;
+    this.cookies = variesByCookie() ? cookies : null;
     Instant date =
         Objects.requireNonNullElse(CookieDate.of(String.join(",", headers.apply("Date"))), now);
     // Section 4.2.3: it was created at its Date, or earlier if Age says so.
@@ -125,7 +125,17 @@ public final class StoredResponse {
   }
 
   boolean matches(@Nullable String requestCookies) {
-    return Objects.equals(cookies, requestCookies) || !directives("Vary").containsKey("cookie");
+    return Objects.equals(cookies, requestCookies) || !variesByCookie();
+  }
+
+  private boolean variesByCookie() {
+    return fields.containsKey("Vary") && directives("Vary").containsKey("cookie");
+  }
+
+  /** Returns how many characters it holds. */
+  int length() {
+    return fields.values().stream().mapToInt(String::length).sum()
+        + (cookies == null ? 0 : cookies.length());
   }
 
   /** Tells whether it may be used without asking the server. */

@@ -43,6 +43,7 @@ public final class CookieJar {
       if (field.length() <= MAX_LENGTH) {
         new CookieParser(Cookie.lower(origin.host()), path, time.instant())
             .read(field)
+            .filter(cookie -> cookie.path().length() <= MAX_LENGTH) // it may be the request's
             .filter(cookie -> !cookie.isSecure() || mayBeSecure(cookie, origin))
             .ifPresent(this::put);
       }

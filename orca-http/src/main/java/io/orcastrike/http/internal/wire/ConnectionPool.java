@@ -38,6 +38,7 @@ final class ConnectionPool implements Connections.Pool {
   /** The number of connections that are open or being opened. */
   private int used;
 
+  private boolean retired;
   private volatile boolean closed;
 
   ConnectionPool(
@@ -146,10 +147,11 @@ final class ConnectionPool implements Connections.Pool {
         next.release(connection);
         return;
       }
-      if (!closed) {
+      if (!closed && !retired) {
         idleConnections.addFirst(connection);
         return;
       }
+      used--;
     } finally {
       lock.unlock();
     }
@@ -170,6 +172,20 @@ final class ConnectionPool implements Connections.Pool {
     } finally {
       lock.unlock();
     }
+  }
+
+  @Override
+  public void retire() {
+    List<HttpConnection> idle;
+    lock.lock();
+    try {
+      retired = true;
+      idle = List.copyOf(idleConnections);
+      idleConnections.clear();
+    } finally {
+      lock.unlock();
+    }
+    idle.forEach(this::discard);
   }
 
   @Override

@@ -2,23 +2,23 @@ package io.orcastrike.http.internal.wire;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /** A pool for each origin. */
 final class ConnectionPools implements Connections {
-  private final Map<Origin, Pool> pools = new ConcurrentHashMap<>();
-  private final Map<Origin, Pool> upgradePools = new ConcurrentHashMap<>();
-  private final WireClient wire;
-  private final int limit;
-  private final boolean spreads;
-  private volatile boolean closed;
+  /** How many origins a user keeps connections to, at least. */
+  private static final int ORIGINS_OF_USER = 50;
 
-  ConnectionPools(WireClient wire, int limit, boolean spreads) {
+  private static final int SHARED_ORIGINS = 1_000;
+
+  private final WireClient wire;
+  private final OriginPools pools;
+  private final OriginPools upgradePools;
+
+  ConnectionPools(WireClient wire, int limit, boolean isShared) {
+    int origins = isShared ? SHARED_ORIGINS : ORIGINS_OF_USER;
     this.wire = wire;
-    this.limit = limit;
-    this.spreads = spreads;
+    this.pools = new OriginPools(origins, origin -> wire.pool(origin, limit, isShared));
+    this.upgradePools = new OriginPools(origins, wire::upgradePool);
   }
 
   @Override
@@ -28,7 +28,7 @@ final class ConnectionPools implements Connections {
       throw new InterruptedException("interrupted before a request to " + origin);
     }
     try {
-      Pool pool = request.isUpgrade() ? upgradePool(origin) : pool(origin);
+      Pool pool = (request.isUpgrade() ? upgradePools : pools).of(origin);
       wire.timeouts().requireTimeLeft(timings, origin);
       return pool.exchange(request, timings);
     } catch (InterruptedIOException e) {
@@ -41,28 +41,8 @@ final class ConnectionPools implements Connections {
 
   @Override
   public void close() {
-    closed = true;
-    pools.values().forEach(Pool::close);
-    upgradePools.values().forEach(Pool::close);
+    pools.close();
+    upgradePools.close();
     wire.forget(this);
-  }
-
-  private Pool upgradePool(Origin origin) {
-    Pool pool = upgradePools.computeIfAbsent(origin, wire::upgradePool);
-    if (closed) {
-      pool.close();
-    }
-    return pool;
-  }
-
-  private Pool pool(Origin origin) {
-    @Nullable Pool pool = pools.get(origin);
-    if (pool == null) {
-      pool = pools.computeIfAbsent(origin, to -> wire.pool(to, limit, spreads));
-      if (closed) { // close() may have missed this pool
-        pool.close();
-      }
-    }
-    return pool;
   }
 }

@@ -29,6 +29,9 @@ public interface Connections extends AutoCloseable {
     WireResponse exchange(WireRequest request, PhaseTimings timings)
         throws IOException, InterruptedException;
 
+    /** Closes each connection as soon as it is idle. Exchanges are not disturbed. */
+    void retire();
+
     /** Closes all connections, even busy ones. Waiting or reading threads get an exception. */
     void close();
   }

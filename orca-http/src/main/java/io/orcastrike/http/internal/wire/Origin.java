@@ -18,8 +18,12 @@ import org.jspecify.annotations.Nullable;
 public record Origin(boolean secure, String host, int port) {
   private static final int HTTP = 80;
   private static final int HTTPS = 443;
+
+  /** The longest name in DNS, with its final dot. */
+  private static final int MAX_NAME = 254;
+
   private static final Pattern AUTHORITY =
-      Pattern.compile("(?:\\[([0-9a-fA-F:.]+)]|([^:]+)):?(\\d{0,5})");
+      Pattern.compile("(?:\\[([0-9a-fA-F:.]{1,45})]|([^:]+)):?(\\d{0,5})");
   private static final Pattern NAME = Pattern.compile("[\\w-]{1,63}(\\.[\\w-]{1,63})*\\.?");
 
   /** Checks the parts. */
@@ -73,15 +77,20 @@ public record Origin(boolean secure, String host, int port) {
 
   /** Returns the host's ASCII form for DNS; empty if it is invalid. */
   private static String name(String host) {
-    if (NAME.matcher(host).matches()) {
+    if (isName(host)) {
       return host; // IDN is slow to load its tables
     }
     try {
       String name = IDN.toASCII(host);
-      return NAME.matcher(name).matches() ? name : "";
+      return isName(name) ? name : "";
     } catch (IllegalArgumentException e) {
       return "";
     }
+  }
+
+  /** Checks the length first, since the pattern needs stack for each label. */
+  private static boolean isName(String host) {
+    return host.length() <= MAX_NAME && NAME.matcher(host).matches();
   }
 
   /** Tells whether this is the HTTPS version of the given origin, both on default ports. */

@@ -17,6 +17,11 @@ record UpgradePool(ConnectionPool opening) implements Connections.Pool {
   }
 
   @Override
+  public void retire() {
+    // it keeps no connection
+  }
+
+  @Override
   public void close() {
     opening.close();
   }

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by many threads.
  */
 public final class WireClient implements AutoCloseable {
+  private static final int MAX_HTTP1_ONLY = 10_000;
+
   private final WireSettings settings;
   private final Consumer<Origin> permission;
   private final TimeoutWatcher watcher;
@@ -140,6 +142,9 @@ public final class WireClient implements AutoCloseable {
   }
 
   private void fallBack(Origin origin) {
+    if (http1Only.size() >= MAX_HTTP1_ONLY) {
+      http1Only.clear(); // they are found out again
+    }
     if (http2 != null && http1Only.add(origin)) {
       http2.onFallback().run();
     }
@@ -179,6 +184,12 @@ public final class WireClient implements AutoCloseable {
         timings.http2(false);
         return plain.exchange(request, timings);
       }
+    }
+
+    @Override
+    public void retire() {
+      multiplexed.retire();
+      plain.retire();
     }
 
     @Override

@@ -73,6 +73,16 @@ class ResourceCacheTest {
     assertThat(cache.get(LOGO.resolve("/1"), null)).isSameAs(response);
   }
 
+  @Test
+  void evictsOldestEntryWhenHeadersAreLarge() {
+    StoredResponse response =
+        response(200, "ETag: " + "a".repeat(ResourceCache.MAX_CHARACTERS / 3));
+    List.of("/0", "/1", "/1", "/2").forEach(path -> cache.put(LOGO.resolve(path), response));
+
+    assertThat(cache.get(LOGO.resolve("/0"), null)).isNull();
+    assertThat(cache.get(LOGO.resolve("/1"), null)).isSameAs(response);
+  }
+
   private static StoredResponse response(int status, String head) {
     return new StoredResponse(
         status,

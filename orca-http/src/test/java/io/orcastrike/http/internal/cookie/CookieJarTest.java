@@ -42,6 +42,13 @@ class CookieJarTest {
   }
 
   @Test
+  void ignoresCookieWhoseDefaultPathIsTooLong() {
+    jar.store(RequestAddress.of(SHOP + "/a".repeat(CookieJar.MAX_LENGTH)), List.of("a=1"));
+
+    assertThat(jar.values()).isEmpty();
+  }
+
+  @Test
   void matchesWholePathSegments() {
     set("a=1; Path=/shop");
 

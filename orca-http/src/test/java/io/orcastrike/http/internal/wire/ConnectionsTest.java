@@ -54,6 +54,29 @@ class ConnectionsTest {
   }
 
   @Test
+  void retiredPoolFinishesItsExchangesAndKeepsNoConnection() throws Exception {
+    try (wire;
+        ScriptedServer server = new ScriptedServer(ScriptedServer.Line::serve)) {
+      Connections.Pool pool = wire.pool(server.origin(), 2, true);
+      try (WireResponse busy = pool.exchange(Sent.get(), new PhaseTimings())) {
+        try (WireResponse done = pool.exchange(Sent.get(), new PhaseTimings())) {
+          done.discard();
+        }
+        pool.retire();
+        assertThat(wire.openConnections()).isOne();
+        busy.discard();
+      }
+      for (int i = 0; i < 3; i++) {
+        try (WireResponse late = pool.exchange(Sent.get(), new PhaseTimings())) {
+          late.discard();
+        }
+      }
+
+      assertThat(wire.openConnections()).isZero();
+    }
+  }
+
+  @Test
   void closesConnectionWithUnreadBody() throws Exception {
     try (wire;
         Connections connections = wire.connections(10);

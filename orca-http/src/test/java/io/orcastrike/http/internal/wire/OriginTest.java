@@ -3,6 +3,7 @@ package io.orcastrike.http.internal.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,15 @@ class OriginTest {
     Origin origin = Origin.of(scheme, authority);
     assertThat(origin.authority()).isEqualTo(host);
     assertThat(origin).hasToString(text);
+  }
+
+  @Test
+  void limitsNameTo253Characters() {
+    String name = "a.".repeat(126) + "a";
+    assertThat(Origin.of("http", name).host()).isEqualTo(name);
+    for (String host : List.of("a." + name, "a.".repeat(30_000), "[" + ":".repeat(99) + "]")) {
+      assertThatThrownBy(() -> Origin.of("http", host)).hasMessageContaining("must have a host");
+    }
   }
 
   @Test
