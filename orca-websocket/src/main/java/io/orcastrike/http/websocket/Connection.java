@@ -74,7 +74,6 @@ final class Connection implements Poller.Handler {
   private final FrameCodec codec;
   private final PollerPool pollers;
   private final Semaphore writable = new Semaphore(0);
-
   private final CountDownLatch finished = new CountDownLatch(1);
   private final ReentrantLock writing = new ReentrantLock();
   private final AtomicBoolean flushDue = new AtomicBoolean();
@@ -262,7 +261,7 @@ final class Connection implements Poller.Handler {
   /** Reads what has arrived. Returns false once the connection has ended. */
   private boolean read() {
     try {
-      if (buffer.limit() == buffer.capacity() && buffer.capacity() < LARGE) {
+      if (buffer.limit() == buffer.capacity() && buffer.capacity() < codec.maxRead(LARGE)) {
         buffer = ByteBuffer.allocate(2 * buffer.capacity());
       }
       if (channel.read(buffer.clear()) < 0) {
@@ -302,8 +301,10 @@ final class Connection implements Poller.Handler {
 
   /** Handles what was decoded. Returns false once the connection has ended. */
   private boolean dispatch() {
-    for (Object next; !isEnded() && (next = decoded.poll()) != null; ) {
-      if (next instanceof WebSocketFrame frame) {
+    for (Object next; (next = decoded.poll()) != null; ) {
+      if (isEnded()) {
+        decoded.clear();
+      } else if (next instanceof WebSocketFrame frame) {
         handle(frame);
         frame.release();
       } else {

@@ -44,9 +44,13 @@ final class FrameCodec {
 
   private static final int TLS_PIECE = 2 * 1024;
 
+  /** All that is read at once is inflated at once, to up to a thousand times its size. */
+  private static final int MAX_COMPRESSED_READ = 4 * 1024;
+
   private final ReentrantLock lock = new ReentrantLock();
   private final EmbeddedChannel channel = new EmbeddedChannel();
   private final Queue<Object> decoded;
+  private final boolean inflates;
   private final @Nullable ClientSocket tls;
   private ByteBuffer records = ByteBuffer.allocate(0);
   private @Nullable ByteBuf unsent;
@@ -63,6 +67,7 @@ final class FrameCodec {
       Queue<Object> decoded) {
     this.tls = tls == null ? null : tls.over(new Records());
     this.decoded = decoded;
+    this.inflates = deflate != null;
     channel.config().setAllocator(HEAP);
     ChannelPipeline pipeline = channel.pipeline();
     pipeline.addLast(
@@ -85,6 +90,11 @@ final class FrameCodec {
   static WebSocketFrame frame(boolean isText, byte[] content) {
     ByteBuf bytes = Unpooled.wrappedBuffer(content);
     return isText ? new TextWebSocketFrame(bytes) : new BinaryWebSocketFrame(bytes);
+  }
+
+  /** Returns how many of the wanted bytes may be decoded at once. */
+  int maxRead(int wanted) {
+    return inflates ? Math.min(wanted, MAX_COMPRESSED_READ) : wanted;
   }
 
   static WebSocketFrame closeFrame(int code) {

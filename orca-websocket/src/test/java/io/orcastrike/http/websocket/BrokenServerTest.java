@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.COLLECTION;
 
 import io.orcastrike.http.Http;
 import java.io.IOException;
@@ -113,6 +114,18 @@ class BrokenServerTest {
     try (Client client = new Client(serve(hex));
         WebSocket socket = client.open("/")) {
       assertThatThrownBy(() -> socket.step("x").await(text -> true)).hasMessageContaining(error);
+    }
+  }
+
+  /** A few compressed bytes can be megabytes of such frames, for each user. */
+  @Test
+  void dropsFramesBeyondFullBuffer() throws Exception {
+    try (Client client = new Client(serve("810161".repeat(9)), WebSockets.builder().buffer(1, 9))) {
+      WebSocket socket = client.open("/");
+      Client.awaitEnd(socket);
+
+      assertThatThrownBy(socket::close).hasMessageContaining("buffer is full");
+      assertThat(socket.connection()).extracting("decoded", COLLECTION).isEmpty();
     }
   }
 
