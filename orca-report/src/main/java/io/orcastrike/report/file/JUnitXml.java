@@ -152,8 +152,8 @@ public final class JUnitXml implements ResultSink {
     private Xml() {}
 
     /**
-     * Returns text for an element or an attribute in double quotes. Characters that XML 1.0 does
-     * not have at all, not even escaped (section 2.2), become visible, as in {@code \\u001b}.
+     * Returns text for an element or an attribute in double quotes. Control characters, and those
+     * that XML 1.0 does not have at all (section 2.2), become visible, as in {@code \\u001b}.
      */
     static String escape(String text) {
       StringBuilder escaped = new StringBuilder(text.length() + 16);
@@ -169,7 +169,7 @@ public final class JUnitXml implements ResultSink {
         case '"' -> escaped.append("&quot;");
         case '\t', '\n', '\r' -> escaped.append("&#").append(character).append(';');
         default -> {
-          if (isInXml(character)) {
+          if (isInXml(character) && !Character.isISOControl(character)) {
             escaped.appendCodePoint(character);
           } else {
             escaped.append(String.format(Locale.ROOT, "\\u%04x", character));

@@ -2,6 +2,8 @@ package io.orcastrike.report.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.testkit.SampleReports;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.xml.XMLConstants;
@@ -41,6 +43,16 @@ class JUnitXmlTest {
     Element hostile = (Element) document().getElementsByTagName("testcase").item(2);
     assertThat(hostile.getAttribute("name"))
         .isEqualTo("counter(<script>&\"|`\\u001b[31m\\u0000\\ud800 \u20ac) < 5");
+  }
+
+  @Test
+  void escapesControlCharactersThatXmlAllows() throws Exception {
+    new JUnitXml(folder).ended(SampleReports.named("a\u009b\u007fb"));
+
+    assertThat(folder.resolve("junit.xml"))
+        .content(StandardCharsets.UTF_8)
+        .contains("a\\u009b\\u007fb")
+        .doesNotContain("\u009b");
   }
 
   /** What those of Surefire and of Jenkins have in common. */

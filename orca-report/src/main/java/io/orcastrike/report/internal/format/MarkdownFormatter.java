@@ -1,22 +1,24 @@
 package io.orcastrike.report.internal.format;
 
+import java.util.regex.Pattern;
+
 /** Formats text as GitHub Flavored Markdown. */
 public final class MarkdownFormatter {
+  /** Control characters, and those that reverse the direction of the text after them. */
+  private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069]");
+
   private MarkdownFormatter() {}
 
   /** Escapes characters that are special in Markdown, tables or HTML. */
   public static String plain(String text) {
     StringBuilder safe = new StringBuilder();
-    for (int i = 0; i < text.length(); i++) {
-      char character = text.charAt(i);
+    for (char character : withoutControls(text).toCharArray()) {
       if (character == '<') {
         safe.append("&lt;");
       } else if (character == '&') {
         safe.append("&amp;");
       } else if (character == '@') {
         safe.append("&#64;"); // avoids @mentions
-      } else if (Character.isISOControl(character)) {
-        safe.append(' ');
       } else {
         safe.append("\\`*_[]|~#".indexOf(character) >= 0 ? "\\" : "").append(character);
       }
@@ -26,7 +28,11 @@ public final class MarkdownFormatter {
 
   /** Returns text that is safe between backticks. */
   public static String code(String text) {
-    return text.replaceAll("[`\\p{Cntrl}|]", " ");
+    return withoutControls(text).replaceAll("[`|]", " ");
+  }
+
+  private static String withoutControls(String text) {
+    return CONTROL.matcher(text).replaceAll(" ");
   }
 
   /** Returns a row of a table. */

@@ -3,6 +3,7 @@ package io.orcastrike.report.internal.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.TextSummary;
+import io.orcastrike.report.internal.format.MarkdownFormatter;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.SampleReports;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,14 @@ class ControlCharactersTest {
   @Test
   void replacesThemInSummary() {
     assertThat(TextSummary.of(REPORT).text()).contains("?[2J").doesNotContain(ESCAPE);
+  }
+
+  @Test
+  void replacesThemInMarkdown() {
+    String text = "a\u001bb\u009bc\u202ed";
+
+    assertThat(MarkdownFormatter.plain(text)).isEqualTo("a b c d");
+    assertThat(MarkdownFormatter.code(text)).isEqualTo("a b c d");
   }
 
   @Test
