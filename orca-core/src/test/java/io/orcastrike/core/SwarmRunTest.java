@@ -142,7 +142,12 @@ class SwarmRunTest {
     drone("a");
     Swarm hasty = swarm.timing(swarm.timing().withQuorumWithin(Duration.ofMillis(500)));
     RunReport report = lead(1).on(hasty.namespace("others")).start().await();
-    assertThat(report.reasons()).map(Notice::toString).containsExactly("0 of 1 drones joined");
+    assertThat(report.reasons())
+        .map(Notice::toString)
+        .singleElement()
+        .asString()
+        .startsWith("0 of 1 drones joined; none answered")
+        .contains("namespace and Orca version");
   }
 
   @Test

@@ -145,6 +145,11 @@ final class DroneRegistry {
    * @param missedStarts how often a team was formed and did not confirm its start
    */
   String outOfTime(int min, int missedStarts, ClockReading now) {
+    if (peers.isEmpty() && preparing.isEmpty()) {
+      return describe(min, now)
+          + "; none answered: check that drones are idle, and have the leader's address, namespace"
+          + " and Orca version";
+    }
     List<String> late =
         preparing.values().stream()
             .filter(drone -> isFresh(drone.seenAt, now))
