@@ -167,6 +167,9 @@ class RunTest {
     TestConsole text = console.again();
     text.run("run", "Failing.java");
     assertThat(text.out()).contains("stop-commands").doesNotContain("##[");
+    TestConsole check = console.again();
+    check.run("check", "--once", "Failing.java");
+    assertThat(check.out()).contains("stop-commands").doesNotContain("##[");
     TestConsole laptop = console.again().with("GITHUB_ACTIONS", "");
     laptop.run("run", "Failing.java");
     assertThat(laptop.err()).doesNotContain("::");

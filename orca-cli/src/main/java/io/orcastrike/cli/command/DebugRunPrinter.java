@@ -101,7 +101,7 @@ final class DebugRunPrinter {
     ThresholdMark mark = new ThresholdMark(result);
     String text =
         result.expression() + (result.explanation().isEmpty() ? "" : ": " + result.explanation());
-    console.print(
+    console.printSummary(
         "%s  %s%n"
             .formatted(
                 mark.paint().on(mark.mark(capabilities), capabilities),
@@ -120,7 +120,7 @@ final class DebugRunPrinter {
         .append(" ms%n".formatted());
     table.lines().forEach(line -> text.append("   ").append(line).append("%n".formatted()));
     result.errors().forEach(error -> add(error, text));
-    console.print(text.toString());
+    console.printSummary(text.toString());
   }
 
   private void add(ErrorGroup error, StringBuilder to) {

@@ -266,10 +266,10 @@ public final class FindCommand implements Callable<Integer> {
       found.failed().map(CapacityText::endedBy).ifPresent(console.screen()::line);
       found.warnings().forEach(trouble -> console.screen().line("warning: " + trouble));
     } else if (output.quiet) {
-      console.print(summary.brief());
+      console.printSummary(summary.brief());
       found.warnings().forEach(trouble -> console.screen().line("warning: " + trouble));
     } else {
-      console.print(summary.warnings(warning.stream().toList()).next(next()).text());
+      console.printSummary(summary.warnings(warning.stream().toList()).next(next()).text());
     }
   }
 

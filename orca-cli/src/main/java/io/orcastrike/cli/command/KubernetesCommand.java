@@ -280,7 +280,7 @@ public final class KubernetesCommand {
                       + probes.flags(),
                   load.flags(report.info().seed()));
       String repeat = RepeatHint.text(report, ShellQuoting.quote(test) + maven.flags(), folder);
-      console.print(
+      console.printSummary(
           console
               .styled(TextSummary.of(report))
               .explanation(repeat)

@@ -150,15 +150,10 @@ final class Runner {
               .explanation(lesson)
               .files(files.written(report.info().runId()))
               .next(next);
-      String text = output.quiet ? summary.brief() : summary.text();
-      console.print(onGitHub() ? GitHubAnnotations.inert(text) : text);
+      console.printSummary(output.quiet ? summary.brief() : summary.text());
     }
-    if (onGitHub()) {
+    if (GitHubAnnotations.runs(console.environment())) {
       GitHubAnnotations.annotations(report).forEach(console.screen()::line);
     }
-  }
-
-  private boolean onGitHub() {
-    return GitHubAnnotations.runs(console.environment());
   }
 }

@@ -80,6 +80,11 @@ public record Console(
         .truncate(capabilities.terminal());
   }
 
+  /** Prints a result for people. Text from a target in it cannot command GitHub Actions. */
+  public void printSummary(String text) {
+    print(GitHubAnnotations.runs(environment) ? GitHubAnnotations.inert(text) : text);
+  }
+
   /** Prints a result. Write errors are checked at the end. */
   public void print(String text) {
     out.print(text);
