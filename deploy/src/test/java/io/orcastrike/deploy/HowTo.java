@@ -22,7 +22,9 @@ import java.util.regex.Pattern;
 final class HowTo implements AutoCloseable {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\S[^\n]*)\n(.*?)^```$");
   private static final String LEAD = "orca lead ShopTest.java";
-  private static final String TEST =
+
+  /** The source of a small test, {@code ShopTest}. */
+  static final String TEST =
       """
       import static io.orcastrike.api.LoadProfile.users;
 

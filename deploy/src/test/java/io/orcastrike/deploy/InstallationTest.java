@@ -21,33 +21,16 @@ class InstallationTest {
   /** With an environment that names nothing but the system's commands. */
   private static final List<String> ALONE = List.of("env", "-i", "PATH=/usr/bin:/bin");
 
-  private static final String TINY =
-      """
-      import static io.orcastrike.api.LoadProfile.users;
-
-      import io.orcastrike.api.*;
-      import java.time.Duration;
-
-      public class Tiny implements LoadTest {
-        public Plan plan(Parameters parameters) {
-          return Plan.named("tiny")
-              .load("one", users(1).hold(Duration.ofSeconds(1)))
-              .scenario("nap", it -> it.pause(Duration.ofMillis(100)))
-              .build();
-        }
-      }
-      """;
-
   @TempDir Path folder;
 
   /** In a folder that POSIX, the locale of an empty environment, has no letters for. */
   @Test
   void runsTestFromStandaloneInstallation() throws Exception {
     Path place = Files.createDirectory(folder.resolve("Größe ٣"));
-    Path test = Files.writeString(place.resolve("Tiny.java"), TINY);
+    Path test = Files.writeString(place.resolve("ShopTest.java"), HowTo.TEST);
     Result result = run(test);
     assertThat(result.exitCode()).as(result.output()).isZero();
-    assertThat(result.output()).contains("PASSED  tiny");
+    assertThat(result.output()).contains("PASSED  shop");
     assertThat(folder.resolve("out/result.json")).content().contains("\"complete\" : true");
   }
 
@@ -106,7 +89,7 @@ class InstallationTest {
   /** Runs a test, because before Java 25 only the classes that a command needs are loaded. */
   @Test
   void readsTheClassesOfACommandFromItsArchive() throws Exception {
-    Path test = Files.writeString(folder.resolve("Tiny.java"), TINY);
+    Path test = Files.writeString(folder.resolve("ShopTest.java"), HowTo.TEST);
     Result result = run(List.of("ORCA_JAVA_OPTS=-Xlog:class+load"), test);
     assertThat(result.exitCode()).as(result.output()).isZero();
     assertThat(result.output()).contains("io.orcastrike.core.Orca source: shared objects file");
