@@ -16,8 +16,8 @@ import io.orcastrike.importer.internal.code.Expression.Wrapped;
 import io.orcastrike.importer.internal.code.Symbol;
 import io.orcastrike.importer.internal.correlate.CallValues;
 import io.orcastrike.importer.internal.correlate.Names;
-import io.orcastrike.importer.internal.correlate.PathTemplate;
 import io.orcastrike.importer.internal.correlate.RecordedForm;
+import io.orcastrike.importer.internal.correlate.RecordedPath;
 import io.orcastrike.importer.internal.correlate.Variables;
 import io.orcastrike.importer.internal.read.CurlSettings;
 import io.orcastrike.importer.internal.read.Exchange;
@@ -117,7 +117,7 @@ final class CallWriter {
   private Expression submit(RecordedForm form, List<Call> ownHeaders, List<Call> options) {
     // The URL comes from the page, and its id may change each time.
     String origin = exchange.origin().equals(visit.target()) ? "" : exchange.origin();
-    String route = exchange.method() + " " + origin + PathTemplate.route(exchange, values);
+    String route = exchange.method() + " " + origin + RecordedPath.route(exchange, values);
     boolean isLogin =
         values.hasPassword(form.filled())
             && !route.matches("(?i).*(regist|sign.?up|join|passw|new|add).*");
@@ -149,7 +149,7 @@ final class CallWriter {
   }
 
   private Call methodAndPath() {
-    PathTemplate template = PathTemplate.of(exchange, values);
+    RecordedPath template = RecordedPath.of(exchange, values);
     Expression path = text(template.path());
     Expression host = variables.hosts().get(exchange.origin());
     List<Expression> arguments = new ArrayList<>(template.arguments());

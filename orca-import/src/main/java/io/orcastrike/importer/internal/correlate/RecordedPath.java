@@ -15,7 +15,7 @@ import java.util.Optional;
  *
  * @param arguments the values of the placeholders
  */
-public record PathTemplate(String path, List<Expression> arguments) {
+public record RecordedPath(String path, List<Expression> arguments) {
   private static final String PLACEHOLDER = "{id}";
   private static final int MIN_ID_LENGTH = 12;
 
@@ -24,7 +24,7 @@ public record PathTemplate(String path, List<Expression> arguments) {
       "/|;\\w+=|(?<=/bot\\d{1,18}):|(?<=/\\d{1,18})\\.[a-z]{2,5}$";
 
   /** Replaces the ids and keys in a request's path. */
-  public static PathTemplate of(Exchange request, CallValues values) {
+  public static RecordedPath of(Exchange request, CallValues values) {
     StringBuilder path = new StringBuilder();
     List<Expression> arguments = new ArrayList<>();
     String before = "";
@@ -32,7 +32,7 @@ public record PathTemplate(String path, List<Expression> arguments) {
       path.append(replace(before, piece, values, arguments));
       before += piece;
     }
-    return new PathTemplate(path.isEmpty() ? "/" : path.toString(), arguments);
+    return new RecordedPath(path.isEmpty() ? "/" : path.toString(), arguments);
   }
 
   /** Returns a request's path with placeholders, to name a step. Declares no variables. */
