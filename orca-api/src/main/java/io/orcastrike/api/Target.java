@@ -54,9 +54,10 @@ public record Target(String host, int port) {
         return new Target(host, Integer.parseInt(port));
       }
     }
+    boolean mayHoldSecret = text.chars().anyMatch(each -> "@?#".indexOf(each) >= 0);
     throw new IllegalArgumentException(
-        "target must be a URL such as https://shop.example, or host:port, was \"%s\""
-            .formatted(text));
+        "target must be a URL such as https://shop.example, or host:port, "
+            + (mayHoldSecret ? "without credentials or a query" : "was \"" + text + "\""));
   }
 
   private static String portOf(@Nullable String scheme) {

@@ -50,6 +50,19 @@ class TargetTest {
         .hasMessageContaining("target");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "https://ann:hunter2@a.example",
+        "https://a.example?key=hunter2",
+        "ann:hunter2@a:1"
+      })
+  void doesNotQuoteCredentials(String text) {
+    assertThatThrownBy(() -> Target.of(text))
+        .hasMessageEndingWith("without credentials or a query")
+        .hasMessageNotContaining("hunter2");
+  }
+
   @Test
   void validatesTargetsDeclaredInPlan() {
     Plan.Builder plan = Plans.with(Plans.FINE).target("https://a.example").target("b.example:1");
