@@ -16,6 +16,10 @@ import java.util.Map;
  * A load test generated from a recording. Whatever the recording contains is only text in the test,
  * never code.
  *
+ * <p>Generating one usually takes seconds, but a recording can be crafted to take far longer, and
+ * the work cannot be interrupted. A service that imports the recordings of strangers should do so
+ * in a process that it can end.
+ *
  * <p>Immutable.
  */
 public final class TestFromRecording {
@@ -47,8 +51,8 @@ public final class TestFromRecording {
    * @param hosts names of hosts whose calls are wanted although they look like third parties
    * @param withResources whether pages load their images, scripts and styles
    * @throws IOException if the file is not a HAR, or has no usable call
-   * @throws IllegalArgumentException if {@code type} is not a class name, or a request cannot be
-   *     reproduced
+   * @throws IllegalArgumentException if {@code type} is not a class name, a request cannot be
+   *     reproduced, or the visit is too long for a Java method
    */
   public static TestFromRecording ofHar(
       Path har, String type, Collection<String> hosts, boolean withResources) throws IOException {

@@ -94,6 +94,10 @@ class CurlTest {
           curl http://a/ -b jar.txt -> --cookie with a file
           curl http://a/ -d $'a\\u0000' -> NUL
           curl ftp://ann:hunter2@a/ -> not an http(s) URL
+          curl 'http://ann:hunter2!/@a/' -> not an http(s) URL
+          curl -g 'http://[/?key=hunter2' -> invalid URL
+          curl http://a/ -d $'\\ud800' -> unpaired surrogate
+          curl http://a/ -F $'\\xff=a' -> not UTF-8
           """)
   void rejectsByName(String command, String message) {
     assertThatThrownBy(() -> read(command))

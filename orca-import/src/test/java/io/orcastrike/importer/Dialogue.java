@@ -3,6 +3,7 @@ package io.orcastrike.importer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,9 @@ import java.util.regex.Pattern;
 
 /** Requests, each followed by its response. */
 record Dialogue(List<Message> messages) {
+  /** Begins a body that is recorded as an array of fields, not as text. */
+  private static final String PARAMS = "params=";
+
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$([A-Z])");
 
   /** A request or a response; the head is a method and an address, or a status. */
@@ -41,7 +45,12 @@ record Dialogue(List<Message> messages) {
       ObjectNode node = entry.putObject(name);
       ArrayNode all = node.putArray("headers");
       headers.forEach((key, value) -> all.addObject().put("name", key).put("value", value));
-      node.putObject(bodyName).put("text", body);
+      if (body.startsWith(PARAMS)) {
+        node.putObject(bodyName)
+            .putRawValue("params", new RawValue(body.substring(PARAMS.length())));
+      } else {
+        node.putObject(bodyName).put("text", body);
+      }
       return node;
     }
   }

@@ -1,18 +1,18 @@
 package io.orcastrike.importer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,33 +20,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever a recording contains must stay text in the generated test. */
 class HostileRecordingTest {
-  private static final long SEED = Long.getLong("seed", 1);
-  private static final int RANDOM_TEXTS = 5 * Integer.getInteger("tests.cases", 1);
-
-  /** What ends a literal or a comment, or means something to a formatter or a template. */
-  private static final List<String> ATTACKS =
-      List.of(
-          "\"); injected(); //",
-          "\" + injected() + \"",
-          "\"\"\"); injected(); //",
-          "\"\"\"\"\"\"\"",
-          "*/ injected(); /*",
-          "\ninjected();",
-          "\rinjected();",
-          "\\u000a injected();",
-          "\\\\u000d injected();",
-          "\\uu0022); injected(); //",
-          "\\u",
-          "\\",
-          "\n//DEPS evil:evil:RELEASE\n",
-          "x".repeat(70) + ",//DEPS evil:evil:RELEASE",
-          "$BODY$CLIENT$FIELDS$METHODS$SECRETS$TARGET$TYPE",
-          "%s%n%",
-          "\1name 0\1\f\0",
-          "\033[2J\u0085\u2028\u202e",
-          " firstId( URLEncoder. status( (LOGGED_IN NO_FORM_ERRORS",
-          "'`{@code ö🐋");
-
   /**
    * The text is {@code $T}. It is escaped for JSON in {@code $J}, for HTML in {@code $H} and for a
    * URL in {@code $U}. {@code $W} has no spaces, {@code $L} no line breaks, and {@code $A} only
@@ -118,7 +91,8 @@ class HostileRecordingTest {
   void textInCurlArgumentsStaysText() throws IOException {
     assertStaysText(
         (text, type) -> {
-          String word = "'" + text.replace("\0", "").replace("'", "'\\''") + "'";
+          String word =
+              "'" + HostileTexts.wellFormed(text).replace("\0", "").replace("'", "'\\''") + "'";
           Map<String, String> words =
               Map.of(
                   "T", word,
@@ -171,15 +145,56 @@ class HostileRecordingTest {
         .withMessage("type must be a class name, was " + type);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "http://ann:hunter2@[/",
+        "http://a b/?key=hunter2",
+        "http://ann:hunter2@/",
+        "http://a^/hunter2"
+      })
+  void doesNotQuoteInvalidUrl(String url) {
+    assertThatIOException()
+        .isThrownBy(() -> importHar(Dialogue.parse("GET $U\n200", Map.of("U", url)), "ATest"))
+        .withMessageStartingWith("log.entries[0]: ")
+        .satisfies(
+            thrown ->
+                assertThat(thrown)
+                    .hasStackTraceContaining("URL")
+                    .rootCause()
+                    .hasMessageNotContaining("hunter2"))
+        .withMessageNotContaining("hunter2");
+  }
+
+  @Test
+  void doesNotQuoteInvalidJson() throws IOException {
+    Path har = Files.writeString(folder.resolve("a.har"), "{\n\"password\": hunter2}");
+    assertThatIOException()
+        .isThrownBy(() -> TestFromRecording.ofHar(har, "ATest", List.of(), false))
+        .withMessageMatching("invalid JSON at line 2, column \\d+");
+  }
+
+  @Test
+  void takesAnyLoginFromUrl() throws IOException {
+    TestFromRecording test =
+        importHar(Dialogue.parse("GET http://ann:hunter^2@a_b/\n200", Map.of()), "ATest");
+    assertThat(test.source()).contains("basicAuth(", "\"http://a_b\"").doesNotContain("hunter");
+  }
+
+  @Test
+  void reportsWhatCannotBeSent() throws IOException {
+    Dialogue dialogue =
+        Dialogue.parse(
+            "PUT http://a$A/ | X-A: $T\n302 | Location: //[", Map.of("A", "$", "T", "\ud800"));
+    assertThat(importHar(dialogue, "ATest").differences())
+        .containsExactly(
+            "the test needs a valid host instead of http://a$",
+            "PUT /: unpaired surrogates are sent as U+FFFD");
+  }
+
   private static void assertStaysText(Importer importer) throws IOException {
-    Random random = new Random(SEED);
-    List<String> texts = new ArrayList<>(List.of("harmless"));
-    texts.addAll(ATTACKS);
-    for (int i = 0; i < RANDOM_TEXTS; i++) {
-      texts.add(random.ints(3, 0, ATTACKS.size()).mapToObj(ATTACKS::get).collect(joining()));
-    }
     List<String> sources = new ArrayList<>();
-    for (String text : texts) {
+    for (String text : HostileTexts.all()) {
       // The frame keeps length and first and last character from changing how a text is sent.
       sources.add(importer.of("(a) ".repeat(15) + text + "!", "Test" + sources.size()).source());
     }
@@ -187,7 +202,7 @@ class HostileRecordingTest {
     List<ParsedSource> parsed = ParsedSource.of(sources);
     for (int i = 0; i < sources.size(); i++) {
       assertThat(parsed.get(i).structure())
-          .as("seed %s:%n%s", SEED, sources.get(i))
+          .as("seed %s:%n%s", HostileTexts.SEED, sources.get(i))
           .isEqualTo(parsed.getFirst().structure());
       assertThat(sources.get(i))
           .doesNotContainPattern("[\\p{Cc}\\p{Cf}\\p{Zl}&&[^\n]]")
@@ -199,8 +214,8 @@ class HostileRecordingTest {
     return Map.of(
         "T", text,
         "J", new String(JsonStringEncoder.getInstance().quoteAsString(text)),
-        "H", text.replace("'", "&#39;").replace("\r", "&#13;"),
-        "U", URLEncoder.encode(text.replace("\0", "\uFFFD"), UTF_8),
+        "H", text.replace("&", "&amp;").replace("'", "&#39;").replace("\r", "&#13;"),
+        "U", URLEncoder.encode(HostileTexts.wellFormed(text).replace("\0", "\uFFFD"), UTF_8),
         "W", text.replace(" ", ""),
         "L", text.replaceAll("\\R", ""),
         "A", text.replaceAll("[^\\w$*!'(),;+\u202eö]", ""));

@@ -1,7 +1,9 @@
 package io.orcastrike.importer;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.importer.Dialogue.Message;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -11,13 +13,17 @@ import java.net.Socket;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A server that keeps requests as they arrive, even those that the JDK's server would reject. */
 final class RequestLog implements AutoCloseable {
   private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
   private final List<Request> requests = new CopyOnWriteArrayList<>();
+  private final Queue<Message> answers = new ConcurrentLinkedQueue<>();
 
   /** A request, with one character per byte and header names in lower case. */
   record Request(String line, Map<String, String> headers, String body) {}
@@ -28,6 +34,12 @@ final class RequestLog implements AutoCloseable {
 
   String authority() {
     return "127.0.0.1:" + server.getLocalPort();
+  }
+
+  /** Gives these answers to the next requests, and afterwards empty ones again. */
+  void answerWith(List<Message> responses) {
+    answers.clear();
+    answers.addAll(responses);
   }
 
   /** Returns the requests since the last call. */
@@ -43,8 +55,11 @@ final class RequestLog implements AutoCloseable {
         client.setSoTimeout(30_000);
         Request request = read(client);
         requests.add(request);
-        boolean redirects = request.line().contains("/moved");
-        write(client, redirects ? "307 Moved\r\nLocation: /new" : "200 OK");
+        Message empty =
+            request.line().contains("/moved")
+                ? new Message("307", Map.of("Location", "/new"), "")
+                : new Message("200", Map.of(), "");
+        write(client, Objects.requireNonNullElse(answers.poll(), empty));
       } catch (IOException e) {
         // The server is closed, or the test reports the missing request.
       }
@@ -71,9 +86,11 @@ final class RequestLog implements AutoCloseable {
     return new Request(String.valueOf(line), headers, body.toString());
   }
 
-  private static void write(Socket client, String status) throws IOException {
-    String head = "HTTP/1.1 " + status + "\r\nConnection: close\r\nContent-Length: 0\r\n\r\n";
-    client.getOutputStream().write(head.getBytes(ISO_8859_1));
+  private static void write(Socket client, Message response) throws IOException {
+    StringBuilder text = new StringBuilder("HTTP/1.1 " + response.head() + " Status\r\n");
+    response.headers().forEach((name, value) -> text.append(name + ": " + value + "\r\n"));
+    text.append("Connection: close\r\nContent-Length: " + response.body().getBytes(UTF_8).length);
+    client.getOutputStream().write((text + "\r\n\r\n" + response.body()).getBytes(UTF_8));
   }
 
   @Override

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** Writes any text as a literal or a comment, which nothing in the text can end. */
 public final class Escaping {
   /** A literal has at most 65,535 bytes, and a character takes up to six. */
-  private static final int MAX_LITERAL_LENGTH = 10_000;
+  static final int MAX_LITERAL_LENGTH = 10_000;
 
   private static final Pattern LITERAL = Pattern.compile("(?s).{1," + MAX_LITERAL_LENGTH + "}");
 

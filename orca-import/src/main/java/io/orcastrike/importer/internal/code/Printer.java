@@ -33,6 +33,7 @@ public final class Printer {
   private static final int MAX_CHAIN_LENGTH = 70;
   private static final int MAX_CALL_LENGTH = 90;
   private static final int MAX_INITIALIZER_LENGTH = 68;
+  private static final int MAX_OPERANDS = 100;
   private static final String CONTINUATION = "\n    ";
 
   /** Whether lines are broken where {@link Wrap#IF_LONG} allows it. */
@@ -75,7 +76,9 @@ public final class Printer {
       case Text(String value) -> Escaping.literal(value);
       case JsonBlock(String value) -> Escaping.jsonBlock(value);
       case Numeral(long value, String remark) ->
-          value + (remark.isEmpty() ? "" : " " + Escaping.blockComment(remark));
+          value
+              + (value == (int) value ? "" : "L")
+              + (remark.isEmpty() ? "" : " " + Escaping.blockComment(remark));
       case Identifier(String name) -> name;
       case Local local ->
           locals.computeIfAbsent(local, unnamed -> scope.withOrdinal(local.description())).name();
@@ -83,7 +86,7 @@ public final class Printer {
         symbols.add(symbol);
         yield symbol.source();
       }
-      case Concatenation sum -> join(sum.operands(), " + ", layout);
+      case Concatenation sum -> concatenation(sum.operands(), layout);
       case Call call -> print(call.method()) + "(" + arguments(call.arguments(), layout) + ")";
       case Chain chain -> chain(chain, layout);
       case Wrapped wrapped -> print(wrapped.argument(), layout);
@@ -101,6 +104,17 @@ public final class Printer {
 
   private String join(List<? extends Expression> expressions, String separator, Layout layout) {
     return expressions.stream().map(each -> print(each, layout)).collect(joining(separator));
+  }
+
+  /** The compiler makes one constant of all literals in a sum, and recurses into each operand. */
+  private String concatenation(List<Expression> operands, Layout layout) {
+    long length =
+        operands.stream()
+            .mapToLong(each -> each instanceof Text(String value) ? value.length() : 0)
+            .sum();
+    return length <= Escaping.MAX_LITERAL_LENGTH && operands.size() <= MAX_OPERANDS
+        ? join(operands, " + ", layout)
+        : "String.join(\"\",\n" + join(operands, ",\n", layout) + ")";
   }
 
   private String arguments(List<Expression> arguments, Layout layout) {

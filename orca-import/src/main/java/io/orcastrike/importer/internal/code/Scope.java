@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 
 /** Derives distinct names of variables from any text. Used by one thread. */
 public final class Scope {
+  private static final int MAX_DESCRIPTION_LENGTH = 80;
   private static final List<String> ORDINALS =
       List.of("second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth");
 
@@ -54,7 +55,8 @@ public final class Scope {
   }
 
   /** Joins the ASCII letters and digits of a text in camel case. */
-  private static String name(String text) {
+  private static String name(String description) {
+    String text = description.substring(0, Math.min(description.length(), MAX_DESCRIPTION_LENGTH));
     String words = text.matches(".*[A-Z]{2}.*") ? text.toLowerCase(Locale.ROOT) : text;
     String joined =
         Stream.of(words.split("[^A-Za-z0-9]+", -1)).map(Scope::capitalized).collect(joining());

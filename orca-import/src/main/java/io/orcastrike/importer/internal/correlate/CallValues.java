@@ -88,7 +88,7 @@ public final class CallValues {
     if (call > 0 && value instanceof Text) {
       if (Tokens.isGenerated(field.value())) {
         notFound.add(field.name() + " of");
-      } else if (field.value().matches(".*\\d.*")) {
+      } else if (Tokens.hasDigit(field.value())) {
         mark(field, field.name() + " of");
       }
     }

@@ -21,6 +21,7 @@ public final class Correlator {
   private final Variables variables;
   private final Passwords passwords;
   private final Ids ids;
+  private final List<ValueFinder> finders;
 
   /** A generated value is the same thing wherever it recurs, which a short id need not be. */
   private final Map<String, Local> generated = new HashMap<>();
@@ -31,6 +32,7 @@ public final class Correlator {
     this.variables = variables;
     this.passwords = new Passwords(exchanges, variables);
     this.ids = new Ids(exchanges, passwords.logins());
+    this.finders = exchanges.stream().map(ValueFinder::new).toList();
   }
 
   /** Starts on the values of a call. Calls must be taken in order. */
@@ -50,7 +52,7 @@ public final class Correlator {
       return id;
     }
     for (int i = call - 1; i >= 0; i--) {
-      Optional<ValueFinder.Extractor> found = ValueFinder.find(exchanges.get(i), value);
+      Optional<ValueFinder.Extractor> found = finders.get(i).find(value);
       if (found.isPresent()) {
         String name = found.get().name().isEmpty() ? field.name() : found.get().name();
         Local variable = variables.extract(i, name, found.get().fromResponse());

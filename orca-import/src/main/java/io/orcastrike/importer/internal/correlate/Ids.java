@@ -10,6 +10,7 @@ import io.orcastrike.importer.internal.correlate.Provenance.Found;
 import io.orcastrike.importer.internal.correlate.Provenance.NotFound;
 import io.orcastrike.importer.internal.read.Exchange;
 import io.orcastrike.importer.internal.read.Field;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,8 +31,12 @@ import java.util.stream.Stream;
  */
 final class Ids {
   private final List<Exchange> exchanges;
-  private final List<Exchange> logins;
-  private final Map<Integer, List<Mention>> mentions = new HashMap<>();
+  private final List<Route> routes;
+
+  /** The mentions in each response that has been searched so far, by their values. */
+  private final List<Map<String, List<Mention>>> mentions = new ArrayList<>();
+
+  private final Set<String> mentioned = new HashSet<>();
 
   /** The tokens that writes have returned, each with the first such call. */
   private final Map<String, Integer> returnedBy = new HashMap<>();
@@ -41,7 +46,7 @@ final class Ids {
 
   Ids(List<Exchange> exchanges, List<Exchange> logins) {
     this.exchanges = exchanges;
-    this.logins = logins;
+    this.routes = exchanges.stream().map(each -> Route.of(each, logins.contains(each))).toList();
     Set<String> seen = new HashSet<>();
     for (int i = 0; i < exchanges.size(); i++) {
       seen.addAll(Tokens.sent(exchanges.get(i)));
@@ -67,10 +72,15 @@ final class Ids {
     if (field.value().equals("0")) {
       return NotFound.EXISTING; // stands for "none"
     }
+    if (field.name().isEmpty() && !returnedBy.containsKey(field.value())) {
+      return NotFound.UNKNOWN;
+    }
+    searchBefore(call);
+    if (!mentioned.contains(field.value())) {
+      return notFound(call, field.value());
+    }
     if (field.name().isEmpty()) {
-      return returnedBy.containsKey(field.value())
-          ? byValueAlone(0, call, field)
-          : NotFound.UNKNOWN;
+      return byValueAlone(0, call, field);
     }
     String named = Names.kind(field.name());
     if (Names.isAmount(field.name())) {
@@ -81,7 +91,7 @@ final class Ids {
     String kind = named.isEmpty() ? subject(call) : named;
     // Some databases reuse the id of a deleted row.
     for (int i = call - 1; i >= 0; i--) {
-      if (isDelete(exchanges.get(i))
+      if (routes.get(i).isDelete()
           && hasInPath(i, kind, field.value())
           && trace(i + 1, call, kind, field) instanceof Found again
           && !again.isGuess()) {
@@ -89,6 +99,13 @@ final class Ids {
       }
     }
     return trace(0, call, kind, field);
+  }
+
+  private void searchBefore(int call) {
+    while (mentions.size() < call) {
+      mentions.add(Mentions.of(exchanges.get(mentions.size())));
+      mentioned.addAll(mentions.getLast().keySet());
+    }
   }
 
   /** Searches the responses from one call on. */
@@ -145,7 +162,7 @@ final class Ids {
   /** Finds a value that a write has returned under another name, or under none. */
   private Provenance byValueAlone(int from, int call, Field field) {
     String value = field.value();
-    boolean hasDigit = value.matches("(?s).*\\d.*");
+    boolean hasDigit = Tokens.hasDigit(value);
     boolean isNew = isIntroduced(call, value);
     for (int i : changes(call - 1).filter(each -> each >= from).toArray()) {
       Optional<Found> found =
@@ -163,7 +180,13 @@ final class Ids {
         return isDoubtful ? NotFound.AMBIGUOUS : found.get();
       }
     }
-    return isNew && hasDigit ? NotFound.AMBIGUOUS : NotFound.UNKNOWN;
+    return notFound(call, value);
+  }
+
+  private NotFound notFound(int call, String value) {
+    return isIntroduced(call, value) && Tokens.hasDigit(value)
+        ? NotFound.AMBIGUOUS
+        : NotFound.UNKNOWN;
   }
 
   /** Returns how to read an id; empty if that would return another one in the recording. */
@@ -198,7 +221,7 @@ final class Ids {
     String value = mention.value();
     List<String> all =
         Pattern.compile(mention.regex())
-            .matcher(mention.source().text())
+            .matcher(mention.source().text().get())
             .results()
             .map(match -> match.group(1))
             .toList();
@@ -229,8 +252,7 @@ final class Ids {
   }
 
   private Stream<Mention> mentions(int call, String value) {
-    return mentions.computeIfAbsent(call, unknown -> Mentions.of(exchanges.get(call))).stream()
-        .filter(each -> each.value().equals(value));
+    return mentions.get(call).getOrDefault(value, List.of()).stream();
   }
 
   private boolean isAbout(int call, Mention mention, String kind) {
@@ -252,25 +274,16 @@ final class Ids {
   }
 
   private boolean isChange(int call) {
-    Exchange exchange = exchanges.get(call);
-    return exchange.isWrite() && !isDelete(exchange) && !logins.contains(exchange);
-  }
-
-  private static boolean isDelete(Exchange exchange) {
-    return exchange.isWrite()
-        && Names.action(exchange)
-            .filter(action -> action.matches("(delete|remove) .*"))
-            .isPresent();
+    return routes.get(call).isChange();
   }
 
   private boolean hasInPath(int call, String kind, String value) {
-    return Names.segments(exchanges.get(call).uri().getRawPath()).stream()
-        .anyMatch(each -> each.value().equals(value) && isSameKind(Names.kind(each.name()), kind));
+    return routes.get(call).kindsInPath().getOrDefault(value, Set.of()).stream()
+        .anyMatch(each -> isSameKind(each, kind));
   }
 
-  /** Returns the kind of thing that a call is about. */
   private String subject(int call) {
-    return Names.kind(Names.noun(exchanges.get(call).uri().getPath()));
+    return routes.get(call).subject();
   }
 
   /** An "issuecomment" is a "comment". */

@@ -1,6 +1,7 @@
 package io.orcastrike.importer.internal.correlate;
 
 import static io.orcastrike.importer.internal.code.Expression.text;
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.importer.internal.code.Expression;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,6 +28,9 @@ final class Mentions {
   /** Up to 18 digits fit into a {@code long}. */
   static final String NUMBER = "\\d{1,18}";
 
+  /** Each part of an address is examined with all that precedes it. */
+  private static final int MAX_ADDRESS_LENGTH = 2_000;
+
   private static final Pattern IN_ADDRESS = Pattern.compile("(?<=[/=])[\\w~-]+(?=$|[/;?#&.'\"])");
   private static final Pattern FRAGMENT_NUMBER = Pattern.compile("#[A-Za-z_-]+(\\d+)$");
   private static final Pattern IN_TEXT =
@@ -38,9 +43,10 @@ final class Mentions {
   /**
    * A text within a response.
    *
+   * @param text is computed only for an id that is sent again
    * @param isList whether it may also hold the ids of other visits
    */
-  record Source(String text, UnaryOperator<Expression> fromResponse, boolean isList) {}
+  record Source(Supplier<String> text, UnaryOperator<Expression> fromResponse, boolean isList) {}
 
   /**
    * An id in a response.
@@ -58,14 +64,14 @@ final class Mentions {
   private Mentions(Exchange exchange) {
     this.exchange = exchange;
     this.sent = Tokens.sent(exchange);
-    this.body = new Source(exchange.responseBody(), response -> response.invoke("text"), true);
+    this.body = new Source(exchange::responseBody, response -> response.invoke("text"), true);
   }
 
-  /** Returns the mentions, those that are easiest to find again first. */
-  static List<Mention> of(Exchange exchange) {
+  /** Returns the mentions by their values, those that are easiest to find again first. */
+  static Map<String, List<Mention>> of(Exchange exchange) {
     Mentions mentions = new Mentions(exchange);
     mentions.addHeaders();
-    if (exchange.responseBody().strip().matches("[\\w-]*\\d[\\w-]*")) {
+    if (isWordWithDigit(exchange.responseBody().strip())) {
       mentions.addValue("id", single(exchange.responseBody().strip(), ValueFinder::strippedBody));
     } else if (exchange.isJson()) {
       mentions.addJson();
@@ -75,11 +81,15 @@ final class Mentions {
       }
       mentions.addText();
     }
-    return mentions.all;
+    return mentions.all.stream().distinct().collect(groupingBy(Mention::value));
+  }
+
+  private static boolean isWordWithDigit(String text) {
+    return text.matches("[\\w-]+") && Tokens.hasDigit(text);
   }
 
   private static Source single(String text, UnaryOperator<Expression> fromResponse) {
-    return new Source(text, fromResponse, false);
+    return new Source(() -> text, fromResponse, false);
   }
 
   private void addHeaders() {
@@ -101,7 +111,7 @@ final class Mentions {
   }
 
   private void addValue(String name, Source source) {
-    all.add(new Mention(source.text(), Names.kind(name), source, ""));
+    all.add(new Mention(source.text().get(), Names.kind(name), source, ""));
   }
 
   private void addJson() {
@@ -140,8 +150,7 @@ final class Mentions {
 
   /** Tells whether a value may be an id under any name. Long tokens are found by value alone. */
   private boolean isMadeByServer(String value) {
-    return (value.matches(NUMBER)
-            || (value.matches("[\\w-]*\\d[\\w-]*") && !Tokens.isGenerated(value)))
+    return (value.matches(NUMBER) || (isWordWithDigit(value) && !Tokens.isGenerated(value)))
         && !sent.contains(value);
   }
 
@@ -206,7 +215,7 @@ final class Mentions {
 
   private static Source attributes(Document page, String selector, String key, boolean isList) {
     return new Source(
-        page.select(selector).stream().map(each -> value(each, key)).collect(joining(" ")),
+        () -> page.select(selector).stream().map(each -> value(each, key)).collect(joining(" ")),
         response ->
             Symbol.STRING.invoke(
                 "join",
@@ -222,7 +231,7 @@ final class Mentions {
 
   /** Finds ids in scripts and XML. */
   private void addText() {
-    for (Matcher found = IN_TEXT.matcher(body.text()); found.find(); ) {
+    for (Matcher found = IN_TEXT.matcher(exchange.responseBody()); found.find(); ) {
       if (Names.isId(found.group(1))) {
         String regex = "\\b" + found.group(1) + found.group(2) + group(found.group(3));
         all.add(new Mention(found.group(3), Names.kind(found.group(1)), body, regex));
@@ -231,6 +240,9 @@ final class Mentions {
   }
 
   private void addAddress(String address, Source source) {
+    if (address.length() > MAX_ADDRESS_LENGTH) {
+      return;
+    }
     String local = address.replaceFirst("^\\w+://[^/]*", "").replaceAll(";[^/?#]*", "");
     for (Matcher found = IN_ADDRESS.matcher(local); found.find(); ) {
       addPart(local.substring(0, found.start()), found.group(), source);
@@ -242,7 +254,7 @@ final class Mentions {
   }
 
   private void addPart(String before, String value, Source source) {
-    if (value.matches("v\\d+") || !(value.matches(".*\\d.*") || isSlug(value, source))) {
+    if (value.matches("v\\d+") || !(Tokens.hasDigit(value) || isSlug(value, source))) {
       return;
     }
     String context = before.replaceFirst("^.*(?=[/?&#][A-Za-z_][A-Za-z_.-]*([/=]|$))", "");
@@ -259,7 +271,9 @@ final class Mentions {
 
   /** Tells whether the server has named something new, perhaps after a text that it was sent. */
   private boolean isSlug(String value, Source source) {
-    if (source.isList() || !exchange.isWrite() || !source.text().matches(".*/" + value + "/?")) {
+    if (source.isList()
+        || !exchange.isWrite()
+        || !source.text().get().matches(".*/" + value + "/?")) {
       return false;
     }
     String words = String.join("\\W+", value.split("[_~-]", -1));

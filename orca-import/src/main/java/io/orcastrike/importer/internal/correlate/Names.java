@@ -8,14 +8,24 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Derives names from paths: {@code /tasks/7/delete} deletes a task, and 7 is a {@code taskId}. */
 public final class Names {
+
+  private static final int MAX_CONTEXT = 300;
   private static final String ID_SUFFIX = "(?:(?:^|[_.\\[-])(?i:id|pk|uuid)|I[dD])s?]?(?:\\[])?$";
-  private static final String VERBS =
-      "new|add|create|edit|change|update|save|delete|remove|destroy|close|reopen|cancel|show|view"
-          + "|drop|archive|approve|reject|assign|complete|toggle|move|rename|publish";
+
+  /** The start of a segment, up to a file extension or a parameter. */
+  private static final Pattern WORD = Pattern.compile("[A-Za-z][A-Za-z_-]*+(?![^.;])");
+
+  private static final Pattern VERB =
+      Pattern.compile(
+          "new|add|create|edit|change|update|save|delete|remove|destroy|close|reopen|cancel|show|view"
+              + "|drop|archive|approve|reject|assign|complete|toggle|move|rename|publish");
   private static final String AMOUNTS =
       "(?i).*(page|count|quantity|qty|amount|price|total|limit|size|offset|version|forms|year|month|day).*";
   private static final String ADD_TO = ".*\\d/add/?";
@@ -49,11 +59,17 @@ public final class Names {
   }
 
   /** Names a segment after the path before it. */
-  static Field segment(String before, String raw) {
+  static Field segment(String path, String raw) {
+    String before = end(path);
     String parameter = before.endsWith("=") ? before.replaceAll(".*;|(id)?=$", "") : "";
     return new Field(
         (parameter.isEmpty() ? Names.noun(before) : parameter) + "Id",
         Field.decode(raw.replace("+", "%2B")));
+  }
+
+  /** Returns the end of a path, which is all that tells something about the next segment. */
+  static String end(String path) {
+    return path.substring(Math.max(0, path.length() - MAX_CONTEXT));
   }
 
   /** Describes a request for comments and messages: its method, and its path without keys. */
@@ -69,9 +85,9 @@ public final class Names {
 
   /** Returns the last noun of a path, in the singular; empty if it has none. */
   public static String noun(String path) {
-    return words(path).stream()
-        .filter(word -> !word.matches(VERBS))
-        .reduce((first, last) -> last)
+    return wordsFromEnd(path)
+        .filter(word -> !VERB.matcher(word).matches())
+        .findFirst()
         .map(Names::singular)
         .orElse("");
   }
@@ -113,7 +129,7 @@ public final class Names {
     if (path.matches(ADD_TO)) {
       return Optional.of("add to");
     }
-    if (last.matches(VERBS)) {
+    if (VERB.matcher(last).matches()) {
       return Optional.of(SYNONYMS.getOrDefault(last, last));
     }
     if (write.method().matches("PUT|PATCH") || endsInId(path)) {
@@ -136,7 +152,7 @@ public final class Names {
     String path = exchange.finalUri().getPath();
     String last = lastWord(path);
     String verb = path.matches(ADD_TO) ? "add to" : last;
-    String subject = last.matches(VERBS) ? verb + " " + noun(path) : last;
+    String subject = VERB.matcher(last).matches() ? verb + " " + noun(path) : last;
     if (subject.isEmpty()) {
       return "home" + suffix;
     }
@@ -144,19 +160,21 @@ public final class Names {
   }
 
   private static boolean endsInId(String path) {
-    return path.replaceAll(";[^/]*", "").matches(".*/(?!v\\d+/?$)[^/]*\\d[^/]*/?");
+    String plain = path.replaceAll(";[^/]*", "").replaceFirst("/$", "");
+    String last = plain.substring(plain.lastIndexOf('/') + 1);
+    return Tokens.hasDigit(last) && !last.matches("v\\d+");
   }
 
   private static String lastWord(String path) {
-    List<String> words = words(path);
-    return words.isEmpty() ? "" : words.getLast();
+    return wordsFromEnd(path).findFirst().orElse("");
   }
 
-  private static List<String> words(String path) {
-    return Stream.of(path.split("/", -1))
-        .map(segment -> segment.replaceFirst("[.;].*", ""))
-        .filter(word -> word.matches("[A-Za-z][A-Za-z_-]*") && !Tokens.isGenerated(word))
-        .toList();
+  private static Stream<String> wordsFromEnd(String path) {
+    return List.of(path.split("/", -1)).reversed().stream()
+        .map(WORD::matcher)
+        .filter(Matcher::lookingAt)
+        .map(MatchResult::group)
+        .filter(word -> !Tokens.isGenerated(word));
   }
 
   private static String singular(String word) {

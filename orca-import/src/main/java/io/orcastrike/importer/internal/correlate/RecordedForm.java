@@ -5,6 +5,7 @@ import io.orcastrike.importer.internal.read.Exchange;
 import io.orcastrike.importer.internal.read.Field;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -74,12 +75,10 @@ public record RecordedForm(
   }
 
   private static List<Element> buttons(FormElement form) {
+    Set<Element> own = new HashSet<>(form.elements());
     return form.root().select(BUTTONS).stream()
         .filter(
-            each ->
-                each.hasAttr("form")
-                    ? each.attr("form").equals(form.id())
-                    : form.elements().contains(each))
+            each -> each.hasAttr("form") ? each.attr("form").equals(form.id()) : own.contains(each))
         .toList();
   }
 

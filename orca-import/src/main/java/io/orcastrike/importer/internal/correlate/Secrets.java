@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 public final class Secrets {
   private static final int MIN_KEY_LENGTH = 12;
   private static final int MIN_PATH_KEY_LENGTH = 20;
+  private static final int MAX_SHOWN_LENGTH = 200;
 
   /** Anything longer is data, such as an image in Base64. */
   private static final int MAX_KEY_LENGTH = 256;
@@ -93,15 +94,18 @@ public final class Secrets {
     if (isKnownKey(segment)) {
       return true;
     }
-    return before.matches("(?i).*(hook.*/|/services/T\\w+/B\\w+/|/bot\\d+:)")
+    return Names.end(before).matches("(?i).*(hook.*/|/services/T\\w+/B\\w+/|/bot\\d+:)")
         ? segment.length() >= MIN_PATH_KEY_LENGTH && Tokens.isGenerated(segment)
         : isRandom(segment) && segment.matches("(?=.*[a-z]).*[A-Z].*");
   }
 
-  /** Returns a path for comments and messages, without the keys in it. */
+  /** Returns the start of a path for comments and messages, without the keys in it. */
   static String masked(String path) {
     StringBuilder masked = new StringBuilder();
     for (String piece : path.splitWithDelimiters("[/:]", -1)) {
+      if (masked.length() + piece.length() > MAX_SHOWN_LENGTH) {
+        return masked + "…";
+      }
       masked.append(isKeyInPath(masked.toString(), piece) ? "***" : piece);
     }
     return masked.toString();

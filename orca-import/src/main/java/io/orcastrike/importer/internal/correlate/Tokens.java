@@ -25,6 +25,11 @@ public final class Tokens {
 
   private Tokens() {}
 
+  /** Tells whether a text has an ASCII digit. */
+  public static boolean hasDigit(String text) {
+    return text.chars().anyMatch(each -> each >= '0' && each <= '9');
+  }
+
   /** Tells whether a value looks generated, like a token: words and addresses do not. */
   public static boolean isGenerated(String value) {
     boolean isMixed =

@@ -10,9 +10,12 @@ import io.orcastrike.importer.internal.read.Exchange;
 import io.orcastrike.importer.internal.read.Field;
 import io.orcastrike.importer.internal.read.JsonText;
 import java.net.URLEncoder;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -40,15 +43,39 @@ final class ValueFinder {
     }
   }
 
-  private ValueFinder() {}
+  private final Exchange exchange;
+
+  /** The first pointer of each generated value in the response's JSON. */
+  private final Map<String, String> pointers = new HashMap<>();
+
+  /** The generated values of the page's attributes. */
+  private final Set<String> attributes = new HashSet<>();
+
+  ValueFinder(Exchange exchange) {
+    this.exchange = exchange;
+    JsonText.values(exchange.isJson() ? exchange.responseBody() : "")
+        .forEach(
+            (pointer, value) -> {
+              if (Tokens.isGenerated(value)) {
+                pointers.putIfAbsent(value, pointer);
+              }
+            });
+    if (exchange.isPage()) {
+      exchange.page().stream()
+          .flatMap(each -> each.attributes().asList().stream())
+          .map(Attribute::getValue)
+          .filter(Tokens::isGenerated)
+          .forEach(attributes::add);
+    }
+  }
 
   /** Finds a generated value that a later request sends. */
-  static Optional<Extractor> find(Exchange exchange, String value) {
-    return inParameters(exchange, value)
-        .or(() -> inHeaders(exchange, value))
-        .or(() -> inJson(exchange, value))
-        .or(() -> inPath(exchange, value))
-        .or(() -> inAttributes(exchange, value))
+  Optional<Extractor> find(String value) {
+    return inParameters(value)
+        .or(() -> inHeaders(value))
+        .or(() -> inJson(value))
+        .or(() -> inPath(value))
+        .or(() -> inAttributes(value))
         .or(() -> inText(exchange.responseBody(), value));
   }
 
@@ -90,7 +117,7 @@ final class ValueFinder {
     return value.invoke("replace", text("\\/"), text("/"));
   }
 
-  private static Optional<Extractor> inParameters(Exchange exchange, String value) {
+  private Optional<Extractor> inParameters(String value) {
     return Stream.of(exchange.finalUri().getRawQuery(), exchange.finalUri().getRawFragment())
         .flatMap(fields -> Field.parse(fields).stream())
         .filter(field -> field.value().equals(value) && !exchange.query().contains(field))
@@ -99,21 +126,20 @@ final class ValueFinder {
         .map(name -> new Extractor(name, response -> response.invoke("parameter", text(name))));
   }
 
-  private static Optional<Extractor> inHeaders(Exchange exchange, String value) {
-    return keyOf(value, exchange.responseHeaders()).map(name -> new Extractor("", header(name)));
+  private Optional<Extractor> inHeaders(String value) {
+    return exchange.responseHeaders().entrySet().stream()
+        .filter(each -> each.getValue().equals(value))
+        .findFirst()
+        .map(each -> new Extractor("", header(each.getKey())));
   }
 
-  private static Optional<Extractor> inJson(Exchange exchange, String value) {
-    return keyOf(value, JsonText.values(exchange.isJson() ? exchange.responseBody() : ""))
+  private Optional<Extractor> inJson(String value) {
+    return Optional.ofNullable(pointers.get(value))
         .map(pointer -> new Extractor(pointer.replaceFirst(".*/((id|\\d+)$)?", ""), json(pointer)));
   }
 
-  private static Optional<String> keyOf(String value, Map<String, String> values) {
-    return values.keySet().stream().filter(key -> value.equals(values.get(key))).findFirst();
-  }
-
   /** Searches the Location header, or the path after redirects. */
-  private static Optional<Extractor> inPath(Exchange exchange, String value) {
+  private Optional<Extractor> inPath(String value) {
     String location = exchange.responseHeaders().get("Location");
     String address = location == null ? exchange.finalUri().getPath() : location;
     int at = List.of(address.split("/", -1)).indexOf(value);
@@ -129,8 +155,8 @@ final class ValueFinder {
             .then(path -> new ArrayElement(path.invoke("split", text("/")), at)));
   }
 
-  private static Optional<Extractor> inAttributes(Exchange exchange, String value) {
-    if (!exchange.isPage()) {
+  private Optional<Extractor> inAttributes(String value) {
+    if (!attributes.contains(value)) {
       return Optional.empty();
     }
     Document page = exchange.page();
@@ -168,10 +194,10 @@ final class ValueFinder {
 
   /** Matches the value by as few preceding words as possible, avoiding generated ones. */
   private static Optional<Extractor> byContext(String body, String value) {
-    if (body.strip().equals(value)) {
+    int at = body.indexOf(value);
+    if (at >= 0 && body.strip().equals(value)) {
       return Optional.of(new Extractor("", ValueFinder::strippedBody));
     }
-    int at = body.indexOf(value);
     for (int n = 0; at >= 0 && n < MAX_OCCURRENCES; n++, at = body.indexOf(value, at + 1)) {
       int end = at + value.length();
       String stop = end == body.length() ? "\n" : body.substring(end, end + 1);

@@ -138,6 +138,9 @@ final class Bash {
     for (String code : codes) {
       text.appendCodePoint(Integer.parseInt(code, 16));
     }
+    if (!UTF_8.newEncoder().canEncode(text)) {
+      throw new IllegalArgumentException("unpaired surrogate in the curl command");
+    }
     return new String(text.toString().getBytes(UTF_8), ISO_8859_1);
   }
 

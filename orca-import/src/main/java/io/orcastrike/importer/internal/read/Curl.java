@@ -47,6 +47,9 @@ public final class Curl {
    * @throws IllegalArgumentException naming what cannot be reproduced
    */
   public static List<Exchange> read(String script, Path directory) {
+    if (!UTF_8.newEncoder().canEncode(script)) {
+      throw new IllegalArgumentException("unpaired surrogate in the curl command");
+    }
     String bytes = new String(script.replaceFirst("^\uFEFF", "").getBytes(UTF_8), ISO_8859_1);
     List<Exchange> requests = new ArrayList<>();
     for (List<String> words :
@@ -80,15 +83,16 @@ public final class Curl {
     if (options.has("--range") && !impliedMethod().matches("GET|HEAD")) {
       throw new IllegalArgumentException("unsupported: --range with a body");
     }
-    return urls.stream().map(this::request).toList();
+    return urls.stream().map(this::request).map(HttpSyntax::enforce).toList();
   }
 
   private Exchange request(String given) {
     Matcher url = URL.matcher(withoutGlobs(given));
     String scheme = url.matches() && url.group("scheme") != null ? url.group("scheme") : "http";
     if (!scheme.matches("(?i)https?") || !url.group("host").matches("[\\w.:\\[\\]-]+")) {
-      throw new IllegalArgumentException(
-          "not an http(s) URL: %s://%s".formatted(scheme, Inline.of(url.group("host")).text()));
+      // A password with a slash in it is taken for a port.
+      String host = Inline.of(url.group("host")).text().replaceFirst("(?s):.*", ":…");
+      throw new IllegalArgumentException("not an http(s) URL: %s://%s".formatted(scheme, host));
     }
     String address =
         Inline.of(
@@ -104,7 +108,11 @@ public final class Curl {
     String version = versions.isEmpty() ? "" : versions.getLast().name();
     boolean upgrades = version.equals("--http2") && uri.getScheme().equals("http");
     return ExchangeBuilder.builder()
-        .method(options.last("--request").orElseGet(this::impliedMethod))
+        .method(
+            options
+                .last("--request")
+                .map(method -> Inline.of(method).text())
+                .orElseGet(this::impliedMethod))
         .uri(uri)
         .address(address)
         .headers(headers)
@@ -119,7 +127,7 @@ public final class Curl {
         .status(200)
         .finalUri(uri)
         .responseHeaders(Map.of())
-        .responseBody("")
+        .responseContent(new ResponseBody("", uri))
         .build();
   }
 

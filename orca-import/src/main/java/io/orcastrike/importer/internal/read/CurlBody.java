@@ -100,7 +100,7 @@ record CurlBody(Path directory) {
   /** Returns the part for a {@code --form} or {@code --form-string}. */
   Part part(Field option) {
     String[] field = option.value().split("=", 2);
-    String name = Inline.of(field[0]).text();
+    String name = inHeader(field[0]);
     if (field.length < 2 || name.isEmpty()) {
       throw new IllegalArgumentException(option.name() + " must be NAME=CONTENT");
     }
@@ -126,7 +126,7 @@ record CurlBody(Path directory) {
       } else if (attribute.group(1) != null) {
         type = unquoted(attribute.group(1));
       } else if (!kind.equals("<")) {
-        fileName = Inline.of(unquoted(attribute.group(2))).text();
+        fileName = inHeader(unquoted(attribute.group(2)));
       }
     }
     if (type.isEmpty()) {
@@ -136,6 +136,15 @@ record CurlBody(Path directory) {
     Content body =
         kind.equals("@") ? new InFile(path(word)) : Inline.of(kind.isEmpty() ? word : read(word));
     return new Part(name, fileName, type, body);
+  }
+
+  /** Decodes a name of a part or of its file, which the client sends in UTF-8. */
+  private static String inHeader(String bytes) {
+    Inline name = Inline.of(bytes);
+    if (!name.isUtf8()) {
+      throw new IllegalArgumentException("unsupported --form with a name that is not UTF-8");
+    }
+    return name.text();
   }
 
   private static String typeOf(String file, String otherwise) {

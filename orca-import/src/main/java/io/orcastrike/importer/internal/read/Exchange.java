@@ -5,13 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.orcastrike.importer.internal.read.RecordedBody.Inline;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param finalUri where the response came from, after redirects
  * @param isRedirected whether a redirect has turned it into a GET
  * @param responseHeaders also case-insensitive
- * @param responseBody as text; empty: there was none, or the recording left it out
+ * @param responseContent the body of the response
  * @param startedAt when it was sent, in milliseconds of the epoch
  * @param endedAt when the response arrived
  * @param poll how it was repeated until this response came; null if it was sent once
@@ -48,7 +48,7 @@ public record Exchange(
     URI finalUri,
     boolean isRedirected,
     Map<String, String> responseHeaders,
-    String responseBody,
+    ResponseBody responseContent,
     long startedAt,
     long endedAt,
     @Nullable Poll poll) {
@@ -56,6 +56,10 @@ public record Exchange(
       List.of("image/", "font/", "video/", "audio/", "text/css", "javascript", "application/font");
   private static final String STATIC_NAMES =
       ".*\\.(css|js|mjs|map|png|jpe?g|gif|svg|webp|ico|woff2?|ttf|mp4|webm)";
+
+  /** The start of a URL, and the login that follows it. */
+  static final Pattern LOGIN = Pattern.compile("^((?:\\w+:)?//)([^/?#]*)@");
+
   private static final Pattern NOT_IN_URI =
       Pattern.compile(
           "(?<origin>^\\w+://[^/?#]*)|[^!-~]|[\"<>\\\\^`{|}\\[\\]]|%(?!\\p{XDigit}{2})");
@@ -73,19 +77,29 @@ public record Exchange(
 
   /** Returns scheme, host and port of an address. */
   public static String origin(URI uri) {
-    return uri.getScheme() + "://" + String.valueOf(uri.getRawAuthority()).replaceFirst(".*@", "");
+    return uri.getScheme() + "://" + uri.getRawAuthority();
   }
 
-  /** Parses a URL, escaping characters that browsers allow but {@link URI} rejects. */
+  /**
+   * Parses a URL without its login, escaping characters that browsers allow but {@link URI}
+   * rejects.
+   *
+   * @throws IllegalArgumentException if it is invalid; the message does not quote it
+   */
   static URI parseUri(String address) {
-    return URI.create(
+    String escaped =
         NOT_IN_URI
-            .matcher(address)
+            .matcher(LOGIN.matcher(address).replaceFirst("$1"))
             .replaceAll(
                 found ->
                     found.group("origin") != null
                         ? "$0"
-                        : URLEncoder.encode(found.group(), UTF_8).replace("+", "%20")));
+                        : URLEncoder.encode(found.group(), UTF_8).replace("+", "%20"));
+    try {
+      return new URI(escaped);
+    } catch (URISyntaxException e) {
+      throw new IllegalArgumentException("invalid URL: " + e.getReason()); // e quotes the query
+    }
   }
 
   /** Returns the fields of the query. */
@@ -120,12 +134,21 @@ public record Exchange(
       return Optional.empty();
     }
     String path = location.startsWith("?") ? finalUri.getRawPath() : "";
-    return Optional.of(finalUri.resolve(parseUri(path + location))).filter(to -> !to.isOpaque());
+    try {
+      return Optional.of(finalUri.resolve(parseUri(path + location))).filter(to -> !to.isOpaque());
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
   }
 
-  /** Returns the response as HTML. */
+  /** Returns the response as text; empty if there was none, or the recording left it out. */
+  public String responseBody() {
+    return responseContent.text();
+  }
+
+  /** Returns the response as HTML, which the caller must not change. */
   public Document page() {
-    return Jsoup.parse(responseBody, finalUri.toString());
+    return responseContent.page();
   }
 
   /** Returns the names of the fields in which the response asks for a password. */

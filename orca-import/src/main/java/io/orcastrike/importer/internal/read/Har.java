@@ -3,6 +3,8 @@ package io.orcastrike.importer.internal.read;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -18,11 +20,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads a HAR file, in which browsers and Playwright record HTTP traffic. */
 public final class Har {
   private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Pattern UNPAIRED_SURROGATE = Pattern.compile("\\p{Cs}");
 
   private Har() {}
 
@@ -32,20 +37,22 @@ public final class Har {
    * @throws IOException if it is not a HAR
    */
   public static List<Exchange> read(Path file) throws IOException {
-    JsonNode entries = JSON.readTree(file.toFile()).at("/log/entries");
+    JsonNode entries = parse(file).at("/log/entries");
     if (!entries.isArray()) {
       throw new IOException("not a HAR file: \"log.entries\" is missing");
     }
     Set<String> cookiesSet = new HashSet<>();
     entries.forEach(entry -> cookiesSet.addAll(cookiesSetBy(entry.path("response"))));
     List<Exchange> exchanges = new ArrayList<>();
-    for (JsonNode entry : entries) {
-      String url = entry.at("/request/url").asText();
-      if (url.matches("(http|ws)s?://.*") && entry.at("/response/status").asInt() > 0) {
+    for (int i = 0; i < entries.size(); i++) {
+      JsonNode entry = entries.get(i);
+      if (entry.at("/request/url").asText().matches("(?s)(http|ws)s?://.*")
+          && entry.at("/response/status").asInt() > 0) {
         try {
-          exchanges.add(exchange(entry, url, cookiesSet));
-        } catch (DateTimeException | IllegalArgumentException e) {
-          throw new IOException("invalid entry for %s: %s".formatted(url, e.getMessage()), e);
+          exchanges.add(HttpSyntax.enforce(exchange(entry, cookiesSet)));
+        } catch (DateTimeException | ArithmeticException | IllegalArgumentException e) {
+          // The entry's URL may hold a credential anywhere.
+          throw new IOException("log.entries[%s]: %s".formatted(i, e.getMessage()), e);
         }
       }
     }
@@ -53,13 +60,26 @@ public final class Har {
     return exchanges;
   }
 
-  private static Exchange exchange(JsonNode entry, String url, Set<String> cookiesSet) {
-    JsonNode request = entry.path("request");
-    JsonNode response = entry.path("response");
-    String address = url.replaceFirst("#.*", "");
-    URI uri = Exchange.parseUri(address);
-    Map<String, String> sent = requestHeaders(request.path("headers"), uri);
+  private static JsonNode parse(Path file) throws IOException {
+    try {
+      return JSON.readTree(file.toFile());
+    } catch (JsonParseException e) {
+      JsonLocation at = e.getLocation(); // e quotes the text there, which may be a credential
+      throw new IOException(
+          "invalid JSON at line %s, column %s".formatted(at.getLineNr(), at.getColumnNr()));
+    }
+  }
+
+  private static Exchange exchange(JsonNode entry, Set<String> cookiesSet) throws IOException {
     List<String> differences = new ArrayList<>();
+    JsonNode request = withoutUnpairedSurrogates(entry.path("request"), differences);
+    JsonNode response = entry.path("response");
+    String address = request.path("url").asText().replaceFirst("(?s)#.*", "");
+    URI uri = Exchange.parseUri(address);
+    if (uri.getRawAuthority() == null) {
+      throw new IllegalArgumentException("the URL has no host");
+    }
+    Map<String, String> sent = requestHeaders(request.path("headers"), address);
     RecordedBody body = HarBody.read(request.path("postData"), sent, differences);
     if (usesVersion(entry, 3)) {
       differences.add("recorded over HTTP/3, which the test does not speak");
@@ -79,10 +99,21 @@ public final class Har {
         .status(response.path("status").asInt())
         .finalUri(uri)
         .responseHeaders(headers)
-        .responseBody(text(response.path("content")))
+        .responseContent(new ResponseBody(text(response.path("content")), uri))
         .startedAt(begin.toEpochMilli())
         .endedAt(begin.toEpochMilli() + Math.max(0, entry.path("time").asLong()))
         .build();
+  }
+
+  /** No encoding has bytes for half a character; browsers send the replacement character. */
+  private static JsonNode withoutUnpairedSurrogates(JsonNode request, List<String> differences)
+      throws IOException {
+    Matcher unpaired = UNPAIRED_SURROGATE.matcher(request.toString());
+    if (!unpaired.find()) {
+      return request;
+    }
+    differences.add("unpaired surrogates are sent as U+FFFD");
+    return JSON.readTree(unpaired.replaceAll("\uFFFD"));
   }
 
   /** Browsers write a version as h2, HTTP/2 or http/2.0. */
@@ -91,7 +122,7 @@ public final class Har {
         .anyMatch(field -> entry.at(field).asText().matches("(?i)(h|http/)" + major + "\\b.*"));
   }
 
-  private static Map<String, String> requestHeaders(JsonNode recorded, URI uri) {
+  private static Map<String, String> requestHeaders(JsonNode recorded, String address) {
     Map<String, String> headers = Headers.newMap();
     for (JsonNode header : recorded) {
       String value = header.path("value").asText();
@@ -100,8 +131,9 @@ public final class Har {
       }
       Headers.add(headers, header.path("name").asText(), value);
     }
-    if (uri.getUserInfo() != null) {
-      byte[] login = uri.getUserInfo().getBytes(UTF_8);
+    Matcher inUrl = Exchange.LOGIN.matcher(address);
+    if (inUrl.find()) {
+      byte[] login = Field.decode(inUrl.group(2).replace("+", "%2B")).getBytes(UTF_8);
       headers.putIfAbsent("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
     }
     return headers;
@@ -134,6 +166,6 @@ public final class Har {
     String text = content.path("text").asText();
     return content.path("encoding").asText().equals("base64")
         ? new String(Base64.getDecoder().decode(text), UTF_8)
-        : text;
+        : UNPAIRED_SURROGATE.matcher(text).replaceAll("\uFFFD");
   }
 }

@@ -14,6 +14,7 @@ import java.util.Optional;
 /** A JSON text, with the positions of the keys and values that may vary. */
 public record JsonText(String text, List<Scalar> scalars) {
   private static final JsonFactory JSON = new JsonFactory();
+  private static final int MAX_POINTER_LENGTH = 500;
 
   /** What a scalar is. */
   public enum Kind {
@@ -32,6 +33,7 @@ public record JsonText(String text, List<Scalar> scalars) {
   /** Parses a body; empty unless it is a JSON object or array. */
   public static Optional<JsonText> parse(String body) {
     List<Scalar> scalars = new ArrayList<>();
+    boolean isRpc = isRpc(body);
     try (JsonParser parser = JSON.createParser(body.toCharArray())) {
       if (parser.nextToken() == null || !parser.currentToken().isStructStart()) {
         return Optional.empty();
@@ -42,7 +44,7 @@ public record JsonText(String text, List<Scalar> scalars) {
         if (token == JsonToken.FIELD_NAME && body.startsWith('"' + value + '"', from)) {
           scalars.add(new Scalar(new Field("", value), Kind.KEY, from, from + value.length() + 2));
         } else if ((token == JsonToken.VALUE_STRING || token == JsonToken.VALUE_NUMBER_INT)
-            && !isCallNumber(body, parser.getParsingContext().pathAsPointer().toString())) {
+            && !(isRpc && isCallNumber(parser.getParsingContext()))) {
           Field field = new Field(name(parser.getParsingContext()), value);
           Kind kind = token.isNumeric() ? Kind.INTEGER : Kind.STRING;
           scalars.add(
@@ -55,16 +57,21 @@ public record JsonText(String text, List<Scalar> scalars) {
     }
   }
 
-  /** Returns the strings, numbers and booleans of a body by their pointers; none unless JSON. */
+  /**
+   * Returns the strings, numbers and booleans of a body by their pointers; none unless JSON. Those
+   * with overlong pointers are left out.
+   */
   public static Map<String, String> values(String body) {
     Map<String, String> values = new LinkedHashMap<>();
+    boolean isRpc = isRpc(body);
     try (JsonParser parser = JSON.createParser(body)) {
       while (parser.nextToken() != null) {
-        String pointer = parser.getParsingContext().pathAsPointer().toString();
+        JsonStreamContext context = parser.getParsingContext();
         if (parser.currentToken().isScalarValue()
             && parser.currentToken() != JsonToken.VALUE_NULL
-            && !isCallNumber(body, pointer)) {
-          values.put(pointer, parser.getText());
+            && hasShortPointer(context)
+            && !(isRpc && isCallNumber(context))) {
+          values.put(context.pathAsPointer().toString(), parser.getText());
         }
       }
       return values;
@@ -73,9 +80,27 @@ public record JsonText(String text, List<Scalar> scalars) {
     }
   }
 
-  /** In JSON-RPC, the client numbers its calls. */
-  private static boolean isCallNumber(String body, String pointer) {
-    return pointer.matches("(/\\d+)?/id") && body.contains("\"jsonrpc\"");
+  /**
+   * Each pointer repeats all keys above it, so long ones could take far more memory than the text.
+   */
+  private static boolean hasShortPointer(JsonStreamContext context) {
+    int length = 0;
+    for (JsonStreamContext each = context;
+        !each.inRoot() && length <= MAX_POINTER_LENGTH;
+        each = each.getParent()) {
+      length += 1 + (each.hasCurrentName() ? each.getCurrentName().length() : 1);
+    }
+    return length <= MAX_POINTER_LENGTH;
+  }
+
+  private static boolean isRpc(String body) {
+    return body.contains("\"jsonrpc\"");
+  }
+
+  /** In JSON-RPC, the client numbers its calls, which may be in an array. */
+  private static boolean isCallNumber(JsonStreamContext context) {
+    return "id".equals(context.getCurrentName())
+        && context.getNestingDepth() == (context.getParent().inArray() ? 2 : 1);
   }
 
   /** An element has the name of its array, and a "value" that of its object. */

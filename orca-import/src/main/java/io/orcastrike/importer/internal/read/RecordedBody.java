@@ -72,7 +72,7 @@ public sealed interface RecordedBody {
         // Firefox omits the line break after a file, along with its content.
         Matcher part =
             PART.matcher(pieces[i].contains("\r\n\r\n") ? pieces[i] : pieces[i] + "\r\n");
-        if (!part.matches() || !Inline.of(part.group(1)).isUtf8()) {
+        if (!part.matches() || !Inline.of(part.group(1) + " " + part.group(2)).isUtf8()) {
           return List.of();
         }
         parts.add(

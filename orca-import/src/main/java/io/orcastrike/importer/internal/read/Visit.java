@@ -1,8 +1,11 @@
 package io.orcastrike.importer.internal.read;
 
 import java.net.URI;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -85,12 +88,19 @@ public record Visit(
   /** Groups each request with those that its redirects caused. */
   private static List<List<Exchange>> chains(List<Exchange> recorded) {
     List<List<Exchange>> chains = new ArrayList<>();
+    // By the URL that they lead to, the latest first; other calls may have begun meanwhile.
+    Map<String, Deque<List<Exchange>>> redirected = new HashMap<>();
     for (Exchange each : recorded) {
-      chains.reversed().stream() // other calls may have begun meanwhile
-          .filter(chain -> isRedirectOf(chain.getLast(), each))
-          .findFirst()
-          .ifPresentOrElse(
-              chain -> chain.add(each), () -> chains.add(new ArrayList<>(List.of(each))));
+      Deque<List<Exchange>> waiting = redirected.get(each.uri().toString());
+      List<Exchange> chain =
+          waiting == null || waiting.isEmpty() ? new ArrayList<>() : waiting.pop();
+      if (chain.isEmpty()) {
+        chains.add(chain);
+      }
+      chain.add(each);
+      each.location()
+          .map(to -> to.toString().replaceFirst("#.*", ""))
+          .ifPresent(to -> redirected.computeIfAbsent(to, first -> new ArrayDeque<>()).push(chain));
     }
     return chains;
   }
@@ -119,20 +129,15 @@ public record Visit(
     return restored;
   }
 
-  private static boolean isRedirectOf(Exchange last, Exchange next) {
-    return last.location()
-        .filter(to -> to.toString().replaceFirst("#.*", "").equals(next.uri().toString()))
-        .isPresent();
-  }
-
   /** Joins a request with the response to the one that its redirect caused. */
   private static Exchange followed(Exchange first, Exchange last) {
+    URI finalUri = first.location().orElseThrow();
     return ExchangeBuilder.builder(first)
         .status(last.status())
-        .finalUri(first.location().orElseThrow())
+        .finalUri(finalUri)
         .isRedirected(!first.method().equals(last.method()))
         .responseHeaders(last.responseHeaders())
-        .responseBody(last.responseBody())
+        .responseContent(new ResponseBody(last.responseBody(), finalUri))
         .endedAt(last.endedAt())
         .build();
   }

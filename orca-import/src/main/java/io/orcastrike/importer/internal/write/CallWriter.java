@@ -59,8 +59,12 @@ final class CallWriter {
     this.request = new RequestWriter(exchange, headers, variables, values);
   }
 
-  /** Returns the expression that makes the request and yields its response. */
-  Expression write(boolean withResources) {
+  /**
+   * Returns the expression that makes the request and yields its response.
+   *
+   * @param action the name of its step; empty: it is named after its route
+   */
+  Expression write(Optional<String> action, boolean withResources) {
     List<Call> ownHeaders = request.headers();
     List<Call> options = statusesAndRedirects();
     if (withResources && exchange.isPage()) {
@@ -69,7 +73,9 @@ final class CallWriter {
     Optional<RecordedForm> form = RecordedForm.find(visit.exchanges().subList(0, index), exchange);
     require(form).ifPresent(options::add);
     Expression once =
-        form.isPresent() ? submit(form.get(), ownHeaders, options) : send(ownHeaders, options);
+        form.isPresent()
+            ? submit(form.get(), action, ownHeaders, options)
+            : send(action, ownHeaders, options);
     Poll poll = exchange.poll();
     return poll == null ? once : repeat(once, poll);
   }
@@ -114,7 +120,8 @@ final class CallWriter {
     return Optional.of(call("require", checks));
   }
 
-  private Expression submit(RecordedForm form, List<Call> ownHeaders, List<Call> options) {
+  private Expression submit(
+      RecordedForm form, Optional<String> action, List<Call> ownHeaders, List<Call> options) {
     // The URL comes from the page, and its id may change each time.
     String origin = exchange.origin().equals(visit.target()) ? "" : exchange.origin();
     String route = exchange.method() + " " + origin + RecordedPath.route(exchange, values);
@@ -124,14 +131,14 @@ final class CallWriter {
     List<Call> calls = new ArrayList<>(ownHeaders);
     calls.addAll(options);
     calls.add(call("submit", request.filledIn(form)));
-    return new Chain(step(isLogin ? "log in" : action().orElse(route)), calls, Wrap.IF_LONG);
+    return new Chain(step(isLogin ? "log in" : action.orElse(route)), calls, Wrap.IF_LONG);
   }
 
-  private Expression send(List<Call> ownHeaders, List<Call> options) {
+  private Expression send(Optional<String> action, List<Call> ownHeaders, List<Call> options) {
     List<Call> calls = new ArrayList<>(options);
     calls.addAll(request.query());
     calls.addAll(request.body());
-    Optional<String> action = action();
+
     boolean isPlain = action.isEmpty() && ownHeaders.isEmpty() && calls.isEmpty();
     if (isPlain && COMMON_METHODS.contains(exchange.method())) {
       return new Chain(Symbol.USER, List.of(methodAndPath()), Wrap.NEVER);
@@ -163,22 +170,6 @@ final class CallWriter {
 
   private static Expression step(String name) {
     return Symbol.USER.invoke("step", text(name));
-  }
-
-  /** Returns what a write does, such as "create task", unless another route does the same. */
-  private Optional<String> action() {
-    Optional<String> operation = Names.operation(exchange);
-    if (operation.isPresent() || !exchange.isWrite() || !exchange.hasResponse()) {
-      return operation;
-    }
-    Optional<String> action = Names.action(exchange);
-    long routes =
-        visit.exchanges().stream()
-            .filter(each -> each.isWrite() && Names.action(each).equals(action))
-            .map(each -> each.method() + each.uri().getPath().replaceAll("[^/]*\\d[^/]*", ""))
-            .distinct()
-            .count();
-    return routes == 1 ? action : Optional.empty();
   }
 
   private Expression repeat(Expression once, Poll poll) {

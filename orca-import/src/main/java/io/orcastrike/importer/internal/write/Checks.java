@@ -93,7 +93,8 @@ final class Checks {
                   boolean isTyped =
                       !requested.contains(segment) && sent.contains("=" + letters(segment) + "&");
                   boolean isId =
-                      segment.matches("(?!v\\d+$).*\\d.*") || Tokens.isGenerated(segment);
+                      (Tokens.hasDigit(segment) && !segment.matches("v\\d+"))
+                          || Tokens.isGenerated(segment);
                   return !segment.isEmpty() && (isTyped || isId) ? "{id}" : segment;
                 })
             .collect(joining("/"));

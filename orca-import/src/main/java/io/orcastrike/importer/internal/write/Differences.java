@@ -16,20 +16,29 @@ import java.util.stream.Stream;
 
 /** Describes how the requests of a test differ from the recorded ones. */
 final class Differences {
-  /** A URL that the client sends as it is. */
+  /** A URL that the client sends as it is, unless its path has a {@link #STRAY_PERCENT}. */
   private static final Pattern LEGAL_URL =
       Pattern.compile("\\w+://[^/?]*[!-~&&[^?\"<>\\\\^`{|}\\[\\]]]*(\\?[!-~]*)?");
+
+  private static final Pattern STRAY_PERCENT = Pattern.compile("^[^?]*%(?!\\p{XDigit}{2})");
+  private static final Pattern LEGAL_ORIGIN =
+      Pattern.compile("\\w+://([\\w.-]+|\\[.*])(:\\d{1,5})?");
 
   private Differences() {}
 
   /** Returns one sentence for each difference. */
   static List<String> of(Visit visit, RequestHeaders headers) {
     Set<String> all = new LinkedHashSet<>(headers.differences());
+    visit.origins().stream()
+        .filter(origin -> !LEGAL_ORIGIN.matcher(origin).matches())
+        .forEach(origin -> all.add("the test needs a valid host instead of " + origin));
     for (Exchange each : visit.exchanges()) {
       List<String> own = new ArrayList<>(each.differences());
-      if (!LEGAL_URL.matcher(each.address()).matches()) {
+      if (!LEGAL_URL.matcher(each.address()).matches()
+          || STRAY_PERCENT.matcher(each.address()).find()) {
         own.add("characters that are illegal in a URL are percent-encoded");
       }
+
       files(each.content()).forEach(file -> own.add("the test needs the file " + file));
       own.forEach(what -> all.add(Names.request(each) + ": " + what));
     }

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 /** Decides which recorded headers a test sends: with every call, with one call, or not at all. */
 final class RequestHeaders {
   /** Headers that the client derives from the URL and the body. */
-  private static final Pattern DERIVED = Pattern.compile(":.*|content-(length|type)");
+  private static final Pattern DERIVED = Pattern.compile("content-(length|type)");
 
   /** Headers that belong to one connection, one browser or one trace. */
   private static final Pattern NEVER_SENT =

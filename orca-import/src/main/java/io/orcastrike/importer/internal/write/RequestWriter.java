@@ -40,6 +40,9 @@ import java.util.function.UnaryOperator;
  * <p>Used by one thread, once.
  */
 final class RequestWriter {
+  /** A query or form with more fields is written as text, which takes no room in the method. */
+  private static final int MAX_FIELDS = 100;
+
   private final Exchange exchange;
   private final RequestHeaders headers;
   private final Variables variables;
@@ -103,10 +106,10 @@ final class RequestWriter {
       return List.of();
     }
     String query = exchange.address().substring(at + 1);
-    if (!isEncodedBy(Field::percentEncode, query)) {
+    List<Field> fields = Field.parse(query);
+    if (fields.size() > MAX_FIELDS || !isEncodedBy(Field::percentEncode, query)) {
       return List.of(call("rawQuery", values.encodedFields(query)));
     }
-    List<Field> fields = Field.parse(query);
     boolean isLogin = values.hasPassword(fields);
     return fields.stream()
         .map(each -> call("query", values.embed(each.name()), values.value(each, isLogin)))
@@ -157,7 +160,7 @@ final class RequestWriter {
       return type.equals("application/json") ? List.of(content) : List.of(header, content);
     }
     boolean isForm = exchange.sends(Field.FORM) && text.matches("(?s)[^\\s<{\"=]*=.*");
-    if (isForm && isEncodedBy(Field::formEncode, text)) {
+    if (isForm && isEncodedBy(Field::formEncode, text) && Field.parse(text).size() <= MAX_FIELDS) {
       Call content = form(Field.parse(text));
       return type.equals(Field.FORM) ? List.of(content) : List.of(header, content);
     }

@@ -13,6 +13,7 @@ import io.orcastrike.importer.internal.code.Expression.Call;
 import io.orcastrike.importer.internal.code.Expression.Chain;
 import io.orcastrike.importer.internal.code.Expression.Identifier;
 import io.orcastrike.importer.internal.code.Expression.Wrap;
+import io.orcastrike.importer.internal.code.MethodSize;
 import io.orcastrike.importer.internal.code.Printer;
 import io.orcastrike.importer.internal.code.Scope;
 import io.orcastrike.importer.internal.code.Symbol;
@@ -39,6 +40,9 @@ public final class TestWriter {
   private static final long MIN_SECONDS = 30;
   private static final long SHORT_VISIT_SECONDS = 5;
   private static final int BROWSER_CONNECTIONS = 6;
+
+  /** Each takes up to 30 of the 65,535 bytes that {@code prepare} may have. */
+  private static final int MAX_PARAMETERS = 1_000;
 
   private static final String ONE_USER =
       """
@@ -72,6 +76,10 @@ public final class TestWriter {
     this.headers = new RequestHeaders(visit);
     this.variables = new Variables(visit, scope);
     this.statements = new VisitWriter(visit, headers, variables, withResources);
+    if (variables.hosts().size() + variables.secrets().size() > MAX_PARAMETERS) {
+      throw new IllegalArgumentException(
+          "too many hosts and secrets for one Java method; record a shorter visit");
+    }
     this.differences = Differences.of(visit, headers);
     this.printer = new Printer(scope);
   }
@@ -102,6 +110,7 @@ public final class TestWriter {
   /** Also quotes the other separators, which a feeder would detect in the header. */
   private static String csv(Collection<String> values) {
     return values.stream()
+        .map(each -> each.replaceAll("\\p{Cs}", "\uFFFD")) // UTF-8 has no unpaired surrogates
         .map(each -> each.matches("[^\",;|\\s]*") ? each : '"' + each.replace("\"", "\"\"") + '"')
         .collect(joining(",", "", "\n"));
   }
@@ -208,9 +217,11 @@ public final class TestWriter {
   }
 
   private String prepare() {
+    Expression client = client();
+    new MethodSize().add(client);
     StringBuilder lines = new StringBuilder("String " + parameter("target", visit.target()));
     hosts().forEach((name, origin) -> lines.append(parameter(name, origin)));
-    lines.append("http = %s.open(drone);\n".formatted(printer.print(client())));
+    lines.append("http = %s.open(drone);\n".formatted(printer.print(client)));
     for (String name : secrets()) {
       lines.append("%s = drone.parameters().secret(%s);\n".formatted(name, literal(name)));
     }

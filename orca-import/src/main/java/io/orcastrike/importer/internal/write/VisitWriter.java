@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import io.orcastrike.importer.internal.code.Escaping;
 import io.orcastrike.importer.internal.code.Expression;
 import io.orcastrike.importer.internal.code.Expression.Local;
+import io.orcastrike.importer.internal.code.MethodSize;
 import io.orcastrike.importer.internal.code.Printer;
 import io.orcastrike.importer.internal.code.Symbol;
 import io.orcastrike.importer.internal.correlate.CallValues;
@@ -16,6 +17,7 @@ import io.orcastrike.importer.internal.read.Exchange;
 import io.orcastrike.importer.internal.read.Visit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Writes the statements that repeat a visit.
@@ -25,23 +27,46 @@ import java.util.List;
 final class VisitWriter {
   private static final long MIN_PAUSE_MILLIS = 500;
 
-  /** A call, with the values that it sends. */
-  private record Step(Exchange exchange, Expression call, CallValues values) {}
+  /** A call, with the pause before it and the values that it sends. */
+  private record Step(
+      Exchange exchange, Optional<Expression> pause, Expression call, CallValues values) {}
 
   private final Variables variables;
   private final List<Step> steps = new ArrayList<>();
 
   /**
    * Works out all calls before any is printed, since a later one adds variables to earlier ones.
+   *
+   * @throws IllegalArgumentException if they do not fit into a method
    */
   VisitWriter(Visit visit, RequestHeaders headers, Variables variables, boolean withResources) {
     this.variables = variables;
     Correlator correlator = new Correlator(visit.exchanges(), variables);
+    Actions actions = new Actions(visit);
+    MethodSize size = new MethodSize();
+    long ended = visit.exchanges().getFirst().startedAt();
     for (int i = 0; i < visit.exchanges().size(); i++) {
+      Exchange exchange = visit.exchanges().get(i);
+      Optional<Expression> pause = pause(exchange.startedAt() - ended);
+      ended = Math.max(ended, exchange.endedAt());
       CallValues values = correlator.valuesOf(i);
-      Expression call = new CallWriter(visit, i, headers, variables, values).write(withResources);
-      steps.add(new Step(visit.exchanges().get(i), call, values));
+      Expression call =
+          new CallWriter(visit, i, headers, variables, values)
+              .write(actions.of(exchange), withResources);
+      pause.ifPresent(size::add);
+      size.add(call);
+      steps.add(new Step(exchange, pause, call, values));
     }
+    for (int i = 0; i < steps.size(); i++) {
+      variables.declarationsBefore(i).forEach(each -> size.add(each.value()));
+    }
+  }
+
+  private static Optional<Expression> pause(long millis) {
+    Expression time = Symbol.OF_SECONDS.with(number(Math.round(millis / 1e3)));
+    return millis < MIN_PAUSE_MILLIS
+        ? Optional.empty()
+        : Optional.of(Symbol.IT.invoke("pause", time));
   }
 
   /** Returns the statements, after comments that list the differences from the recording. */
@@ -51,16 +76,11 @@ final class VisitWriter {
       lines.append("user.forgetCookies(); // each visit starts as the recorded one did\n");
     }
     differences.forEach(each -> lines.append(Escaping.lineComments(each)));
-    long ended = steps.getFirst().exchange().startedAt();
+
     for (int i = 0; i < steps.size(); i++) {
       Step step = steps.get(i);
       variables.declarationsBefore(i).forEach(each -> lines.append(declaration(each, printer)));
-      long pause = step.exchange().startedAt() - ended;
-      ended = Math.max(ended, step.exchange().endedAt());
-      if (pause >= MIN_PAUSE_MILLIS) {
-        Expression time = Symbol.OF_SECONDS.with(number(Math.round(pause / 1e3)));
-        lines.append(printer.print(Symbol.IT.invoke("pause", time))).append(";\n");
-      }
+      step.pause().ifPresent(pause -> lines.append(printer.print(pause)).append(";\n"));
       lines.append(marks(Mark.NOT_FOUND, step.values().notFound(), step.exchange()));
       lines.append(marks(Mark.AMBIGUOUS, step.values().ambiguous(), step.exchange()));
       if (variables.keepsResponse(i)) {

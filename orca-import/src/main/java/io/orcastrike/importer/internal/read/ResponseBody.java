@@ -1,0 +1,39 @@
+package io.orcastrike.importer.internal.read;
+
+import java.lang.ref.SoftReference;
+import java.net.URI;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+
+/** The body of a recorded response. Used by one thread. */
+public final class ResponseBody {
+  private final String text;
+  private final URI from;
+
+  /** Soft, since a parsed page is many times as large as its text. */
+  private SoftReference<Document> page = new SoftReference<>(null);
+
+  /**
+   * Creates a body.
+   *
+   * @param text empty: there was none, or the recording left it out
+   * @param from the base of its relative links
+   */
+  ResponseBody(String text, URI from) {
+    this.text = text;
+    this.from = from;
+  }
+
+  String text() {
+    return text;
+  }
+
+  Document page() {
+    Document parsed = page.get();
+    if (parsed == null) {
+      parsed = Jsoup.parse(text, from.toString());
+      page = new SoftReference<>(parsed);
+    }
+    return parsed;
+  }
+}
