@@ -26,6 +26,7 @@ import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.result.Verdict;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.InvalidPathException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -149,7 +150,7 @@ final class Cli {
 
   private int handleUsageError(ParameterException exception) {
     CommandSpec command = exception.getCommandLine().getCommandSpec();
-    console.screen().line("orca: " + plain(exception));
+    error("orca: " + plain(exception));
     console.screen().line("  try: " + command.qualifiedName() + " --help");
     return Verdict.USAGE.exitCode();
   }
@@ -183,24 +184,27 @@ final class Cli {
     int exitCode = Verdict.INTERNAL_ERROR.exitCode();
     @Nullable Throwable shown = thrown;
     if (thrown instanceof CliException problem) {
-      console.screen().line("orca: " + problem.getMessage());
+      error("orca: " + problem.getMessage());
       exitCode = problem.exitCode();
       shown = problem.getCause();
     } else if (thrown instanceof InvalidPathException invalid) {
-      console.screen().line("orca: invalid file name: " + invalid.getMessage());
+      error("orca: invalid file name: " + invalid.getMessage());
       exitCode = Verdict.USAGE.exitCode();
     } else {
-      console
-          .screen()
-          .line(
-              "orca: internal error: "
-                  + thrown
-                  + "%n  try: -v for the full stack trace".formatted());
+      error("orca: internal error: " + thrown + "%n  try: -v for the full stack trace".formatted());
     }
     if (verbose && shown != null) {
-      shown.printStackTrace(console.screen().printed());
+      StringWriter trace = new StringWriter();
+      shown.printStackTrace(new PrintWriter(trace));
+      error(trace.toString());
     }
     return exitCode;
+  }
+
+  /** Prints an error, which may quote a file or its name, without control characters. */
+  private void error(String text) {
+    text.lines()
+        .forEach(line -> console.screen().line(line.replaceAll("[\\p{Cc}\\p{Cf}&&[^\t]]", "?")));
   }
 
   @Command(

@@ -1,5 +1,6 @@
 package io.orcastrike.cli.command;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.process.CliException;
@@ -11,10 +12,15 @@ import io.orcastrike.report.internal.text.TerminalText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -40,6 +46,10 @@ import picocli.CommandLine.Parameters;
       "Passwords are not copied: the test reads them as secrets. See docs/how-to/record.md."
     })
 public final class ImportCommand implements Callable<Integer> {
+  private static final Duration TIME_LIMIT = Duration.ofMinutes(1);
+
+  private static final int MAX_COLUMNS = 500;
+
   private final Console console;
 
   @Parameters(
@@ -77,7 +87,7 @@ public final class ImportCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws CliException {
+  public Integer call() throws CliException, InterruptedException {
     LogbackSetup.verbose(common.verbose);
     if ((har == null) == (curl == null)) {
       throw LoadOptions.slip("specify either FILE or --curl", "orca import --help");
@@ -86,7 +96,7 @@ public final class ImportCommand implements Callable<Integer> {
     if (!type.matches("[A-Z]\\w*")) {
       throw LoadOptions.slip("--name must be a valid class name, was " + type, "--name VisitTest");
     }
-    TestFromRecording test = test(type);
+    TestFromRecording test = within(TIME_LIMIT, () -> test(type));
     requireAbsent(type + ".java");
     if (!test.users().isEmpty()) {
       requireAbsent(type + ".csv");
@@ -95,6 +105,34 @@ public final class ImportCommand implements Callable<Integer> {
     write(type + ".java", test.source());
     console.print(summary(type, test));
     return 0;
+  }
+
+  /**
+   * Gives up on an import that takes too long or too much memory. Regular expressions and parsers
+   * cannot be interrupted, so its thread is left to end with the process.
+   */
+  static <T> T within(Duration limit, Callable<T> work) throws CliException, InterruptedException {
+    FutureTask<T> task = new FutureTask<>(work);
+    Thread.ofPlatform().name("orca-import").daemon().start(task);
+    try {
+      return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (TimeoutException e) {
+      throw tooLarge("not done after " + Formats.duration(limit));
+    } catch (ExecutionException e) {
+      switch (e.getCause()) {
+        case CliException problem -> throw problem;
+        case VirtualMachineError error -> throw tooLarge("out of memory");
+        case null, default -> throw new IllegalStateException(e.getCause());
+      }
+    }
+  }
+
+  private static CliException tooLarge(String reason) {
+    return CliException.of(
+        "cannot import the recording: " + reason,
+        "orca import",
+        "it is very large, or was crafted to be slow",
+        "record a shorter visit");
   }
 
   private TestFromRecording test(String type) throws CliException {
@@ -110,15 +148,26 @@ public final class ImportCommand implements Callable<Integer> {
           ? TestFromRecording.ofCurl(Files.readString(file), type, directory)
           : TestFromRecording.ofHar(file, type, hosts, resources);
     } catch (IOException | IllegalArgumentException e) {
-      throw CliException.of(
-          TerminalText.harmless("cannot read the recording: " + e.getMessage()),
-          har == null ? "--curl" : TerminalText.harmless(har.toString()),
-          isCurl
-              ? "the command uses something that a test cannot reproduce"
-              : "wrong format, or truncated",
-          isCurl
-              ? "edit the command; docs/how-to/record.md lists what is supported"
-              : "export it again: in a browser's network tools, \"save all as HAR with content\"");
+      String what = TerminalText.brief("cannot read the recording: " + e.getMessage(), MAX_COLUMNS);
+      String where = har == null ? "--curl" : TerminalText.harmless(har.toString());
+      if (isCurl) {
+        throw CliException.of(
+            what,
+            where,
+            "the command uses something that a test cannot reproduce",
+            "edit the command; docs/how-to/record.md lists what is supported");
+      }
+      throw e instanceof IOException
+          ? CliException.of(
+              what,
+              where,
+              "wrong format, or truncated",
+              "export it again: in a browser's network tools, \"save all as HAR with content\"")
+          : CliException.of(
+              what,
+              where,
+              "it holds something that a test cannot reproduce",
+              "record less; docs/how-to/record.md lists the limits");
     }
   }
 

@@ -2,24 +2,30 @@ package io.orcastrike.cli.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.orcastrike.cli.TestConsole;
+import io.orcastrike.cli.process.CliException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A visit of yesterday is done again, at a shop whose sessions are others today. */
 class ImportCommandTest {
@@ -228,13 +234,72 @@ class ImportCommandTest {
   @Test
   void printsNoControlCharactersOfRecording() throws Exception {
     saw("GET", url + "/home", "", Map.of("Sec-\033]0;title\007", "1"), 200, "text/html", "");
+    saw(
+        "GET",
+        url + "/cart",
+        "",
+        Map.of("Cookie", "\033]0;title\007\u202e=1"),
+        200,
+        "text/html",
+        "");
     save();
     TestConsole console = new TestConsole().in(folder);
 
     assertThat(console.run("import", "my-visit.har")).as(console.err()).isZero();
-    assertThat(console.out()).contains("  headers left out: sec-?]0;title?\n");
+    assertThat(console.out())
+        .contains(
+            "  headers left out: sec-%1b%5d0%3btitle%07\n", "no response set them: ?]0;title??\n");
     assertThat(console.run("import", "--curl", "\033c")).isEqualTo(2);
     assertThat(console.err()).contains("not a curl command: ?c");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "@.har",
+        "missing@.har",
+        "@.curl",
+        "a.har @.har",
+        "-@",
+        "--name @ a.har",
+        "--curl @",
+        "\0@",
+        "--config @ a.har"
+      })
+  void printsNoControlCharactersInErrors(String arguments) throws Exception {
+    String hostile = "\033]0;title\007\u009b2J\u202e";
+    Files.writeString(folder.resolve(hostile + ".har"), "{" + hostile);
+    Files.writeString(
+        folder.resolve(hostile + ".curl"),
+        "curl http://a/ -T '%s' --resolve '%1$s'".formatted(hostile));
+    TestConsole console = new TestConsole().in(folder);
+
+    assertThat(console.run(("import -v " + arguments.replace("@", hostile)).split(" ", -1)))
+        .as(console.err())
+        .isEqualTo(2);
+    assertThat(console.out() + console.err()).doesNotContainPattern("[\\p{Cc}\\p{Cf}&&[^\r\n\t]]");
+  }
+
+  @Test
+  void givesUpOnImportThatDoesNotEnd() {
+    CompletableFuture<String> never = new CompletableFuture<>();
+    assertThatThrownBy(() -> ImportCommand.within(Duration.ofMillis(1), never::get))
+        .isInstanceOf(CliException.class)
+        .hasMessageContaining("cannot import the recording: not done after 1");
+    never.complete("");
+  }
+
+  @Test
+  void explainsImportThatRunsOutOfMemory() {
+    assertThatThrownBy(
+            () ->
+                ImportCommand.within(
+                    Duration.ofMinutes(1),
+                    () -> {
+                      throw new OutOfMemoryError();
+                    }))
+        .isInstanceOf(CliException.class)
+        .hasMessageContaining("cannot import the recording: out of memory");
   }
 
   @Test
