@@ -500,6 +500,20 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- Jars travel alone: orca new copies them into projects. -->
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
+        <includes>
+          <include>LICENSE</include>
+        </includes>
+        <targetPath>META-INF</targetPath>
+      </resource>
+    </resources>
+
     <pluginManagement>
       <plugins>
         <plugin>
@@ -554,6 +568,21 @@
                     <shadedPattern>${netty.package}</shadedPattern>
                   </relocation>
                 </relocations>
+                <!-- Netty's jars have no licence or notice that could be merged. -->
+                <transformers>
+                  <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                    <resource>META-INF/licenses/netty/NOTICE.txt</resource>
+                    <file>${maven.multiModuleProjectDirectory}/licenses/io.netty/NOTICE.txt</file>
+                  </transformer>
+                  <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                    <resource>META-INF/licenses/netty/LICENSES.txt</resource>
+                    <file>${maven.multiModuleProjectDirectory}/licenses/io.netty/LICENSES.txt</file>
+                  </transformer>
+                  <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                    <resource>META-INF/licenses/netty/RELOCATED.txt</resource>
+                    <file>${maven.multiModuleProjectDirectory}/licenses/io.netty/RELOCATED.txt</file>
+                  </transformer>
+                </transformers>
               </configuration>
             </execution>
           </executions>

@@ -21,6 +21,8 @@
     <japicmp.skip>true</japicmp.skip>
     <!-- Swarm tests mostly wait, but more forks would starve each other at startup. -->
     <forks>3</forks>
+    <!-- The licences and notices of everything in target/lib. -->
+    <licenses>${project.build.directory}/licenses</licenses>
   </properties>
 
   <dependencies>
@@ -260,6 +262,24 @@
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>
+          <execution>
+            <id>unpack-licenses</id>
+            <phase>package</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <includes>**/*LICENSE*,**/*NOTICE*,**/licenses/**</includes>
+              <excludes>**/*.class</excludes>
+              <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+              <stripType>true</stripType>
+              <overWriteReleases>true</overWriteReleases>
+              <overWriteSnapshots>true</overWriteSnapshots>
+              <outputDirectory>${licenses}</outputDirectory>
+              <silent>true</silent>
+            </configuration>
+          </execution>
           <!-- Orca's artifacts as a repository: orca new copies them into a project. -->
           <execution>
             <id>fill-repository</id>
@@ -274,6 +294,34 @@
               <addParentPoms>true</addParentPoms>
               <useRepositoryLayout>true</useRepositoryLayout>
               <outputDirectory>${project.build.directory}/lib/repository</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Lists each library with the licence that its POM names. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+        <version>2.7.1</version>
+        <executions>
+          <execution>
+            <id>list-licenses</id>
+            <phase>package</phase>
+            <goals>
+              <goal>add-third-party</goal>
+            </goals>
+            <configuration>
+              <includedScopes>compile,runtime</includedScopes>
+              <excludedGroups>^io\.orcastrike</excludedGroups>
+              <licenseMerges>
+                <licenseMerge>Apache-2.0|Apache 2|Apache 2.0|Apache License, Version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</licenseMerge>
+                <licenseMerge>BSD-3-Clause|The BSD License</licenseMerge>
+                <licenseMerge>EPL-2.0|Eclipse Public License 2.0</licenseMerge>
+                <licenseMerge>MIT|MIT License|The MIT License</licenseMerge>
+              </licenseMerges>
+              <fileTemplate>${project.basedir}/src/build/third-party.ftl</fileTemplate>
+              <outputDirectory>${licenses}</outputDirectory>
+              <force>true</force>
             </configuration>
           </execution>
         </executions>
@@ -304,6 +352,7 @@
             <configuration>
               <target>
                 <delete dir="${project.build.directory}/lib"/>
+                <delete dir="${licenses}"/>
               </target>
             </configuration>
           </execution>
@@ -336,6 +385,15 @@
               <target>
                 <copy file="${project.basedir}/src/build/Training.java"
                       todir="${project.build.directory}/lib"/>
+                <copy todir="${licenses}">
+                  <fileset dir="${project.basedir}/../licenses"/>
+                </copy>
+                <!-- The folders of jars that have no such text. -->
+                <delete includeemptydirs="true">
+                  <fileset dir="${licenses}">
+                    <type type="dir"/>
+                  </fileset>
+                </delete>
                 <!-- The launcher builds again when a source is newer than the start of this build. -->
                 <touch file="${project.build.directory}/lib/.built"
                        datetime="${maven.build.timestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssX"/>
@@ -409,7 +467,7 @@
                         <type type="file"/>
                       </zipfileset>
                       <zipfileset dir="${project.basedir}/.." includes="LICENSE" prefix="orca-${project.version}"/>
-                      <zipfileset dir="${project.build.directory}" includes="lib/**/*.jar,lib/**/*.pom,lib/*.java"
+                      <zipfileset dir="${project.build.directory}" includes="lib/**/*.jar,lib/**/*.pom,lib/*.java,licenses/**"
                                   prefix="orca-${project.version}"/>
                     </zip>
                     <attachartifact file="${zip}" type="zip"/>

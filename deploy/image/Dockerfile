@@ -5,12 +5,14 @@ FROM ${BASE} AS base
 # The Redis is for runs that bring their own. The base may have it already, where no repository can be reached.
 RUN command -v redis-server || { apt-get update && apt-get install --yes --no-install-recommends redis-server; }
 # What nothing in the container uses, which is half of it. What is left is listed for scanners as Debian lists it.
+# Of the documentation, each package's licence stays.
 RUN rm -f /var/lib/dpkg/info/*.prerm /var/lib/dpkg/info/*.postrm \
+    && find /usr/share/doc -type f ! -name copyright -delete \
     && dpkg --purge --force-all adduser apt bsdutils debconf debian-archive-keyring debianutils diffutils e2fsprogs findutils \
       gpgv gzip libapt-pkg6.0 libblkid1 libdb5.3 libext2fs2 libgnutls30 libhogweed6 libmount1 libnettle8 libp11-kit0 \
       libpam-modules libpam-runtime libsemanage2 libsepol2 libsmartcols1 libudev1 libunistring2 login logsave mawk mount \
       ncurses-bin passwd perl-base sysvinit-utils tzdata util-linux util-linux-extra dpkg >/dev/null 2>&1 \
-    && rm -rf /usr/lib/*/gconv /usr/share/doc /usr/share/man /usr/share/locale /usr/share/zoneinfo /var/cache /var/lib/apt \
+    && rm -rf /usr/lib/*/gconv /usr/share/man /usr/share/locale /usr/share/zoneinfo /var/cache /var/lib/apt \
       /var/lib/dpkg/info/*.symbols /usr/bin/redis-benchmark /usr/bin/redis-check-aof
 
 FROM scratch

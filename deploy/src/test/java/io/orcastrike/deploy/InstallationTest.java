@@ -35,6 +35,12 @@ class InstallationTest {
   }
 
   @Test
+  void hasLicensesOfItsLibrariesAndJvm() throws Exception {
+    LicensesTest.assertCovered(Installation.home());
+    assertThat(Installation.home().resolve("jre/legal/java.base")).isNotEmptyDirectory();
+  }
+
+  @Test
   @EnabledIf("linuxHeedsSlices")
   @EnabledForJreRange(min = JRE.JAVA_22)
   void givesTheLoadItsTurnWhenItWakesUp() throws Exception {
