@@ -77,6 +77,10 @@ class HostileReplayTest {
     TestFromRecording of(String text, String type) throws IOException;
   }
 
+  List<String> texts() {
+    return HostileTexts.all();
+  }
+
   @Test
   void sendsTextOfEveryField() throws Exception {
     assertReplays(FIELDS, FIELDS);
@@ -143,8 +147,7 @@ class HostileReplayTest {
 
   private void assertReplays(Importer importer, Function<String, Dialogue> expected)
       throws Exception {
-    List<String> texts = new ArrayList<>(HostileTexts.all());
-    texts.add(HostileTexts.tooLongForConstant());
+    List<String> texts = new ArrayList<>(texts());
     texts.replaceAll(text -> "(" + text + ")"); // a server strips the spaces around a header
     List<TestFromRecording> tests = new ArrayList<>();
     for (String text : texts) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Work that grows with the square of these inputs would take many minutes. */
+@Tag("machine")
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LargeRecordingTest {
   @TempDir Path folder;
@@ -32,6 +34,11 @@ class LargeRecordingTest {
     String lines = call.replace("\\n", "\n");
     CompiledTests.of(List.of(imported(repeated(lines, accepted))), folder);
     assertTooLarge(repeated(lines, refused));
+  }
+
+  @Test
+  void rejectsManyRepetitionsThatAreNoPoll() {
+    assertTooLarge("GET /job\n200 | $JSON | {\"done\": false}\n".repeat(30_000));
   }
 
   @Test

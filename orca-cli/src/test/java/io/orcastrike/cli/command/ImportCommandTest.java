@@ -238,7 +238,7 @@ class ImportCommandTest {
         "GET",
         url + "/cart",
         "",
-        Map.of("Cookie", "\033]0;title\007\u202e=1"),
+        Map.of("Cookie", "\033]0;title\007\u009b=1"),
         200,
         "text/html",
         "");

@@ -2,11 +2,12 @@ package io.orcastrike.importer.internal.read;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds the requests that were repeated until their response changed. */
 final class PollFinder {
@@ -14,7 +15,7 @@ final class PollFinder {
   private static final long MIN_TIMEOUT_SECONDS = 60;
   private static final int TIMEOUT_FACTOR = 5;
 
-  private final IdentityHashMap<Exchange, Map<String, String>> parsed = new IdentityHashMap<>();
+  private final IdentityHashMap<Exchange, List<Poll.Condition>> parsed = new IdentityHashMap<>();
 
   private PollFinder() {}
 
@@ -28,20 +29,38 @@ final class PollFinder {
     return merged;
   }
 
-  /** Adds the longest poll that the rest begins with, or one request; returns how many it took. */
+  /**
+   * Adds the longest poll that the rest begins with, or else the requests that are like its first;
+   * returns how many it took.
+   */
   private int mergeFirst(List<Exchange> rest, List<Exchange> merged) {
     Exchange first = rest.getFirst();
-    long repeats = rest.stream().skip(1).takeWhile(next -> isRepeated(first, next)).count();
-    for (int count = (int) repeats + 1; count > 1; count--) {
-      List<Exchange> attempts = rest.subList(0, count);
-      Optional<Poll.Condition> condition = condition(attempts);
-      if (condition.isPresent()) {
-        merged.add(asPoll(attempts, condition.get()));
-        return count;
-      }
+    if (rest.size() == 1 || !isRepeated(first, rest.get(1))) {
+      merged.add(first);
+      return 1;
     }
-    merged.add(first);
-    return 1;
+    Set<Poll.Condition> seen = new HashSet<>(conditions(first));
+    Poll.Condition until = null;
+    int attempts = 0;
+    int alike = 1;
+    for (int i = 1; i < rest.size() && isRepeated(first, rest.get(i)); i++) {
+      List<Poll.Condition> met = conditions(rest.get(i));
+      Optional<Poll.Condition> unseen =
+          met.stream().filter(each -> !seen.contains(each)).findFirst();
+      if (unseen.isPresent()) {
+        until = unseen.get();
+        attempts = i + 1;
+      } else if (alike == i && met.equals(conditions(first))) {
+        alike++;
+      }
+      seen.addAll(met);
+    }
+    if (until == null) {
+      merged.addAll(rest.subList(0, alike));
+      return alike;
+    }
+    merged.add(asPoll(rest.subList(0, attempts), until));
+    return attempts;
   }
 
   private static boolean isRepeated(Exchange first, Exchange next) {
@@ -65,29 +84,23 @@ final class PollFinder {
     return ExchangeBuilder.builder(attempts.getLast()).startedAt(start).poll(poll).build();
   }
 
-  /** Finds what only the last response has. Times and counters change without being waited for. */
-  private Optional<Poll.Condition> condition(List<Exchange> attempts) {
-    Exchange last = attempts.getLast();
-    List<Exchange> earlier = attempts.subList(0, attempts.size() - 1);
-    if (earlier.stream().allMatch(each -> each.status() != last.status())) {
-      return Optional.of(new Poll.HasStatus(last.status()));
-    }
-    return states(last).entrySet().stream()
-        .filter(
-            state -> earlier.stream().noneMatch(each -> states(each).entrySet().contains(state)))
-        .min(Comparator.comparing(state -> !state.getKey().matches("(?i).*(state|status)")))
-        .map(state -> new Poll.HasValue(state.getKey(), state.getValue()));
-  }
-
-  /** Returns the values of a response that a client may wait for, by their pointers. */
-  private Map<String, String> states(Exchange attempt) {
+  /**
+   * Returns what a client may have waited for in a response, the likeliest first. Times and
+   * counters change without being waited for.
+   */
+  private List<Poll.Condition> conditions(Exchange attempt) {
     return parsed.computeIfAbsent(
         attempt,
-        unknown -> {
-          Map<String, String> values = new LinkedHashMap<>(JsonText.values(attempt.responseBody()));
-          values.entrySet().removeIf(each -> !isState(each.getKey(), each.getValue()));
-          return values;
-        });
+        unknown ->
+            Stream.<Poll.Condition>concat(
+                    Stream.of(new Poll.HasStatus(attempt.status())),
+                    JsonText.values(attempt.responseBody()).entrySet().stream()
+                        .filter(each -> isState(each.getKey(), each.getValue()))
+                        .sorted(
+                            Comparator.comparing(
+                                each -> !each.getKey().matches("(?i).*(state|status)")))
+                        .map(each -> new Poll.HasValue(each.getKey(), each.getValue())))
+                .toList());
   }
 
   private static boolean isState(String pointer, String value) {
