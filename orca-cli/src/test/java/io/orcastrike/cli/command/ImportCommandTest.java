@@ -248,7 +248,7 @@ class ImportCommandTest {
     assertThat(console.run("import", "my-visit.har")).as(console.err()).isZero();
     assertThat(console.out())
         .contains(
-            "  headers left out: sec-%1b%5d0%3btitle%07\n", "no response set them: ?]0;title??\n");
+            "  headers left out: sec-%1b%5d0%3btitle%07\n", "no response set them: ?]0, title??\n");
     assertThat(console.run("import", "--curl", "\033c")).isEqualTo(2);
     assertThat(console.err()).contains("not a curl command: ?c");
   }
