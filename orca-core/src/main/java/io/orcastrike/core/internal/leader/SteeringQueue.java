@@ -23,12 +23,12 @@ final class SteeringQueue {
   private static final int MAX_NAME = 64;
   private static final Duration MAX_WAIT = Duration.ofSeconds(5);
 
-  /** Limited because the result lists every command. */
+  /** Limited because the result lists them. The run can still be ended after that. */
   private static final int MAX_COMMANDS = 1_000;
 
   private final BlockingQueue<Request> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
   private volatile boolean closed;
-  private int applied;
+  private int listed;
 
   /**
    * A command that waits for a response.
@@ -84,20 +84,27 @@ final class SteeringQueue {
     List<Runnable> answers = new ArrayList<>();
     for (Request next = waiting.poll(); next != null; next = waiting.poll()) {
       Request request = next;
-      if (applied == MAX_COMMANDS) {
+      boolean isListed = listed < MAX_COMMANDS;
+      if (!isListed && !endsRun(request.command())) {
         request.answer(
             SteeringResponse.no(
                 String.format(Locale.ROOT, "too many commands (limit %,d per run)", MAX_COMMANDS)));
         continue;
       }
-      applied++;
       SteeringResponse answer = apply.apply(request);
-      record.accept(
-          new SteeringEvent(
-              second, request.command().text(), request.by(), answer.accepted(), answer.text()));
+      if (isListed) {
+        listed++;
+        record.accept(
+            new SteeringEvent(
+                second, request.command().text(), request.by(), answer.accepted(), answer.text()));
+      }
       answers.add(() -> request.answer(answer));
     }
     return answers;
+  }
+
+  private static boolean endsRun(SteeringCommand command) {
+    return command instanceof SteeringCommand.Stop || command instanceof SteeringCommand.Abort;
   }
 
   /** Refuses all queued and future commands. */
