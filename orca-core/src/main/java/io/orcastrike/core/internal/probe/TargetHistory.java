@@ -6,8 +6,6 @@ import io.orcastrike.result.Interval;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.TargetSeries.Point;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -24,7 +22,8 @@ import java.util.function.Predicate;
 public final class TargetHistory {
   private static final int MAX_SLOTS = 7_200;
   private static final int MAX_POINTS = 300;
-  private static final MathContext DIGITS = new MathContext(10);
+  private static final int DIGITS = 10;
+  private static final int MAX_DECIMALS = 300;
 
   private final List<LoadSlot> load = new ArrayList<>();
   private final Map<Integer, Slots> series = new TreeMap<>();
@@ -197,8 +196,11 @@ public final class TargetHistory {
 
   /** Removes the error of weighting, so that a constant 5 does not pass as less than 5. */
   private static double rounded(double value) {
-    return Double.isFinite(value)
-        ? new BigDecimal(value).round(DIGITS).doubleValue()
-        : Math.copySign(Double.MAX_VALUE, value);
+    if (!Double.isFinite(value)) {
+      return Math.copySign(Double.MAX_VALUE, value);
+    }
+    double decimals = DIGITS - Math.ceil(Math.log10(Math.abs(value)));
+    double scale = Math.pow(10, Math.clamp(decimals, 0, MAX_DECIMALS));
+    return Math.rint(value * scale) / scale;
   }
 }
