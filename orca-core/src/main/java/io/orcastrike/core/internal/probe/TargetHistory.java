@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -24,6 +25,7 @@ public final class TargetHistory {
   private static final int MAX_POINTS = 300;
   private static final int DIGITS = 10;
   private static final int MAX_DECIMALS = 300;
+  private static final int MAX_RECENT = 120;
 
   private final List<LoadSlot> load = new ArrayList<>();
   private final Map<Integer, Slots> series = new TreeMap<>();
@@ -66,7 +68,7 @@ public final class TargetHistory {
       Slots slots = series.get(sample.series());
       if (slots != null) {
         for (int second = sample.fromSecond(); second < sample.toSecond(); second++) {
-          slots.add(second / grain, sample);
+          slots.add(second, sample);
         }
         String source = slots.definition.metric().source();
         firstValues.merge(source, sample.fromSecond(), Math::min);
@@ -118,18 +120,22 @@ public final class TargetHistory {
     /** The highest value that was set; of a sum, the highest second. */
     private double[] peaks = {};
 
+    /** The latest seconds of a sum, whose parts arrive in several batches. */
+    private final NavigableMap<Integer, Double> recent = new TreeMap<>();
+
     Slots(Definition definition) {
       this.definition = definition;
     }
 
-    void add(int slot, Sample sample) {
+    void add(int second, Sample sample) {
+      int slot = second / grain;
       if (slot >= sums.length) {
         int length = slot + MAX_POINTS;
         sums = Arrays.copyOf(sums, length);
         seconds = Arrays.copyOf(seconds, length);
         peaks = Arrays.copyOf(peaks, length);
       }
-      double value = definition.isSum() ? sample.sum() : sample.peak();
+      double value = definition.isSum() ? addToRecent(second, sample.sum()) : sample.peak();
       boolean isFirst = seconds[slot] == 0;
       sums[slot] += sample.sum();
       seconds[slot] += sample.seconds();
@@ -138,6 +144,14 @@ public final class TargetHistory {
       } else {
         peaks[slot] = isFirst ? value : Math.max(peaks[slot], value);
       }
+    }
+
+    private double addToRecent(int second, double part) {
+      double sum = recent.merge(second, part, Double::sum);
+      if (recent.size() > MAX_RECENT) {
+        recent.pollFirstEntry();
+      }
+      return sum;
     }
 
     void halve() {

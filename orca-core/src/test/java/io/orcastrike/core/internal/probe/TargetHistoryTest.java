@@ -88,6 +88,19 @@ class TargetHistoryTest {
   }
 
   @Test
+  void keepsPeakOfWaitsThatArriveApartInLongRun() throws Exception {
+    for (int second = 0; second < 8_000; second++) {
+      history.add(interval(second));
+    }
+    for (int batch = 0; batch < 3; batch++) {
+      recorder.add(QUEUE, at(7_990), at(7_991), 2);
+      take();
+    }
+
+    assertThat(history.thinned().getFirst().points().getLast().max()).isEqualTo(6);
+  }
+
+  @Test
   void storesLongPeriodInThreeSamples() {
     recorder.set(QUEUE, at(0.5), at(80_000.25), 2);
 
