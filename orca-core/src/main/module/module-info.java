@@ -23,6 +23,8 @@ module io.orcastrike.core {
       io.orcastrike.report;
   exports io.orcastrike.core.internal.debug to
       io.orcastrike.testkit;
+  exports io.orcastrike.core.internal.metrics to
+      io.orcastrike.probes;
   exports io.orcastrike.core.internal.net to
       io.orcastrike.elasticsearch,
       io.orcastrike.maven,

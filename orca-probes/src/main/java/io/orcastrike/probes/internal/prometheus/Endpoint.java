@@ -9,6 +9,7 @@ import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Set;
@@ -117,6 +118,7 @@ public final class Endpoint {
     if (authorization != null) {
       request.header("Authorization", authorization);
     }
+    Instant sent = Instant.now();
     var response = client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
     Instant time = Instant.now();
     try (InputStream body = response.body()) {
@@ -124,7 +126,8 @@ public final class Endpoint {
       boolean isZipped =
           response.headers().firstValue("Content-Encoding").orElse("").equalsIgnoreCase("gzip");
       try (InputStream plain = isZipped ? new GZIPInputStream(body) : body) {
-        return new Scrape(MetricsPage.parse(text(plain), metrics), time);
+        return new Scrape(
+            MetricsPage.parse(text(plain), metrics), time, Duration.between(sent, time));
       }
     }
   }

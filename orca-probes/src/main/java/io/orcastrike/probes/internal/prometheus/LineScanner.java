@@ -9,6 +9,8 @@ import java.util.Locale;
  * IllegalArgumentException} on a syntax error.
  */
 final class LineScanner {
+  private static final int MAX_LABELS = 1_000;
+
   private final String line;
   private int position;
 
@@ -34,6 +36,9 @@ final class LineScanner {
     List<Label> labels = new ArrayList<>();
     if (accept("{")) {
       while (!accept("}")) {
+        if (labels.size() == MAX_LABELS) {
+          throw expected("}");
+        }
         labels.add(new Label(labelName(), operator(), quoted()));
         accept(",");
       }

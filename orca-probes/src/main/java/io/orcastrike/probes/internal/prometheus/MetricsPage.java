@@ -1,6 +1,9 @@
 package io.orcastrike.probes.internal.prometheus;
 
+import io.orcastrike.core.internal.metrics.TextClipper;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,14 +17,23 @@ final class MetricsPage {
   private static final List<String> CUMULATIVE = List.of("_total", "_count", "_sum", "_bucket");
   private static final Set<String> CUMULATIVE_TYPES = Set.of("counter", "summary", "histogram");
 
+  /** How many series and labels are kept together, which limits a page to about 20 MB of heap. */
+  private static final int MAX_PARTS = 150_000;
+
   private final Map<String, Map<SeriesName, Double>> samples = new HashMap<>();
   private final Map<String, String> types = new HashMap<>();
+  private final Map<String, Integer> parts = new HashMap<>();
+  private final Set<String> leftOut = new HashSet<>();
+  private final boolean endsWithLineBreak;
+  private int allParts;
 
-  private MetricsPage() {}
+  private MetricsPage(boolean endsWithLineBreak) {
+    this.endsWithLineBreak = endsWithLineBreak;
+  }
 
   /** Reads the samples of the given metrics, and skips malformed lines. */
   static MetricsPage parse(String text, Set<String> metrics) {
-    MetricsPage page = new MetricsPage();
+    MetricsPage page = new MetricsPage(text.endsWith("\n"));
     text.lines().forEach(line -> page.read(line, metrics));
     return page;
   }
@@ -29,24 +41,49 @@ final class MetricsPage {
   private void read(String line, Set<String> metrics) {
     if (line.startsWith("# TYPE ")) {
       LineScanner scanner = new LineScanner(line.substring("# TYPE ".length()));
-      types.put(scanner.name(), scanner.name());
+      String family = scanner.name();
+      if (metrics.stream().anyMatch(metric -> metric.startsWith(family))) {
+        types.put(family, scanner.name());
+      }
       return;
     }
     LineScanner scanner = new LineScanner(line);
     String metric = scanner.name();
-    if (!metrics.contains(metric)) {
+    if (!metrics.contains(metric) || leftOut.contains(metric)) {
       return;
     }
     try {
       Map<String, String> labels = new HashMap<>();
-      scanner.labels().forEach(label -> labels.put(label.name(), label.value()));
-      double value = scanner.value();
-      samples
-          .computeIfAbsent(metric, key -> new LinkedHashMap<>())
-          .put(new SeriesName(metric, labels), value);
+      for (LineScanner.Label label : scanner.labels()) {
+        labels.put(label.name(), TextClipper.name(label.value(), SeriesName.MAX_LENGTH));
+      }
+      add(new SeriesName(metric, Map.copyOf(labels)), scanner.value());
     } catch (IllegalArgumentException e) {
       // One malformed line leaves the others usable.
     }
+  }
+
+  /** Leaves out the largest metric as a whole, since a part of it would give wrong sums. */
+  private void add(SeriesName series, double value) {
+    samples.computeIfAbsent(series.metric(), key -> new LinkedHashMap<>()).put(series, value);
+    parts.merge(series.metric(), 1 + series.labels().size(), Integer::sum);
+    allParts += 1 + series.labels().size();
+    if (allParts > MAX_PARTS) {
+      var largest = Collections.max(parts.entrySet(), Map.Entry.comparingByValue());
+      allParts -= largest.getValue();
+      leftOut.add(largest.getKey());
+      samples.keySet().removeAll(leftOut);
+      parts.keySet().removeAll(leftOut);
+    }
+  }
+
+  /** Returns the metrics that have too many series or labels to be kept. */
+  Set<String> leftOut() {
+    return leftOut;
+  }
+
+  boolean endsWithLineBreak() {
+    return endsWithLineBreak;
   }
 
   /** Returns a metric's series, in the page's order. */

@@ -1,17 +1,19 @@
 package io.orcastrike.probes.internal.prometheus;
 
+import io.orcastrike.core.internal.metrics.TextClipper;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetMetric.Kind;
-import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.DoubleStream;
-import org.jspecify.annotations.Nullable;
 
-/** The values that one scrape gives: Micrometer's well-known series, then the author's. */
+/** The values that one page gives: Micrometer's well-known series, then the author's. */
 final class Readings {
+  private static final String START_TIME = "process_start_time_seconds";
   private static final String PROCESS_CPU = "process_cpu_usage";
   private static final String SYSTEM_CPU = "system_cpu_usage";
   private static final String MEMORY = "jvm_memory_used_bytes";
@@ -30,7 +32,7 @@ final class Readings {
   /** The metrics that are read without configuration. */
   static final Set<String> KNOWN =
       Set.of(
-          Scrape.START_TIME,
+          START_TIME,
           PROCESS_CPU,
           SYSTEM_CPU,
           MEMORY,
@@ -52,37 +54,43 @@ final class Readings {
   private static final SeriesSelector PAUSES =
       SeriesSelector.of(GC_PAUSE + "{action!=\"end of GC cycle\",gc!~\".*Cycles\"}");
 
-  /**
-   * One value.
-   *
-   * @param value NaN if unknown
-   * @param isRate whether it is the average since the earlier scrape, rather than a sample
-   */
-  record Reading(TargetMetric metric, double value, boolean isRate) {}
+  /** Enough to tell the series of a sum apart, with the digest of a clipped name. */
+  private static final int MAX_KEY = 64;
 
   private final String source;
-  private final Scrape scrape;
-  private final @Nullable Scrape earlier;
   private final MetricsPage page;
-  private final Map<String, Reading> byName = new LinkedHashMap<>();
+  private final Set<String> names = new HashSet<>();
+  private final Map<TargetMetric, Double> gauges = new LinkedHashMap<>();
+  private final Map<TargetMetric, Map<String, Double>> counters = new LinkedHashMap<>();
 
-  private Readings(String source, Scrape scrape, @Nullable Scrape earlier) {
+  private Readings(String source, MetricsPage page) {
     this.source = source;
-    this.scrape = scrape;
-    this.earlier = earlier;
-    this.page = scrape.page();
+    this.page = page;
   }
 
-  /** Returns the readings. Rates are unknown without an earlier scrape. */
-  static Collection<Reading> of(
-      String source, Scrape scrape, @Nullable Scrape earlier, List<SeriesSelector> named) {
-    Readings readings = new Readings(source, scrape, earlier);
+  static Readings of(String source, MetricsPage page, List<SeriesSelector> named) {
+    Readings readings = new Readings(source, page);
     readings.addProcess();
     readings.addGcPauses();
     readings.addConnectionPools();
     readings.addThreadPools();
     named.forEach(readings::addNamed);
-    return readings.byName.values();
+    return readings;
+  }
+
+  /** Returns the values that are recorded as they are. */
+  Map<TargetMetric, Double> gauges() {
+    return gauges;
+  }
+
+  /** Returns for each rate the counters that it adds up. */
+  Map<TargetMetric, Map<String, Double>> counters() {
+    return counters;
+  }
+
+  /** Returns when the process started, in seconds since the epoch; NaN if unknown. */
+  double startTime() {
+    return values(page.series(START_TIME)).max().orElse(Double.NaN);
   }
 
   private void addProcess() {
@@ -90,15 +98,14 @@ final class Readings {
     page.series(SYSTEM_CPU).forEach(cpu -> addKnown(cpu, Kind.SHARE, "CPU of the machine"));
     List<SeriesName> heap = page.series(HEAP);
     if (!heap.isEmpty()) {
-      add(HEAP.text(), Kind.BYTES, "heap used", values(heap).sum(), false);
+      add(HEAP.text(), Kind.BYTES, "heap used", values(heap).sum());
     }
   }
 
   /** The pauses appear on the page only after the first one. */
   private void addGcPauses() {
     if (!page.series(GC_PAUSE).isEmpty() || !page.series(GC_ALLOCATED).isEmpty()) {
-      double share = earlier == null ? Double.NaN : rates(page.series(PAUSES)).sum();
-      add(GC_PAUSE, Kind.PAUSED, "paused for garbage collection", Math.min(1, share), true);
+      addRate(GC_PAUSE, Kind.PAUSED, "paused for garbage collection", page.series(PAUSES));
     }
   }
 
@@ -118,8 +125,7 @@ final class Readings {
             busy.sibling("tomcat_threads_usage").text(),
             Kind.SHARE,
             "thread usage of Tomcat's " + pool(busy, "name", TOMCAT_MAX),
-            page.value(busy) / max,
-            false);
+            page.value(busy) / max);
       }
     }
     for (SeriesName queued : page.series(EXECUTOR_QUEUED)) {
@@ -130,8 +136,7 @@ final class Readings {
           queued.sibling("executor_waiting_tasks").text(),
           Kind.WAITING,
           "waiting in the queue of " + pool,
-          isFull(active) && !isScheduler(queued) ? page.value(queued) : 0,
-          false);
+          isFull(active) && !isScheduler(queued) ? page.value(queued) : 0);
     }
   }
 
@@ -155,7 +160,7 @@ final class Readings {
   private void addKnown(SeriesName series, Kind kind, String description) {
     double value = page.value(series);
     if (value >= 0) {
-      add(series.text(), kind, description, value, false);
+      add(series.text(), kind, description, value);
     }
   }
 
@@ -163,7 +168,7 @@ final class Readings {
     List<SeriesName> selected = page.series(selector);
     if (selector.combines() && !selected.isEmpty()) {
       addCombined(selector.text(), selected);
-    } else if (!byName.containsKey(selector.text())) {
+    } else if (!names.contains(selector.text())) {
       selected.forEach(series -> addCombined(series.text(), List.of(series)));
     }
   }
@@ -171,27 +176,37 @@ final class Readings {
   private void addCombined(String name, List<SeriesName> series) {
     String metric = series.getFirst().metric();
     if (page.isCounter(metric)) {
-      add(name, Kind.RATE, name, rates(series).sum(), true);
+      addRate(name, Kind.RATE, name, series);
       return;
     }
     boolean isPeak =
         metric.endsWith("_seconds_max") || !series.getFirst().label("quantile").isEmpty();
     DoubleStream known = values(series).filter(value -> !Double.isNaN(value));
     double value = known.reduce(isPeak ? Math::max : Double::sum).orElse(Double.NaN);
-    add(name, metric.endsWith("_bytes") ? Kind.BYTES : Kind.NUMBER, name, value, false);
+    add(name, metric.endsWith("_bytes") ? Kind.BYTES : Kind.NUMBER, name, value);
   }
 
   private DoubleStream values(List<SeriesName> series) {
     return series.stream().mapToDouble(page::value);
   }
 
-  private DoubleStream rates(List<SeriesName> counters) {
-    return counters.stream()
-        .mapToDouble(counter -> earlier == null ? Double.NaN : scrape.rate(counter, earlier));
+  private void add(String name, Kind kind, String description, double value) {
+    if (names.add(name) && !Double.isNaN(value)) {
+      gauges.put(new TargetMetric(source, name, kind, description), value);
+    }
   }
 
-  private void add(String name, Kind kind, String description, double value, boolean isRate) {
-    byName.putIfAbsent(
-        name, new Reading(new TargetMetric(source, name, kind, description), value, isRate));
+  /** A value that no counter can have counts as missing. */
+  private void addRate(String name, Kind kind, String description, List<SeriesName> series) {
+    Map<String, Double> values = new HashMap<>();
+    for (SeriesName counter : series) {
+      double value = page.value(counter);
+      if (value >= 0 && Double.isFinite(value)) {
+        values.put(TextClipper.name(counter.text(), MAX_KEY), value);
+      }
+    }
+    if (names.add(name) && (series.isEmpty() || !values.isEmpty())) {
+      counters.put(new TargetMetric(source, name, kind, description), values);
+    }
   }
 }

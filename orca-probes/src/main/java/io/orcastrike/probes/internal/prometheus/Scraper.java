@@ -7,9 +7,6 @@ import io.orcastrike.spi.Probe.Recorder;
 import java.net.ConnectException;
 import java.net.http.HttpClient;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -18,15 +15,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
 
 /** Scrapes one page during one run, with one request at a time. */
 public final class Scraper implements AutoCloseable {
   /** How long a run waits for the first scrape, and for the last. */
   private static final Duration PATIENCE = Duration.ofSeconds(3);
-
-  /** More than a recorder keeps. */
-  private static final int MAX_SEEN = 1_000;
 
   private static final String CHECK_TARGET =
       "check that the target is up, and the URL's scheme and port";
@@ -38,19 +31,15 @@ public final class Scraper implements AutoCloseable {
   private final Recorder recorder;
   private final Duration interval;
   private final Duration timeout;
-  private final List<SeriesSelector> selectors;
-  private final Set<String> metrics = new HashSet<>(Readings.KNOWN);
+  private final Set<String> metrics;
   private final HttpClient client;
   private final CountDownLatch tried = new CountDownLatch(1);
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread = Thread.ofVirtual().name("orca-metrics").unstarted(this::run);
 
   // Used by that thread only.
-  private final List<SeriesSelector> unseen;
-  private final Set<String> seen = new HashSet<>();
-  private Instant started = Instant.EPOCH;
-  private @Nullable Scrape previous;
-  private boolean hasGap;
+  private final PageRecorder pages;
+  private boolean endsWithLineBreak;
   private int successes;
   private int failures;
   private String failure = NO_ANSWER;
@@ -71,20 +60,9 @@ public final class Scraper implements AutoCloseable {
     this.recorder = recorder;
     this.interval = interval;
     this.timeout = timeout;
-    unseen = new ArrayList<>(named);
-    selectors = new ArrayList<>();
-    recorder.required().forEach(this::require);
-    selectors.addAll(named);
-    selectors.forEach(selector -> metrics.add(selector.metric()));
+    pages = new PageRecorder(endpoint.source(), named, recorder, interval);
+    metrics = pages.metrics();
     client = endpoint.newClient();
-  }
-
-  private void require(String name) {
-    try {
-      selectors.add(SeriesSelector.of(name));
-    } catch (IllegalArgumentException e) {
-      // It may be another probe's. If not, the threshold reports that it has no data.
-    }
   }
 
   /** Starts scraping, and waits briefly for the first page, from which counters count. */
@@ -103,7 +81,7 @@ public final class Scraper implements AutoCloseable {
   public void close() {
     closing.countDown();
     try {
-      if (!thread.join(PATIENCE)) {
+      if (!thread.join(PATIENCE.plus(interval))) {
         thread.interrupt();
         thread.join(PATIENCE);
       }
@@ -123,6 +101,7 @@ public final class Scraper implements AutoCloseable {
         due = Math.max(due + interval.toNanos(), System.nanoTime() + interval.toNanos() / 2);
       } while (!closing.await(due - System.nanoTime(), NANOSECONDS));
       if (successes > 0) {
+        NANOSECONDS.sleep(due - System.nanoTime()); // a short period would give an erratic rate
         scrape();
       }
     } catch (InterruptedException e) {
@@ -132,7 +111,7 @@ public final class Scraper implements AutoCloseable {
       Thread.currentThread().interrupt();
     } finally {
       client.shutdownNow();
-      warn();
+      end();
     }
   }
 
@@ -151,6 +130,9 @@ public final class Scraper implements AutoCloseable {
       } else if (successes == 0 || closing.getCount() > 0) { // and stop it after the load
         failed(explain(cause));
       }
+      if (cause instanceof ConnectException) {
+        pages.interrupt();
+      }
     } finally {
       request.cancel(true);
     }
@@ -159,43 +141,24 @@ public final class Scraper implements AutoCloseable {
   private void failed(String reason) {
     failures++;
     failure = reason;
-    hasGap = true;
+    pages.missed();
   }
 
+  /** The format demands a final line break, but not all exporters write one. */
   private void record(Scrape scrape) {
-    Scrape earlier = previous;
-    if (earlier != null && scrape.isRestartedSince(earlier)) {
-      recorder.warn(
-          "different processes answered, so rates have gaps; unless the target"
-              + " restarted, use the address of each instance instead of a load balancer's");
-      earlier = null;
+    if (endsWithLineBreak && !scrape.page().endsWithLineBreak()) {
+      failed("the page was cut off; see the log of the target, and of any proxy before it");
+      return;
     }
-    Instant to = scrape.time();
-    started = previous == null ? to : started;
-    Instant since = earlier == null ? to.minus(interval) : earlier.time();
-    // A counter remembers what happened while scrapes failed, but a gauge does not.
-    Instant sampledSince = hasGap ? to.minus(interval) : since;
-    for (Readings.Reading reading : Readings.of(endpoint.source(), scrape, earlier, selectors)) {
-      if (isNew(reading) && reading.isRate() && earlier != null) {
-        // Many counters appear on the page only with their first event.
-        recorder.set(reading.metric(), started, since, 0);
-      }
-      if (!Double.isNaN(reading.value())) {
-        recorder.set(
-            reading.metric(), reading.isRate() ? since : sampledSince, to, reading.value());
-      }
+    if (!endsWithLineBreak && scrape.page().endsWithLineBreak()) {
+      endsWithLineBreak = true;
+      pages.interrupt(); // an earlier page may have ended within a number
     }
-    unseen.removeIf(selector -> !scrape.page().series(selector).isEmpty());
-    previous = scrape;
-    hasGap = false;
+    pages.add(scrape);
     successes++;
   }
 
-  private boolean isNew(Readings.Reading reading) {
-    return seen.size() < MAX_SEEN && seen.add(reading.metric().name());
-  }
-
-  private void warn() {
+  private void end() {
     if (successes == 0) {
       recorder.warn("no metrics: " + failure);
       return;
@@ -209,16 +172,7 @@ public final class Scraper implements AutoCloseable {
               failures + successes,
               failure));
     }
-    if (!unseen.isEmpty()) {
-      List<String> names = unseen.stream().map(SeriesSelector::text).toList();
-      recorder.warn(
-          "the page has no series %s; compare the names and labels with the page"
-              .formatted(String.join(", ", names)));
-    } else if (seen.isEmpty()) {
-      recorder.warn(
-          "the page has none of Micrometer's well-known series; name others with --metrics-series"
-              + " (in code: series)");
-    }
+    pages.end();
   }
 
   private static String explain(Throwable error) {

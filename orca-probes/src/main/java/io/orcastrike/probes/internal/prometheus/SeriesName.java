@@ -2,11 +2,14 @@ package io.orcastrike.probes.internal.prometheus;
 
 import static java.util.stream.Collectors.joining;
 
+import io.orcastrike.core.internal.metrics.TextClipper;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** A metric's name and labels, which together identify a series on a page. */
-record SeriesName(String metric, Map<String, String> labels) {
+record SeriesName(String metric, Map<String, String> labels) implements Comparable<SeriesName> {
+  /** Far more than a recorder shows, so that no secret is cut there before it is masked. */
+  static final int MAX_LENGTH = 2_000;
 
   /** Returns a label's value; empty if it is missing, as in Prometheus. */
   String label(String name) {
@@ -18,15 +21,23 @@ record SeriesName(String metric, Map<String, String> labels) {
     return new SeriesName(otherMetric, labels);
   }
 
-  /** Returns the name as a page writes it, with its labels sorted. */
+  /** Returns the name as a page writes it, with its labels sorted; clipped if very long. */
   String text() {
     if (labels.isEmpty()) {
       return metric;
     }
-    return new TreeMap<>(labels)
-        .entrySet().stream()
-            .map(label -> label.getKey() + "=\"" + escape(label.getValue()) + "\"")
-            .collect(joining(",", metric + "{", "}"));
+    String text =
+        new TreeMap<>(labels)
+            .entrySet().stream()
+                .map(label -> label.getKey() + "=\"" + escape(label.getValue()) + "\"")
+                .collect(joining(",", metric + "{", "}"));
+    return TextClipper.name(text, MAX_LENGTH);
+  }
+
+  /** Keeps a hash map fast even if a page's labels all have the same hash code. */
+  @Override
+  public int compareTo(SeriesName other) {
+    return text().compareTo(other.text());
   }
 
   private static String escape(String value) {

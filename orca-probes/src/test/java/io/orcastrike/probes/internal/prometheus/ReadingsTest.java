@@ -14,14 +14,13 @@ import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.orcastrike.probes.internal.prometheus.Readings.Reading;
+import io.orcastrike.probes.internal.prometheus.Values.Value;
 import io.orcastrike.result.TargetMetric.Kind;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -77,8 +76,7 @@ class ReadingsTest {
     gauge("tomcat.threads.busy.threads", -1, "name", "virtual");
     gauge("process.cpu.usage", 0.25);
     assertThat(read("", registry.scrape()))
-        .extracting(
-            each -> each.metric().kind(), each -> each.metric().description(), Reading::value)
+        .extracting(each -> each.metric().kind(), each -> each.metric().description(), Value::value)
         .containsExactlyInAnyOrder(
             tuple(Kind.WAITING, "waiting for a connection from main (size 2)", 38.0),
             tuple(Kind.WAITING, "waiting for a connection from audit (size 10)", 0.0),
@@ -142,7 +140,7 @@ class ReadingsTest {
   @ValueSource(strings = {TEXT, OPEN_METRICS})
   void readsEscapedLabels(String format) {
     gauge("hikaricp.connections.pending", 1, "pool", "a\"} 5 # \\n\nü,");
-    Reading reading = read("", registry.scrape(format)).iterator().next();
+    Value reading = read("", registry.scrape(format)).iterator().next();
     assertThat(reading.metric().description()).endsWith("from a\"} 5 # \\n\nü,");
     assertThat(registry.scrape(format)).contains(reading.metric().name() + " 1.0");
   }
@@ -184,18 +182,18 @@ class ReadingsTest {
 
   private static Map<String, Double> values(String before, String after, String... named) {
     return read(before, after, named).stream()
-        .collect(toMap(each -> each.metric().name(), Reading::value));
+        .collect(toMap(each -> each.metric().name(), Value::value));
   }
 
   /** Reads two pages that are four seconds apart. */
-  private static Collection<Reading> read(String before, String after, String... named) {
+  private static Collection<Value> read(String before, String after, String... named) {
     List<SeriesSelector> selectors = Stream.of(named).map(SeriesSelector::of).toList();
-    Set<String> metrics = new HashSet<>(Readings.KNOWN);
-    selectors.forEach(selector -> metrics.add(selector.metric()));
-    return Readings.of(
-        "shop",
-        new Scrape(MetricsPage.parse(after, metrics), Instant.ofEpochSecond(4)),
-        new Scrape(MetricsPage.parse(before, metrics), Instant.EPOCH),
-        selectors);
+    Values values = new Values();
+    PageRecorder pages = new PageRecorder("shop", selectors, values, Duration.ofSeconds(4));
+    Instant later = Instant.ofEpochSecond(4);
+    pages.add(new Scrape(MetricsPage.parse(before, pages.metrics()), Instant.EPOCH, Duration.ZERO));
+    pages.add(new Scrape(MetricsPage.parse(after, pages.metrics()), later, Duration.ZERO));
+    pages.end();
+    return values.all.stream().filter(each -> each.to().equals(later)).toList();
   }
 }

@@ -9,18 +9,15 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.orcastrike.probes.PrometheusProbe;
-import io.orcastrike.result.TargetMetric;
-import io.orcastrike.spi.Probe;
+import io.orcastrike.probes.internal.prometheus.Values.Value;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -39,36 +36,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ScraperTest {
   private static final String CPU = "process_cpu_usage 0.5\n";
 
-  private final List<Value> values = new CopyOnWriteArrayList<>();
-  private final List<String> warnings = new CopyOnWriteArrayList<>();
+  private final Values recorder = new Values("orders_total", "of another probe");
+  private final List<Value> values = recorder.all;
+  private final List<String> warnings = recorder.warnings;
   private final List<String> authorizations = new CopyOnWriteArrayList<>();
   private HttpServer server;
   private String url;
-
-  private record Value(String name, Instant from, Instant to, double value) {}
-
-  private final Probe.Recorder recorder =
-      new Probe.Recorder() {
-        @Override
-        public Set<String> required() {
-          return Set.of("orders_total", "of another probe");
-        }
-
-        @Override
-        public void set(TargetMetric metric, Instant from, Instant to, double value) {
-          values.add(new Value(metric.name(), from, to, value));
-        }
-
-        @Override
-        public void add(TargetMetric metric, Instant from, Instant to, double value) {
-          throw new AssertionError("unexpected sum");
-        }
-
-        @Override
-        public void warn(String text) {
-          warnings.add(text);
-        }
-      };
 
   @BeforeEach
   void startServer() throws IOException {
@@ -84,8 +57,8 @@ class ScraperTest {
 
   @Test
   void bridgesFailedScrapeForCountersOnly() throws Exception {
-    String last = CPU + "orders_total 30";
-    scrape(page(CPU + "orders_total 10"), answer(503, ""), page(last));
+    String last = CPU + "orders_total 30\n";
+    scrape(page(CPU + "orders_total 10\n"), answer(503, ""), page(last));
 
     Value rate = named("orders_total").getFirst();
     List<Value> cpu = named("process_cpu_usage");
@@ -101,10 +74,11 @@ class ScraperTest {
 
   @Test
   void recordsZeroBeforeCounterAppears() throws Exception {
-    scrape(page(CPU), page(CPU), page("orders_total 3"));
+    scrape(page(CPU), page(CPU), page("orders_total 3\n"));
     List<Value> cpu = named("process_cpu_usage");
     assertThat(named("orders_total").getFirst())
-        .isEqualTo(new Value("orders_total", cpu.get(0).to(), cpu.get(1).to(), 0));
+        .extracting(Value::from, Value::to, Value::value)
+        .containsExactly(cpu.get(0).to(), cpu.get(1).to(), 0.0);
     assertThat(named("orders_total").get(1).value()).isPositive();
   }
 
@@ -115,6 +89,35 @@ class ScraperTest {
         page("process_start_time_seconds 900\norders_total 5000"));
     assertThat(values).isNotEmpty().allMatch(each -> each.value() == 0);
     assertThat(warnings).singleElement().asString().contains("load balancer");
+  }
+
+  @Test
+  void ignoresPagesThatEndWithinNumber() throws Exception {
+    HttpHandler whole = page("orders_total 5000000\n");
+    HttpHandler tooShort =
+        exchange -> {
+          try (exchange) {
+            exchange.sendResponseHeaders(200, 100);
+            exchange.getResponseBody().write("orders_total 5\n".getBytes(UTF_8));
+            exchange.getResponseBody().flush();
+          }
+        };
+    scrape(page("orders_total 500"), whole, page("orders_total 50"), tooShort, whole);
+
+    assertThat(values).isNotEmpty().allMatch(each -> each.value() == 0);
+    assertThat(warnings).anyMatch(warning -> warning.matches("2 of \\d+ scrapes failed.*"));
+  }
+
+  @Test
+  void leavesEndlessPage() throws Exception {
+    serve(
+        exchange -> {
+          exchange.sendResponseHeaders(200, 0);
+          for (int i = 0; i < 100_000; i++) {
+            exchange.getResponseBody().write(new byte[100_000]);
+          }
+        });
+    assertThat(warningOf(PrometheusProbe.of(url))).contains("larger than 10 MB");
   }
 
   @Test
@@ -268,6 +271,6 @@ class ScraperTest {
   }
 
   private List<Value> named(String name) {
-    return values.stream().filter(each -> each.name().equals(name)).toList();
+    return recorder.named(name);
   }
 }

@@ -1,0 +1,95 @@
+package io.orcastrike.probes.internal.prometheus;
+
+import io.orcastrike.spi.Probe.Recorder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records the series on the successive pages of one target. It has no threads and no clock.
+ *
+ * <p>Not safe for use by many threads.
+ */
+final class PageRecorder {
+  private final String source;
+  private final Recorder recorder;
+  private final Duration interval;
+  private final List<SeriesSelector> selectors = new ArrayList<>();
+  private final List<SeriesSelector> unseen;
+  private final Rates rates;
+
+  /** Null after a failed scrape. */
+  private @Nullable Instant previous;
+
+  private boolean sawSeries;
+
+  /** Creates a recorder for the well-known series, those of the thresholds, and the named ones. */
+  PageRecorder(String source, List<SeriesSelector> named, Recorder recorder, Duration interval) {
+    this.source = source;
+    this.recorder = recorder;
+    this.interval = interval;
+    recorder.required().forEach(this::require);
+    selectors.addAll(named);
+    unseen = new ArrayList<>(named);
+    rates = new Rates(recorder, interval);
+  }
+
+  private void require(String name) {
+    try {
+      selectors.add(SeriesSelector.of(name));
+    } catch (IllegalArgumentException e) {
+      // It may be another probe's. If not, the threshold reports that it has no data.
+    }
+  }
+
+  /** Returns the metrics to read from a page. */
+  Set<String> metrics() {
+    Set<String> metrics = new HashSet<>(Readings.KNOWN);
+    selectors.forEach(selector -> metrics.add(selector.metric()));
+    return metrics;
+  }
+
+  void add(Scrape scrape) {
+    MetricsPage page = scrape.page();
+    for (String metric : page.leftOut()) {
+      recorder.warn("the page has too many series or labels, so " + metric + " is left out");
+    }
+    Readings readings = Readings.of(source, page, selectors);
+    Instant to = scrape.time();
+    Instant from = previous == null ? to.minus(interval) : previous;
+    readings.gauges().forEach((metric, value) -> recorder.set(metric, from, to, value));
+    rates.add(new Rates.Sample(to, scrape.latency(), readings.startTime(), readings.counters()));
+    unseen.removeIf(selector -> !page.series(selector).isEmpty());
+    sawSeries |= !readings.gauges().isEmpty() || !readings.counters().isEmpty();
+    previous = to;
+  }
+
+  /** Notes a failed scrape. A counter remembers what happened meanwhile, but a gauge does not. */
+  void missed() {
+    previous = null;
+  }
+
+  /** Notes that the counters on the next page may not continue those on the last. */
+  void interrupt() {
+    rates.interrupt();
+  }
+
+  /** Records what is held back, and warns of series that no page had. */
+  void end() {
+    rates.end();
+    if (!unseen.isEmpty()) {
+      List<String> names = unseen.stream().map(SeriesSelector::text).toList();
+      recorder.warn(
+          "the page has no series %s; compare the names and labels with the page"
+              .formatted(String.join(", ", names)));
+    } else if (!sawSeries) {
+      recorder.warn(
+          "the page has none of Micrometer's well-known series; name others with --metrics-series"
+              + " (in code: series)");
+    }
+  }
+}

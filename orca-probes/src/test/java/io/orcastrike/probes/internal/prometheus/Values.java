@@ -1,0 +1,50 @@
+package io.orcastrike.probes.internal.prometheus;
+
+import io.orcastrike.result.TargetMetric;
+import io.orcastrike.spi.Probe;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Keeps what a probe records. */
+final class Values implements Probe.Recorder {
+  final List<Value> all = new CopyOnWriteArrayList<>();
+  final List<String> warnings = new CopyOnWriteArrayList<>();
+  private final Set<String> required;
+
+  record Value(TargetMetric metric, Instant from, Instant to, double value) {
+    double seconds() {
+      return Duration.between(from, to).toNanos() / 1e9;
+    }
+  }
+
+  Values(String... required) {
+    this.required = Set.of(required);
+  }
+
+  List<Value> named(String name) {
+    return all.stream().filter(each -> each.metric().name().equals(name)).toList();
+  }
+
+  @Override
+  public Set<String> required() {
+    return required;
+  }
+
+  @Override
+  public void set(TargetMetric metric, Instant from, Instant to, double value) {
+    all.add(new Value(metric, from, to, value));
+  }
+
+  @Override
+  public void add(TargetMetric metric, Instant from, Instant to, double value) {
+    throw new AssertionError("unexpected sum");
+  }
+
+  @Override
+  public void warn(String text) {
+    warnings.add(text);
+  }
+}
