@@ -1,9 +1,11 @@
 package io.orcastrike.probes;
 
+import io.orcastrike.probes.internal.jfr.JmxFilter;
 import io.orcastrike.probes.internal.jfr.JmxTarget;
 import io.orcastrike.probes.internal.jfr.Session;
 import io.orcastrike.spi.Probe;
 import java.io.IOException;
+import java.io.ObjectInputFilter;
 import java.util.Map;
 
 /**
@@ -62,6 +64,26 @@ public final class JvmProbe implements Probe {
     return new CredentialVariables(environment, "ORCA_JVM_", number)
         .login((user, password) -> credentials(user, password))
         .orElse(this);
+  }
+
+  /**
+   * Returns a copy that sends and reads nothing, credentials included, unless the JMX connection
+   * uses TLS. Only the lookup of that connection in the RMI registry may be in plain text. The
+   * certificate must be in the JVM's trust store.
+   *
+   * @throws IllegalArgumentException if the target is a process id, whose local agent has no TLS
+   */
+  public JvmProbe requireTls() {
+    return new JvmProbe(target.withTls());
+  }
+
+  /**
+   * Returns a filter that lets these probes deserialize only what JMX needs, and has no effect on
+   * other threads. It applies once it is given to {@link ObjectInputFilter.Config#setSerialFilter},
+   * which the command line does and the library does not.
+   */
+  public static ObjectInputFilter serialFilter() {
+    return new JmxFilter();
   }
 
   @Override

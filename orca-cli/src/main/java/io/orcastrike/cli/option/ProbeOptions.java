@@ -7,6 +7,7 @@ import io.orcastrike.elasticsearch.TrustedCertificates;
 import io.orcastrike.probes.JvmProbe;
 import io.orcastrike.probes.PrometheusProbe;
 import java.io.IOException;
+import java.io.ObjectInputFilter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +52,11 @@ public final class ProbeOptions {
               + " repeated. Credentials come from ORCA_JVM_USER and ORCA_JVM_PASSWORD.")
   List<String> jvms = new ArrayList<>();
 
+  @Option(
+      names = "--jvm-require-tls",
+      description = "Send no credentials to a JMX port without TLS, and read nothing from it.")
+  boolean requireTls;
+
   /** Adds the probes to a run. */
   public void applyTo(Orca.Builder builder, Console console) throws CliException {
     if (metrics.isEmpty() && !series.isEmpty()) {
@@ -61,10 +67,21 @@ public final class ProbeOptions {
     }
     for (int i = 0; i < jvms.size(); i++) {
       try {
-        builder.probe(JvmProbe.of(jvms.get(i)).credentials(console.environment(), i + 1));
+        JvmProbe probe = JvmProbe.of(jvms.get(i)).credentials(console.environment(), i + 1);
+        builder.probe(requireTls ? probe.requireTls() : probe);
       } catch (IllegalArgumentException e) {
         throw LoadOptions.slip(String.valueOf(e.getMessage()), "orca run --help");
       }
+    }
+    if (!jvms.isEmpty()) {
+      limitDeserialization();
+    }
+  }
+
+  /** A JVM's filter can be set only once. */
+  private static synchronized void limitDeserialization() {
+    if (ObjectInputFilter.Config.getSerialFilter() == null) {
+      ObjectInputFilter.Config.setSerialFilter(JvmProbe.serialFilter());
     }
   }
 

@@ -5,6 +5,7 @@ import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.spi.Probe.Recorder;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,7 @@ final class Events {
 
   private static final Stack UNKNOWN = new Stack(List.of(), false);
 
+  private final String source;
   private final boolean inThisProcess;
   private final Recorder recorder;
   private final SiteSeries series;
@@ -64,12 +66,14 @@ final class Events {
   private final Map<RecordedStackTrace, Optional<Waits>> waits = new WeakHashMap<>();
 
   private @Nullable Duration clockOffset;
+  private Instant oldest = Instant.MAX;
   private Instant newest = Instant.EPOCH;
   private Instant completeUntil = Instant.EPOCH;
   private boolean sawVirtualThread;
   private boolean ended;
 
   Events(String source, boolean inThisProcess, Recorder recorder) {
+    this.source = source;
     this.inThisProcess = inThisProcess;
     this.recorder = recorder;
     series = new SiteSeries(source, recorder);
@@ -153,8 +157,13 @@ final class Events {
     return true;
   }
 
-  /** Ignores all further events. */
+  /** Records 0 for what thresholds name and no event has shown, and ignores all further events. */
   synchronized void end() {
+    if (!ended && completeUntil.isAfter(oldest)) {
+      List<TargetMetric> known = new ArrayList<>(series.metrics());
+      known.addAll(List.of(gcPause, allocationStall, processors.throttled()));
+      new Zeros(source, known, recorder).record(oldest, completeUntil);
+    }
     ended = true;
     notifyAll();
   }
@@ -162,6 +171,7 @@ final class Events {
   private synchronized void handle(Type type, RecordedEvent event) {
     if (!ended && clockOffset != null) {
       Instant end = to(event);
+      oldest = end.isBefore(oldest) ? end : oldest;
       newest = end.isAfter(newest) ? end : newest;
       type.action().accept(event);
     }

@@ -23,6 +23,7 @@ final class HotCode {
   private static final double NEARLY_ALL = 0.8;
   private static final double DECAY = 0.7;
   private static final int SAMPLES_TO_SETTLE = 30;
+  private static final int MAX_SETTLED = 1_000;
 
   /** Time without samples, as in native code, must not all go to the few that there are. */
   private static final double MAX_SECONDS_PER_SAMPLE = 0.25;
@@ -64,7 +65,7 @@ final class HotCode {
   private Site site(Stack stack) {
     List<Frame> frames = ofOneVendor(stack);
     String type = innermostCommon(frames, Frame::topLevelType).topLevelType();
-    if (counts.getOrDefault(type, 0.0) >= SAMPLES_TO_SETTLE) {
+    if (counts.getOrDefault(type, 0.0) >= SAMPLES_TO_SETTLE && settled.size() < MAX_SETTLED) {
       settled.add(type);
     }
     List<Frame> own = frames.stream().filter(frame -> frame.topLevelType().equals(type)).toList();

@@ -37,20 +37,22 @@ public final class JmxTarget {
   private final String host; // empty for a process
   private final long portOrPid;
   private final List<String> login;
+  private final boolean requiresTls;
 
   /** An open connection. */
   record Connection(MBeanServerConnection server, Closeable connector) {}
 
-  private JmxTarget(String host, long portOrPid, List<String> login) {
+  private JmxTarget(String host, long portOrPid, List<String> login, boolean requiresTls) {
     this.host = host;
     this.portOrPid = portOrPid;
     this.login = login;
+    this.requiresTls = requiresTls;
   }
 
   /** Parses {@code HOST:PORT} or a process id. */
   public static JmxTarget parse(String text) {
     if (PID.matcher(text).matches()) {
-      return new JmxTarget("", Long.parseLong(text), List.of());
+      return new JmxTarget("", Long.parseLong(text), List.of(), false);
     }
     Matcher address = ADDRESS.matcher(text);
     if (!address.matches() || Integer.parseInt(address.group(2)) > 65_535) {
@@ -58,12 +60,22 @@ public final class JmxTarget {
           "the JVM must be HOST:PORT or a process id, "
               + (text.contains("@") ? "without user and password" : "was \"" + text + "\""));
     }
-    return new JmxTarget(address.group(1), Long.parseLong(address.group(2)), List.of());
+    return new JmxTarget(address.group(1), Long.parseLong(address.group(2)), List.of(), false);
   }
 
   /** Returns a copy that logs in. */
   public JmxTarget withLogin(String user, String password) {
-    return new JmxTarget(host, portOrPid, List.of(user, password));
+    return new JmxTarget(host, portOrPid, List.of(user, password), requiresTls);
+  }
+
+  /** Returns a copy that refuses a port without TLS. */
+  public JmxTarget withTls() {
+    if (host.isEmpty()) {
+      throw new IllegalArgumentException(
+          "cannot require TLS of %s, since the local agent has none; name its JMX port as HOST:PORT"
+              .formatted(name()));
+    }
+    return new JmxTarget(host, portOrPid, login, true);
   }
 
   /** Returns {@code shop:9010} or {@code pid 4711}. */
@@ -136,8 +148,19 @@ public final class JmxTarget {
     if (!login.isEmpty()) {
       environment.put(JMXConnector.CREDENTIALS, login.toArray(String[]::new));
     }
+    // As in JConsole: before it calls a stub, the connector checks that the stub uses TLS.
+    environment.put("jmx.remote.x.check.stub", Boolean.toString(requiresTls));
     JMXConnector connector = new RMIConnector(server, environment);
-    connector.connect();
+    try {
+      connector.connect();
+    } catch (SecurityException e) {
+      if (requiresTls && String.valueOf(e.getMessage()).startsWith("Expecting a ")) {
+        remedy.accept(
+            "start the target with a key store and -Dcom.sun.management.jmxremote.ssl=true");
+        throw new IOException("TLS is required, but the port does not use it");
+      }
+      throw e;
+    }
     return connector;
   }
 

@@ -30,6 +30,7 @@ final class Processors {
   private final TargetMetric throttled;
   private final Deque<Timed<Stack>> samples = new ArrayDeque<>();
   private final Deque<Timed<Double>> threadLoads = new ArrayDeque<>();
+  private final Deque<Timed<Load>> processLoads = new ArrayDeque<>();
   private final Deque<Instant> rounds = new ArrayDeque<>();
   private final Deque<Double> recentProcessLoads = new ArrayDeque<>();
   private int available = 1;
@@ -37,6 +38,8 @@ final class Processors {
   private @Nullable Timed<Throttling> throttling;
 
   private record Timed<T>(Instant time, T value) {}
+
+  private record Load(Instant from, Instant to, double share) {}
 
   /** A container's totals. */
   record Throttling(long slices, long throttledSlices, long throttledNanos) {}
@@ -60,7 +63,9 @@ final class Processors {
     if (processTime != null && time.isAfter(processTime.time())) {
       double nanos = (double) Duration.between(processTime.time(), time).toNanos();
       double load = Math.min(1, total.minus(processTime.value()).toNanos() / nanos / available);
-      recorder.set(process, processTime.time(), time, load);
+      if (processLoads.size() < MAX_QUEUED) {
+        processLoads.add(new Timed<>(time, new Load(processTime.time(), time, load)));
+      }
       recentProcessLoads.add(load);
       if (recentProcessLoads.size() > 5) {
         recentProcessLoads.remove();
@@ -120,7 +125,15 @@ final class Processors {
       double limit = recentProcessLoads.isEmpty() ? 1 : Collections.max(recentProcessLoads);
       hotCode.add(take(samples, to), from, to, Math.min(load, limit) * available);
     }
+    // JMX may still answer when events no longer arrive. These values would then extend the
+    // source's other series with zeros.
+    take(processLoads, newest)
+        .forEach(load -> recorder.set(process, load.from(), load.to(), load.share()));
     return rounds.isEmpty() ? newest : rounds.element();
+  }
+
+  TargetMetric throttled() {
+    return throttled;
   }
 
   private static <T> List<T> take(Deque<Timed<T>> queue, Instant until) {

@@ -1,14 +1,19 @@
 package io.orcastrike.probes.internal.jfr;
 
+import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javax.management.MBeanServerConnection;
+import javax.management.MalformedObjectNameException;
+import javax.management.ObjectName;
 import jdk.management.jfr.FlightRecorderMXBean;
 import jdk.management.jfr.RecordingInfo;
 import jdk.management.jfr.RemoteRecordingStream;
@@ -21,24 +26,33 @@ final class RemoteRecording implements AutoCloseable {
   private static final Duration RENEWAL = Duration.ofSeconds(20);
   private static final long MAX_BYTES = 100 << 20;
 
+  /** The stream deletes what it has read, so only a backlog gets this large. */
+  private static final long MAX_FOLDER_MEGABYTES = 500;
+
   /** A setting of no event. The stream does not tell the id of its recording. */
   private static final String MARKER = "io.orcastrike.Probe#id";
 
   private final FlightRecorderMXBean flightRecorder;
   private final RemoteRecordingStream stream;
+  private final Path folder;
   private final long createdNanos = System.nanoTime();
   private Duration renewed = Duration.ZERO;
   private long id;
+  private volatile boolean isReading = true;
 
   RemoteRecording(MBeanServerConnection server, Path folder) throws IOException {
     flightRecorder = ManagementFactory.getPlatformMXBean(server, FlightRecorderMXBean.class);
     stream = new RemoteRecordingStream(server, folder);
+    this.folder = folder;
   }
 
   static void requireFlightRecorder(MBeanServerConnection server) throws IOException {
-    if (server.queryNames(null, null).stream()
-        .noneMatch(name -> name.toString().equals(FlightRecorderMXBean.MXBEAN_NAME))) {
-      throw new IOException("Flight Recorder is not available");
+    try {
+      if (!server.isRegistered(new ObjectName(FlightRecorderMXBean.MXBEAN_NAME))) {
+        throw new IOException("Flight Recorder is not available");
+      }
+    } catch (MalformedObjectNameException e) {
+      throw new IllegalStateException(e);
     }
   }
 
@@ -69,6 +83,8 @@ final class RemoteRecording implements AutoCloseable {
       stream.start();
     } catch (RuntimeException e) {
       events.unreadable(e);
+    } finally {
+      isReading = false;
     }
   }
 
@@ -92,6 +108,19 @@ final class RemoteRecording implements AutoCloseable {
       }
     }
     return Duration.ofMillis(least <= 0 && most >= 0 ? 0 : (least + most) / 2);
+  }
+
+  /** Fails if the events are no longer read, or far too slowly: they would fill the disk. */
+  void requireReader() throws IOException {
+    if (!isReading) {
+      throw new IOException("the stream of events has ended");
+    }
+    try (Stream<Path> chunks = Files.list(folder)) {
+      if (chunks.map(Path::toFile).mapToLong(File::length).sum() > MAX_FOLDER_MEGABYTES << 20) {
+        throw new IOException(
+            "over " + MAX_FOLDER_MEGABYTES + " MB of events were waiting to be read");
+      }
+    }
   }
 
   /** Postpones the recording's end, if that is due. */

@@ -6,6 +6,7 @@ import com.sun.management.OperatingSystemMXBean;
 import io.orcastrike.spi.Probe.Recorder;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InvalidClassException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.RuntimeMXBean;
 import java.nio.file.Files;
@@ -86,7 +87,7 @@ public final class Session implements AutoCloseable {
 
   /** Platform threads, because RMI would pin the carriers that the load runs on. */
   static Thread.Builder daemon() {
-    return Thread.ofPlatform().daemon().name("orca-jvm-probe");
+    return Thread.ofPlatform().group(JmxFilter.THREADS).daemon().name("orca-jvm-probe");
   }
 
   @SuppressWarnings("try") // the connector is only closed
@@ -128,6 +129,7 @@ public final class Session implements AutoCloseable {
       started.complete(true);
       do {
         events.processTime(Duration.ofNanos(system.getProcessCpuTime()), Instant.now());
+        opened.requireReader();
         opened.renew();
       } while (!closing.await(1, SECONDS));
     }
@@ -140,6 +142,7 @@ public final class Session implements AutoCloseable {
       if (!events.awaitNewerThan(Instant.now(), MAX_DRAIN)) {
         recorder.warn("the JVM's last events did not arrive in time, so some seconds are missing");
       }
+      events.end();
       closing.countDown();
       RemoteRecording open = recording;
       if (!watcher.join(MAX_CLEANUP) && open != null) {
@@ -183,6 +186,10 @@ public final class Session implements AutoCloseable {
       advice = "the port uses TLS: name its certificate's store in -Djavax.net.ssl.trustStore";
     } else if (isCausedBy(failure, LinkageError.class)) {
       advice = "run Orca on a JDK with the modules jdk.attach and jdk.management.jfr";
+    } else if (isCausedBy(failure, InvalidClassException.class)) {
+      advice =
+          "the answer holds an object that JMX does not need; if you trust the target, allow it"
+              + " with -Djdk.serialFilter";
     }
     return reason(failure) + "; " + advice;
   }

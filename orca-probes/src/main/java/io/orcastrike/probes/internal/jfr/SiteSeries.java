@@ -15,16 +15,17 @@ import java.util.Set;
 /**
  * Gives a series to each site that matters. A site's time is held back until enough has added up
  * within a few seconds. Each new series raises that bar, so that noise cannot use up the series
- * that a later fault needs.
+ * that a later fault needs. For a site that a threshold names, the bar does not rise.
  *
  * <p>Not safe for use by many threads.
  */
 final class SiteSeries {
   private static final int MAX_SERIES = 90;
+  private static final int MAX_REQUIRED_SERIES = 1_000;
   private static final double FIRST_BAR_SECONDS = 0.25;
   private static final double BAR_GROWTH = 1.08;
   private static final Duration WINDOW = Duration.ofSeconds(10);
-  private static final int MAX_HELD = 200_000;
+  private static final int MAX_HELD = 50_000;
   private static final int MAX_DETAILS = 50;
 
   private final String source;
@@ -32,6 +33,7 @@ final class SiteSeries {
   private final Map<String, Series> series = new HashMap<>();
   private final Map<String, Candidate> candidates = new HashMap<>();
   private int held;
+  private boolean hasWarned;
 
   private record Span(Site site, Instant from, Instant to, double threads) {
     double seconds() {
@@ -49,7 +51,12 @@ final class SiteSeries {
 
   private final class Series {
     private final Map<Detail, Double> details = new HashMap<>();
+    private TargetMetric metric;
     private double seconds;
+
+    Series(Site site) {
+      metric = metric(site, "");
+    }
 
     void record(Span span) {
       Site site = span.site();
@@ -60,8 +67,7 @@ final class SiteSeries {
           details.merge(detail, span.seconds(), Double::sum);
         }
       }
-      TargetMetric metric =
-          new TargetMetric(source, site.name(), site.kind(), site.description() + usualDetail());
+      metric = metric(site, usualDetail());
       recorder.add(metric, span.from(), span.to(), span.threads());
     }
 
@@ -87,6 +93,8 @@ final class SiteSeries {
       known.record(span);
     } else if (held < MAX_HELD) {
       hold(span, threadId);
+    } else {
+      warnOfTooMany();
     }
   }
 
@@ -97,19 +105,36 @@ final class SiteSeries {
     candidate.threads.add(threadId);
     candidate.seconds += span.seconds();
     held++;
-    if (candidate.threads.size() < site.minThreads()
-        || candidate.seconds < FIRST_BAR_SECONDS * Math.pow(BAR_GROWTH, series.size())) {
+    boolean isRequired = recorder.required().stream().anyMatch(metric(site, "")::isNamed);
+    double bar = FIRST_BAR_SECONDS * (isRequired ? 1 : Math.pow(BAR_GROWTH, series.size()));
+    if (candidate.threads.size() < site.minThreads() || candidate.seconds < bar) {
       return;
     }
-    if (series.size() == MAX_SERIES) {
-      recorder.warn("threads waited or ran at over " + MAX_SERIES + " sites; some are left out");
+    if (series.size() >= (isRequired ? MAX_REQUIRED_SERIES : MAX_SERIES)) {
+      warnOfTooMany();
       return;
     }
-    Series admitted = new Series();
+    Series admitted = new Series(site);
     series.put(site.name(), admitted);
     candidates.remove(site.name());
     held -= candidate.spans.size();
     candidate.spans.forEach(admitted::record);
+  }
+
+  private TargetMetric metric(Site site, String detail) {
+    return new TargetMetric(source, site.name(), site.kind(), site.description() + detail);
+  }
+
+  private void warnOfTooMany() {
+    if (!hasWarned) {
+      hasWarned = true;
+      recorder.warn("threads waited or ran at too many sites; some are left out");
+    }
+  }
+
+  /** Returns the metrics of the sites that have a series. */
+  List<TargetMetric> metrics() {
+    return series.values().stream().map(each -> each.metric).toList();
   }
 
   /** Forgets the sites that have not reached the bar in time. */

@@ -39,6 +39,11 @@ record Stack(List<Frame> frames, boolean truncated) {
 
   /** A method of a class, which has its full name. */
   record Frame(String type, String method) {
+    Frame {
+      type = Site.clipped(type);
+      method = Site.clipped(method);
+    }
+
     boolean isJdk() {
       return JDK.matcher(type).lookingAt();
     }

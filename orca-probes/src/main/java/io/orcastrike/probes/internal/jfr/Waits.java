@@ -62,7 +62,7 @@ final class Waits {
   }
 
   Site monitor(String type) {
-    String lock = type.startsWith("[") ? "array" : Stack.simpleName(type);
+    String lock = type.startsWith("[") ? "array" : Site.clipped(Stack.simpleName(type));
     return here("jfr_lock_wait", "waiting for a lock (" + lock + ")");
   }
 
@@ -70,7 +70,8 @@ final class Waits {
     return here("jfr_sleep", "sleeping");
   }
 
-  Site socket(String address, boolean reading) {
+  Site socket(String peer, boolean reading) {
+    String address = Site.clipped(peer);
     return new Site(
         Site.name(reading ? "jfr_socket_read" : "jfr_socket_write", "address", address),
         Kind.WAITING,
@@ -82,7 +83,8 @@ final class Waits {
   /** The series is the code's, which may use any number of files. */
   Site file(String path) {
     Site site = here("jfr_file_io", "waiting for file I/O");
-    List<String> details = List.of(path.isEmpty() ? caller : " (" + path + ")", caller);
+    List<String> details =
+        List.of(path.isEmpty() ? caller : " (" + Site.clipped(path) + ")", caller);
     return new Site(site.name(), site.kind(), site.description(), details, minThreads);
   }
 

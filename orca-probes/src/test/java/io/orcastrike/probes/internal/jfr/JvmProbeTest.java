@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.probes.JvmProbe;
 import java.io.IOException;
+import java.io.ObjectInputFilter;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
 @SuppressWarnings("try") // sessions are only closed
@@ -134,6 +137,102 @@ class JvmProbeTest {
         .anyMatch(warning -> warning.contains("virtual threads"))
         .anyMatch(warning -> warning.contains("did not arrive"));
     assertThat(chunkFolders()).isSubsetOf(before);
+  }
+
+  @Test
+  @Tag("machine")
+  void recordsZeroUntilTheRecordingIsStopped() throws Exception {
+    Path idle =
+        Files.writeString(
+            folder.resolve("Idle.java"),
+            "class Idle { public static void main(String[] a) throws Exception {"
+                + " System.out.println(); System.in.read(); } }");
+    Process jvm = shop(List.of(), idle.toString());
+    jvm.inputReader(UTF_8).readLine();
+    totals.required.addAll(List.of("jfr_lock_wait", "jfr_gc_stall"));
+
+    try (AutoCloseable ignored = JvmProbe.of(jvm.pid()).start(totals)) {
+      await(() -> totals.sums.containsKey("jfr_machine_cpu"));
+      jcmd(jvm, "JFR.stop name=1");
+      await(() -> totals.sums.keySet().containsAll(totals.required));
+      assertThat(totals.warnings).anyMatch(warning -> warning.contains("ended early"));
+    }
+
+    assertThat(totals.sums).containsEntry("jfr_lock_wait", 0.0).containsEntry("jfr_gc_stall", 0.0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"plain", "tls", "tlsRegistry"})
+  @Tag("machine")
+  void logsInOnlyWithTlsIfRequired(String mode) throws Exception {
+    int port;
+    try (ServerSocket free = new ServerSocket(0)) {
+      port = free.getLocalPort();
+    }
+    Path keys = folder.resolve("keys.p12");
+    List<String> keytool = new ArrayList<>(List.of(BIN.resolve("keytool").toString(), "-keystore"));
+    keytool.add(keys.toString());
+    keytool.addAll(
+        List.of(
+            "-storepass secret -genkeypair -keyalg EC -dname CN=shop -ext san=ip:127.0.0.1"
+                .split(" ")));
+    start(keytool).waitFor();
+    List<String> flags = new ArrayList<>(jmx(port));
+    flags.add("-Dcom.sun.management.jmxremote.ssl=" + !mode.equals("plain"));
+    flags.add("-Dcom.sun.management.jmxremote.registry.ssl=" + mode.equals("tlsRegistry"));
+    flags.addAll(
+        List.of("-Djavax.net.ssl.keyStore=" + keys, "-Djavax.net.ssl.keyStorePassword=secret"));
+    shop(flags, SHOP).inputReader(UTF_8).readLine();
+
+    Process leader =
+        shop(
+            List.of(
+                "-cp",
+                System.getProperty("java.class.path"),
+                "-Djavax.net.ssl.trustStore=" + keys,
+                "-Djavax.net.ssl.trustStorePassword=secret"),
+            TlsLeader.class.getName(),
+            "127.0.0.1:" + port);
+
+    boolean isPlain = mode.equals("plain");
+    assertThat(leader.inputReader(UTF_8).readLine())
+        .startsWith(isPlain ? "TLS is required" : "Invalid username or password");
+    assertThat(leader.inputReader(UTF_8).readLine())
+        .startsWith(isPlain ? "TLS is required" : "recorded, warnings: []");
+  }
+
+  /** A process of its own, since a JVM has one trust store and one filter. */
+  static final class TlsLeader {
+    public static void main(String[] arguments) throws Exception {
+      ObjectInputFilter.Config.setSerialFilter(JvmProbe.serialFilter());
+      watch(JvmProbe.of(arguments[0]).requireTls().credentials("orca", "wrong"));
+      watch(JvmProbe.of(arguments[0]).credentials("orca", "w").requireTls());
+    }
+
+    private static void watch(JvmProbe probe) throws Exception {
+      Totals totals = new Totals();
+      try (AutoCloseable ignored = probe.start(totals)) {
+        await(() -> totals.sums.containsKey("jfr_machine_cpu"));
+        System.out.println(
+            totals.sums.isEmpty() ? "nothing" : "recorded, warnings: " + totals.warnings);
+      } catch (IOException e) {
+        System.out.println(e.getMessage());
+      }
+    }
+  }
+
+  @Test
+  void cannotRequireTlsOfProcess() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> JvmProbe.of(4711).requireTls())
+        .withMessageContaining("HOST:PORT");
+  }
+
+  @Test
+  void documentsPatternOfFilter() {
+    assertThat(Path.of("../docs/diagnosis.md"))
+        .content(UTF_8)
+        .contains("-Djdk.serialFilter='" + JmxFilter.PATTERN + "'");
   }
 
   private boolean isDescribed(String start) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.orcastrike.probes.internal.jfr.Stack.Frame;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -105,6 +106,57 @@ class SitesTest {
 
     assertThat(totals.sums).hasSizeLessThan(10);
     assertThat(totals.sums.get("jfr_sleep{site=\"Fault.run\"}")).isCloseTo(2, within(1e-9));
+  }
+
+  @Test
+  void keepsSiteOfThresholdAfterMuchNoise() {
+    totals.required.add("jfr_sleep{site=\"Watched.run\"}");
+    for (int i = 0; i < 1_000; i++) {
+      series.add(sleep("Noise" + i), 1, START, START.plusSeconds(1_000), 1);
+    }
+    series.add(sleep("Watched"), 1, START, START.plusMillis(300), 1);
+
+    assertThat(totals.sums).hasSize(91).containsKey("jfr_sleep{site=\"Watched.run\"}");
+    assertThat(totals.warnings).singleElement().asString().contains("too many sites");
+  }
+
+  @Test
+  void clipsLongNamesAndKeepsThemApart() {
+    String name = "X".repeat(60_000);
+    Waits waits = Waits.at(stack("com." + name + "." + name + REQUEST)).orElseThrow();
+
+    assertThat(List.of(waits.monitor(name), waits.file(name), waits.socket(name, true)))
+        .allMatch(site -> site.toString().length() < 5_000);
+    assertThat(sleep(name + "a").name()).isNotEqualTo(sleep(name + "b").name());
+    assertThat(waits.socket(name + ":1", true)).isNotEqualTo(waits.socket(name + ":2", true));
+  }
+
+  @Test
+  void recordsZeroOnlyForNamesThatEventsCanHave() {
+    List<String> possible = List.of("jfr_lock_wait", "jfr_pool_wait{pool=\"HikariPool\"}");
+    totals.required.addAll(possible);
+    totals.required.addAll(
+        List.of(
+            "jfr_lock_wiat",
+            "jfr_lock_wait{pool=\"a\"}",
+            "jfr_lock_wait{site=~\"a\"}",
+            "jfr_heap_after_gc"));
+
+    new Zeros("shop", List.of(), totals).record(START, START.plusSeconds(9));
+
+    assertThat(totals.sums).containsOnlyKeys(possible).containsValue(0.0);
+    assertThat(totals.warnings).singleElement().asString().contains("HikariPool");
+  }
+
+  @Test
+  void recordsProcessorTimeOnlyAsFarAsEventsHaveArrived() {
+    Processors processors = new Processors("shop", totals, series);
+    for (int second = 0; second < 10; second++) {
+      processors.processTime(Duration.ofSeconds(second), START.plusSeconds(second));
+    }
+    processors.flush(START.plusSeconds(3));
+
+    assertThat(totals.sums).containsEntry("jfr_process_cpu", 3.0);
   }
 
   @Test

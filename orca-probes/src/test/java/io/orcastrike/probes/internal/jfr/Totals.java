@@ -15,11 +15,12 @@ final class Totals implements Probe.Recorder {
   final Map<String, Double> sums = new ConcurrentHashMap<>();
   final Map<String, String> descriptions = new ConcurrentHashMap<>();
   final List<String> warnings = new CopyOnWriteArrayList<>();
+  final Set<String> required = ConcurrentHashMap.newKeySet();
   volatile Instant lastPause = Instant.EPOCH;
 
   @Override
   public Set<String> required() {
-    return Set.of();
+    return required;
   }
 
   @Override
