@@ -30,8 +30,9 @@ public final class DroneLoad {
   private final Partition partition;
   private final AssignmentTable assignments;
   private final TimerProbe probe;
-  private final long measuredFrom;
-  private SteeredTime time = SteeredTime.UNSTEERED;
+  private final long t0;
+  private final long shortestWarmUp;
+  private volatile SteeredTime time = SteeredTime.UNSTEERED;
   private boolean stoppedEarly;
   private boolean aborted;
 
@@ -73,13 +74,14 @@ public final class DroneLoad {
       }
       warmUp = Math.min(warmUp, schedule.profile().bounds().warmUp().toNanos());
     }
-    this.measuredFrom = t0 + warmUp;
-    this.probe = new TimerProbe(clock, recorder, measuredFrom, WindowsTimer.TICK_NANOS);
+    this.t0 = t0;
+    this.shortestWarmUp = warmUp;
+    this.probe = new TimerProbe(clock, recorder, t0 + warmUp, WindowsTimer.TICK_NANOS);
   }
 
-  /** Returns when the shortest warm-up ends, in nanoseconds of the clock. */
-  long measuredFrom() {
-    return measuredFrom;
+  /** Tells whether the shortest warm-up is over at an instant of the clock. Thread-safe. */
+  boolean isMeasured(long nanos) {
+    return nanos >= t0 && time.profileAt(nanos - t0) >= shortestWarmUp;
   }
 
   /** Counts the delay of these loops as lag. */

@@ -62,7 +62,7 @@ final class DroneRun {
     Partition partition = new Partition(begin.number(), begin.of());
     DroneLoad made = new DroneLoad(test.plan(), partition, clock, lease, t0, recorder);
     made.watch(test.eventLoops());
-    test.background().start(recorder, clock, made.measuredFrom());
+    test.background().start(recorder, clock, made::isMeasured);
     made.start();
     return made;
   }

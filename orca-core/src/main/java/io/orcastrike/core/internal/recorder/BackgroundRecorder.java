@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.recorder;
 
 import io.orcastrike.spi.Clock;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,18 +12,18 @@ import org.jspecify.annotations.Nullable;
 public final class BackgroundRecorder {
   private volatile @Nullable Run run;
 
-  private record Run(MetricsRecorder recorder, Clock clock, long from) {}
+  private record Run(MetricsRecorder recorder, Clock clock, LongPredicate isMeasured) {}
 
-  /** Starts recording at the given instant, in nanoseconds of the clock. */
-  public void start(MetricsRecorder recorder, Clock clock, long from) {
-    run = new Run(recorder, clock, from);
+  /** Starts recording at the instants that are measured, in nanoseconds of the clock. */
+  public void start(MetricsRecorder recorder, Clock clock, LongPredicate isMeasured) {
+    run = new Run(recorder, clock, isMeasured);
   }
 
   /** Adds to a custom counter. */
   public void count(String counter, long amount) {
     Arguments.checkName("counter", counter);
     Run current = run;
-    if (current != null && current.clock.nanos() >= current.from) {
+    if (current != null && current.isMeasured.test(current.clock.nanos())) {
       current.recorder.count(counter, amount);
     }
   }
@@ -33,7 +34,7 @@ public final class BackgroundRecorder {
     Run current = run;
     if (current != null) {
       long now = current.clock.nanos();
-      if (now >= current.from) {
+      if (current.isMeasured.test(now)) {
         current.recorder.value(distribution, now, value);
       }
     }

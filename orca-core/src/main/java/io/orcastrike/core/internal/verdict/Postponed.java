@@ -30,14 +30,9 @@ final class Postponed {
     return parts.isEmpty();
   }
 
-  /** Returns the first second for which something is kept; there must be one. */
-  int first() {
-    return parts.element().second;
-  }
-
   /** Moves what was kept up to a second into a sample and its breaches. */
   void release(int second, Sample sample, Map<Integer, Sample> breaches) {
-    while (!isEmpty() && first() <= second) {
+    while (!isEmpty() && parts.element().second <= second) {
       Part part = parts.remove();
       sample.addCounts(part.counts).values.add(part.values);
       part.breaches.forEach((at, breach) -> breaches.merge(at, breach, Sample::add));

@@ -101,9 +101,12 @@ final class ThresholdTracker implements ThresholdEvaluator {
     while (!postponed.isEmpty()) {
       Sample sample = new Sample();
       Map<Integer, Sample> breaches = new HashMap<>();
-      postponed.release(postponed.first(), sample, breaches);
-      // These seconds have no load, so their totals mean nothing.
-      evaluate(plan, sample, breaches, !reader.isTotal());
+      postponed.release(evaluated, sample, breaches);
+      if (reader.isTotal()) {
+        sample.total = 1;
+      }
+      // These seconds have no load, so they cannot fall short of a minimum.
+      evaluate(plan, sample, breaches, !(reader.isTotal() && threshold.comparison().isMinimum()));
     }
   }
 

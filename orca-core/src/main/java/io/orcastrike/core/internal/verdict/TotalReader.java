@@ -24,6 +24,7 @@ final class TotalReader implements MetricReader {
   private final boolean isMinimum;
   private final PauseWake wake = new PauseWake();
   private int fullLoadFrom = Integer.MAX_VALUE;
+  private int waitedUntil;
   private boolean isLoaded;
 
   TotalReader(Threshold threshold, Slowdowns slowdowns, Selector of) {
@@ -82,9 +83,13 @@ final class TotalReader implements MetricReader {
     if (second.endsExactly() && (firstHaveFinished || now >= (start + end) / 2)) {
       fullLoadFrom = Math.min(fullLoadFrom, now);
     }
-    // Users that wait for the target start nothing, but their load has not ended.
+    // Users that wait for the target start nothing, but their load has not ended. The seconds that
+    // they waited in a pause count after it.
+    if (oldest > 0) {
+      waitedUntil = Math.max(waitedUntil, now);
+    }
     boolean usersWait =
-        oldest > 0
+        now <= waitedUntil
             && workloads.stream()
                 .anyMatch(
                     each -> each.profile() instanceof Users && second.end() <= each.end() / 1e9);

@@ -103,6 +103,31 @@ class PausedRunTest {
   }
 
   @Test
+  void seesStallOfUsersThatFellIntoAPause() {
+    ScriptedRun run =
+        ScriptedRun.of(users(10).hold(ofSeconds(100)), RATE)
+            .seconds(20, GOOD)
+            .paused(8, s -> s.oldest(2_000))
+            .paused(12, IDLE)
+            .seconds(8, IDLE)
+            .seconds(20, GOOD);
+
+    assertThat(run.result().observed()).hasValue(0);
+  }
+
+  @Test
+  void doesNotDiluteLateFailuresOfAPauseWithTheLastSecondsOfTheLoad() {
+    ScriptedRun run =
+        ScriptedRun.of(ERRORS)
+            .seconds(20, GOOD)
+            .paused(25, IDLE)
+            .paused(1, s -> s.failed(100, 26_000))
+            .seconds(10, GOOD);
+
+    assertThat(run.result().observed()).hasValue(1);
+  }
+
+  @Test
   void doesNotTakeASlowCallInAPauseForAStall() {
     UnaryOperator<Slices> fast = s -> s.iterations(100, 0, 10).step("get", 100, 0, 10);
     ScriptedRun run =
