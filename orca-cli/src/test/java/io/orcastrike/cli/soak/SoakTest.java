@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The real leader, journal and sinks on a small heap, through a long run in simulated time. */
 class SoakTest {
   private static final String HEAP = "-Xmx256m";
-  private static final Duration PATIENCE = Duration.ofHours(1);
 
   @TempDir private Path folder;
 
@@ -98,7 +97,8 @@ class SoakTest {
                 "--disable-background-networking",
                 "--user-data-dir=" + folder.resolve("browser"),
                 "--dump-dom",
-                page.toUri().toString()));
+                page.toUri().toString()),
+            Duration.ofMinutes(1));
     assertThat(drawn.contains("class=\"drawn live\"")).as("the charts are drawn").isTrue();
   }
 
@@ -120,11 +120,11 @@ class SoakTest {
     command.addAll(List.of(HEAP, "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError"));
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
     command.addAll(List.of(arguments));
-    return run(command);
+    return run(command, Duration.ofHours(1));
   }
 
   /** Runs a program, which must succeed, and returns what it printed. */
-  private String run(List<String> command) throws Exception {
+  private String run(List<String> command, Duration patience) throws Exception {
     Path output = folder.resolve("output");
     ProcessBuilder builder =
         new ProcessBuilder(command)
@@ -134,7 +134,7 @@ class SoakTest {
     builder.environment().put("TMPDIR", folder.toString()); // Chromium leaves a folder there
     Process process = builder.start();
     try {
-      assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+      assertThat(process.waitFor(patience.toSeconds(), TimeUnit.SECONDS)).isTrue();
       assertThat(process.exitValue()).as(Files.readString(output)).isZero();
       return Files.readString(output);
     } finally {
