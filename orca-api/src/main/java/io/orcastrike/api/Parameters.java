@@ -1,5 +1,7 @@
 package io.orcastrike.api;
 
+import static java.util.stream.Collectors.toUnmodifiableSet;
+
 import io.orcastrike.api.internal.Formats;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -9,7 +11,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The values given to a run by name, such as {@code --param rate=200}. A test asks for each with
@@ -21,7 +25,8 @@ public final class Parameters {
   private final Map<String, String> values;
   private final Function<String, Optional<String>> secrets;
   private final Set<String> asked = ConcurrentHashMap.newKeySet();
-  private final Map<String, Secret> revealed = new ConcurrentHashMap<>();
+  private final Map<String, Secret> secretsByName = new ConcurrentHashMap<>();
+  private final AtomicReference<Set<Secret>> revealed = new AtomicReference<>(Set.of());
 
   private Parameters(Map<String, String> values, Function<String, Optional<String>> secrets) {
     this.values = Map.copyOf(values);
@@ -94,23 +99,26 @@ public final class Parameters {
 
   /**
    * Returns a secret. It is looked up where the test runs, in each drone's own environment or file
-   * ({@code ORCA_SECRET_<NAME>} or {@code ORCA_SECRET_<NAME>_FILE}), never sent, and masked
-   * wherever it would be shown.
+   * ({@code ORCA_SECRET_<NAME>} or {@code ORCA_SECRET_<NAME>_FILE}), never sent, and from now on
+   * masked wherever it would be shown, also in the names of steps, checks and custom metrics.
    *
    * @throws ParameterException if the secret is missing or empty
    */
   public Secret secret(String name) {
-    return revealed.computeIfAbsent(
-        name,
-        key ->
-            secrets
-                .apply(key)
-                .filter(value -> !value.isEmpty()) // "" cannot be masked
-                .map(Secret::new)
-                .orElseThrow(
-                    () ->
-                        new ParameterException(
-                            "secret \"%s\" is missing or empty".formatted(key))));
+    return secretsByName.computeIfAbsent(name, this::lookUp);
+  }
+
+  private Secret lookUp(String name) {
+    Secret secret =
+        secrets
+            .apply(name)
+            .filter(value -> !value.isEmpty()) // "" cannot be masked
+            .map(Secret::new)
+            .orElseThrow(
+                () -> new ParameterException("secret \"%s\" is missing or empty".formatted(name)));
+    revealed.updateAndGet(
+        before -> Stream.concat(before.stream(), Stream.of(secret)).collect(toUnmodifiableSet()));
+    return secret;
   }
 
   /** Returns every value given, sorted by name; secrets are not among them. */
@@ -125,7 +133,7 @@ public final class Parameters {
 
   /** Returns the secrets asked for so far, so that they can be masked. */
   public Set<Secret> revealed() {
-    return Set.copyOf(revealed.values());
+    return revealed.get();
   }
 
   private Optional<String> given(String name) {

@@ -1,6 +1,7 @@
 package io.orcastrike.core;
 
 import io.orcastrike.api.Scenario;
+import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.debug.StandaloneIteration;
 import io.orcastrike.core.internal.drone.DroneSettings;
@@ -58,7 +59,8 @@ public record DebugRun(
   }
 
   /**
-   * What happened in one iteration of a scenario.
+   * What happened in one iteration of a scenario, with secrets masked. An exception that quotes a
+   * secret is replaced by a masked one of another type.
    *
    * <p>Immutable.
    *
@@ -148,7 +150,7 @@ public record DebugRun(
     Optional<String> failure = Optional.empty();
     try {
       Message.Announcement announce = leader.settings().announcement(leader.setUp(() -> false), 0);
-      DroneTestContext drone = prepare(asked, announce);
+      DroneTestContext drone = prepare(asked, leader, announce);
       WriteRecorder writes = drone.writeRecorder(0);
       try {
         failure =
@@ -184,10 +186,11 @@ public record DebugRun(
     return results.finalThresholds(verifier.verify(Clock.system(), () -> false));
   }
 
-  private static DroneTestContext prepare(Orca.Builder asked, Message.Announcement announce)
+  private static DroneTestContext prepare(
+      Orca.Builder asked, TestLifecycle leader, Message.Announcement announce)
       throws Preparation.RefusedException, InterruptedException {
     try (LocalDrones noDrones = LocalDrones.none()) {
-      DroneSettings drone = noDrones.settings(asked, 1, DroneWarmUp.none(asked.clock));
+      DroneSettings drone = noDrones.settings(asked, leader, 1, DroneWarmUp.none(asked.clock));
       Preparation preparation = new Preparation(drone, RunIds.at(Instant.now()), announce);
       try {
         return preparation.result();
@@ -223,7 +226,7 @@ public record DebugRun(
       DroneTestContext test, Schedule schedule, StandaloneIteration iteration)
       throws InterruptedException {
     ClassLoader tests = test.loaded().classLoader();
-    ErrorReader reader = test.errors();
+    SecretMask mask = test.mask();
     Scenario scenario = iteration.scenario();
     try (iteration) {
       long begin = System.nanoTime();
@@ -234,9 +237,9 @@ public record DebugRun(
           schedule.workload().name(),
           scenario.name(),
           duration,
-          failure,
-          errors(scenario.name(), iteration.events(), failure, reader),
-          iteration.events().stream().map(event -> withoutSecrets(event, reader)).toList());
+          failure.map(mask::exception),
+          errors(scenario.name(), iteration.events(), failure, test),
+          iteration.events().stream().map(event -> withoutSecrets(event, mask)).toList());
     }
   }
 
@@ -245,14 +248,15 @@ public record DebugRun(
       String scenario,
       List<IterationEvent> events,
       Optional<Throwable> failure,
-      ErrorReader reader) {
+      DroneTestContext test) {
+    ErrorReader reader = test.errors();
     List<ErrorGroup> errors = new ArrayList<>();
     CountedErrors counted = new CountedErrors();
     for (IterationEvent event : events) {
       if (event instanceof IterationEvent.Step step && step.failure().isPresent()) {
         Throwable thrown = step.failure().get();
         if (counted.isNew(thrown)) {
-          errors.add(reader.group(scenario, step.name(), thrown));
+          errors.add(reader.group(scenario, test.mask().apply(step.name()), thrown));
         }
       }
     }
@@ -262,18 +266,26 @@ public record DebugRun(
     return errors;
   }
 
-  private static IterationEvent withoutSecrets(IterationEvent event, ErrorReader reader) {
+  private static IterationEvent withoutSecrets(IterationEvent event, SecretMask mask) {
     return switch (event) {
       case IterationEvent.Exchange exchange ->
-          new IterationEvent.Exchange(() -> reader.withoutSecrets(exchange.text().get()));
+          new IterationEvent.Exchange(() -> mask.apply(exchange.text().get()));
       case IterationEvent.Step step ->
           new IterationEvent.Step(
-              step.name(),
+              mask.apply(step.name()),
               step.duration(),
-              step.failure(),
-              reader.withoutSecrets(step.note()),
+              step.failure().map(mask::exception),
+              mask.apply(step.note()),
               step.phase());
-      default -> event;
+      case IterationEvent.Check check ->
+          new IterationEvent.Check(mask.apply(check.name()), check.passed());
+      case IterationEvent.Count count ->
+          new IterationEvent.Count(mask.apply(count.name()), count.amount());
+      case IterationEvent.Value value ->
+          new IterationEvent.Value(mask.apply(value.name()), value.value());
+      case IterationEvent.Trace trace -> new IterationEvent.Trace(mask.apply(trace.id()));
+      case IterationEvent.Pause pause -> pause;
+      case IterationEvent.Write write -> write;
     };
   }
 }

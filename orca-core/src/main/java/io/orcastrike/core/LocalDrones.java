@@ -8,6 +8,7 @@ import io.orcastrike.core.internal.drone.DroneSettings;
 import io.orcastrike.core.internal.drone.DroneSettingsBuilder;
 import io.orcastrike.core.internal.drone.DroneWarmUp;
 import io.orcastrike.core.internal.drone.UnsentBatches;
+import io.orcastrike.core.internal.leader.TestLifecycle;
 import io.orcastrike.core.transport.InProcessTransport;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,18 +34,18 @@ final class LocalDrones implements AutoCloseable {
   }
 
   /** Returns the drones that a run asks for, not started. */
-  static LocalDrones of(Orca.Builder asked) throws IOException {
+  static LocalDrones of(Orca.Builder asked, TestLifecycle leader) throws IOException {
     LocalDrones local = new LocalDrones();
     DroneWarmUp warmUp = new DroneWarmUp(asked.clock, asked.jvmWarmUp);
     for (int i = 1; i <= asked.drones; i++) {
-      DroneSettings settings = local.settings(asked, i, warmUp);
+      DroneSettings settings = local.settings(asked, leader, i, warmUp);
       local.drones.add(new Drone(settings, UUID.randomUUID().toString()));
     }
     return local;
   }
 
   /** Returns the settings for a local drone. */
-  DroneSettings settings(Orca.Builder asked, int number, DroneWarmUp warmUp) {
+  DroneSettings settings(Orca.Builder asked, TestLifecycle leader, int number, DroneWarmUp warmUp) {
     Swarm swarm = swarm();
     return DroneSettingsBuilder.builder()
         .name("drone-" + number)
@@ -53,7 +54,7 @@ final class LocalDrones implements AutoCloseable {
         .loader(asked.loader)
         .clock(asked.clock)
         .timing(swarm.timing())
-        .secrets(asked.secrets)
+        .secrets(leader::secret)
         .warmUp(warmUp)
         .unsent(new UnsentBatches(Optional.empty()))
         .limits(DroneLimits.NONE)

@@ -9,6 +9,7 @@ import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.SteadyLoad;
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.bundle.Planning;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.protocol.RunSettings;
 import io.orcastrike.core.internal.protocol.RunSettingsBuilder;
@@ -332,7 +333,7 @@ public final class Orca {
      */
     public Plan plan() throws TestNotFoundException {
       try (LoadedBundle loaded = loader.load(test)) {
-        return loaded.test().plan(Parameters.of(parameters, secrets));
+        return Planning.plan(loaded.test(), Parameters.of(parameters, secrets), plan -> plan);
       }
     }
 

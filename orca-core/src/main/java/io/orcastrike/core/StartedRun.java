@@ -66,7 +66,7 @@ final class StartedRun implements Run {
     RunFolder folder =
         RunFolder.of(asked.folder.map(ofRun -> ofRun.apply(id)), RunSinks.takeRecord(asked.sinks));
     boolean isLocal = asked.swarm.isEmpty();
-    LocalDrones local = isLocal ? LocalDrones.of(asked) : LocalDrones.none();
+    LocalDrones local = isLocal ? LocalDrones.of(asked, test) : LocalDrones.none();
     JournalWriter log = JournalWriter.begin(folder.path());
     Leader leader =
         new Leader(

@@ -11,6 +11,7 @@ import io.orcastrike.api.ArrivalRate.WhenFull;
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.IterationOutcome;
@@ -183,6 +184,41 @@ class LocalRunTest {
     assertThat(drone.setup()).isEqualTo(Map.of("TLS", List.of("BoringSSL", "JDK")));
     assertThat(drone.results()).isEqualTo(Map.of("setup.colour", "blue"));
     assertThat(report.setup()).isEqualTo(Map.of("TLS", "BoringSSL, JDK"));
+  }
+
+  @Test
+  void judgesStepByItsMaskedName() throws Exception {
+    Script script =
+        new Script()
+            .plan(
+                parameters ->
+                    Plan.named("tiny")
+                        .load("load", iterations(3))
+                        .scenario(
+                            "scenario",
+                            it -> it.step("key " + parameters.secret("key").reveal(), () -> {}))
+                        .threshold(Metric.max().step("key ***").below(Duration.ofHours(1)))
+                        .build());
+
+    RunReport report = script.run().secrets(name -> Optional.of("sesame")).start().await();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(report.toString()).doesNotContain("sesame");
+  }
+
+  @Test
+  void leaderMasksSecretsThatOnlyItsDronesRead() throws Exception {
+    Script script =
+        new Script()
+            .prepare(context -> context.parameters().secret("token"))
+            .tearDown(
+                values -> {
+                  throw new IllegalStateException("the server said sesame");
+                });
+
+    RunReport report = script.run().secrets(name -> Optional.of("sesame")).start().await();
+
+    assertThat(report.warnings().toString()).contains("the server said ***");
   }
 
   @Test

@@ -3,7 +3,15 @@ package io.orcastrike.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.grpc.CallOptions;
 import io.grpc.ServerCall;
+import io.grpc.stub.ClientCalls;
+import io.orcastrike.api.DroneContext;
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.LoadTest;
+import io.orcastrike.api.Parameters;
+import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.transport.InProcessTransport;
@@ -23,7 +31,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
@@ -65,6 +75,62 @@ class GrpcRunTest {
       assertThat(report.errors())
           .extracting(group -> group.key().status(), ErrorGroup::count)
           .containsExactly(tuple(14, (long) server.peers.size()));
+    }
+  }
+
+  @Test
+  void masksSecretsInLoginsAndNames() throws Exception {
+    try (EchoServer server = new EchoServer();
+        Run run =
+            start(
+                Orca.test(Login::new).secrets(name -> Optional.of("s3cret-" + name)), server, "")) {
+      RunReport report = run.await();
+
+      assertThat(server.headers.toString()).contains("Bearer s3cret-token");
+      assertThat(report.toString())
+          .contains("as *** > first message", "as *** messages received", "was ***")
+          .doesNotContain("s3cret");
+    }
+  }
+
+  /** Logs in, names its step after a secret, and fails with one that the server sent back. */
+  private static final class Login implements LoadTest {
+    private Parameters parameters;
+    private GrpcClient grpc;
+
+    @Override
+    public Plan plan(Parameters given) {
+      parameters = given;
+      return Plan.named("login")
+          .load("once", LoadProfile.iterations(1))
+          .scenario("login", this::logIn)
+          .build();
+    }
+
+    @Override
+    public void prepare(DroneContext drone) {
+      grpc =
+          GrpcClient.to(parameters.text("target"))
+              .plaintext()
+              .header("authorization", "Bearer " + secret("token"))
+              .open(drone);
+    }
+
+    private void logIn(Iteration it) {
+      GrpcChannel channel = grpc.channel(it).step("as " + secret("step"));
+      Iterator<String> replies =
+          ClientCalls.blockingServerStreamingCall(
+              channel, EchoServer.DOWN, CallOptions.DEFAULT, secret("token") + " OK");
+      throw new IllegalStateException("was " + replies.next());
+    }
+
+    private String secret(String name) {
+      return parameters.secret(name).reveal();
+    }
+
+    @Override
+    public void cleanup() {
+      grpc.close();
     }
   }
 

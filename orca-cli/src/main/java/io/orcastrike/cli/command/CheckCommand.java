@@ -24,6 +24,8 @@ import io.orcastrike.core.Orca;
 import io.orcastrike.core.Preview;
 import io.orcastrike.core.Preview.WorkloadPreview;
 import io.orcastrike.core.TestEnvironment;
+import io.orcastrike.core.internal.bundle.Planning;
+import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.loader.InlineAddress;
 import io.orcastrike.core.loader.TestAddress;
 import io.orcastrike.importer.TestFromRecording;
@@ -153,7 +155,9 @@ public final class CheckCommand implements Callable<Integer> {
       }
       var given = io.orcastrike.api.Parameters.of(parameters, secrets);
       try (LoadedBundle loaded = loader.load(test)) {
-        console.print(String.join(System.lineSeparator(), lines(loaded, given)));
+        List<String> lines =
+            Planning.plan(loaded.test(), given, plan -> lines(plan, loaded, given));
+        console.print(String.join(System.lineSeparator(), lines));
       }
       return Verdict.PASSED.exitCode();
     } catch (TestNotFoundException e) {
@@ -188,8 +192,7 @@ public final class CheckCommand implements Callable<Integer> {
     }
   }
 
-  private List<String> lines(LoadedBundle loaded, io.orcastrike.api.Parameters given) {
-    Plan plan = loaded.test().plan(given);
+  private List<String> lines(Plan plan, LoadedBundle loaded, io.orcastrike.api.Parameters given) {
     Preview preview = Preview.of(plan, scale, TextChart.WIDTH, loaded.classLoader());
     TerminalCapabilities capabilities = console.outCapabilities();
     List<String> lines = new ArrayList<>();
@@ -200,7 +203,8 @@ public final class CheckCommand implements Callable<Integer> {
                 loaded.test().getClass().getName(),
                 Formats.clock(plan.duration().toSeconds())));
     if (!plan.targets().isEmpty()) {
-      lines.add("  to " + plan.targets().stream().map(Target::toString).collect(joining(", ")));
+      String targets = plan.targets().stream().map(Target::toString).collect(joining(", "));
+      lines.add("  to " + new SecretMask(given).apply(targets));
     }
     for (int i = 0; i < preview.workloads().size(); i++) {
       WorkloadPreview workload = preview.workloads().get(i);

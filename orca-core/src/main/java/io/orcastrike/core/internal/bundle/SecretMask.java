@@ -7,23 +7,65 @@ import io.orcastrike.api.Secret;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Masks the secrets that a test has requested in text, including their encoded forms. */
+/**
+ * Masks the secrets that a test has requested in text, including their encoded forms. It remembers
+ * its results, so a name that every iteration uses is searched once, and again only after the test
+ * has requested another secret.
+ *
+ * <p>Safe for use by many threads.
+ */
 public final class SecretMask implements UnaryOperator<String> {
   private static final String MASK = "***";
 
   /** Shorter Base64 fragments would match too much unrelated text. */
   private static final int MIN_LENGTH = 6;
 
-  private final Parameters parameters;
-  private volatile Encodings known = new Encodings(Set.of(), List.of());
+  /** When the remembered texts exceed this many characters, they are forgotten. */
+  private static final int MAX_REMEMBERED = 250_000;
 
-  /** Secrets and their encoded forms. */
-  private record Encodings(Set<Secret> secrets, List<SecretPattern> patterns) {}
+  private final Parameters parameters;
+  private volatile Search search = new Search(Set.of());
+
+  /** The search for one set of secrets. */
+  private static final class Search {
+    final Set<Secret> secrets;
+    private final List<SecretPattern> patterns;
+    private final Map<String, String> results = new ConcurrentHashMap<>();
+    private final AtomicLong characters = new AtomicLong();
+
+    Search(Set<Secret> secrets) {
+      this.secrets = secrets;
+      this.patterns = patterns(secrets);
+    }
+
+    String mask(String text) {
+      String masked = results.get(text);
+      if (masked == null) {
+        masked = text;
+        for (SecretPattern pattern : patterns) {
+          masked = pattern.replace(masked, MASK);
+        }
+        remember(text, masked);
+      }
+      return masked;
+    }
+
+    private void remember(String text, String masked) {
+      results.put(text, masked);
+      if (characters.addAndGet(text.length()) > MAX_REMEMBERED) {
+        characters.set(0);
+        results.clear();
+      }
+    }
+  }
 
   public SecretMask(Parameters parameters) {
     this.parameters = parameters;
@@ -31,21 +73,25 @@ public final class SecretMask implements UnaryOperator<String> {
 
   @Override
   public String apply(String text) {
-    String masked = text;
-    for (SecretPattern secret : secrets()) {
-      masked = secret.replace(masked, MASK);
+    Set<Secret> revealed = parameters.revealed();
+    if (revealed.isEmpty()) {
+      return text;
     }
-    return masked;
+    Search current = search;
+    if (!current.secrets.equals(revealed)) {
+      current = new Search(revealed);
+      search = current;
+    }
+    return current.mask(text);
   }
 
-  private List<SecretPattern> secrets() {
-    Set<Secret> revealed = parameters.revealed();
-    Encodings forms = known;
-    if (!forms.secrets().equals(revealed)) {
-      forms = new Encodings(revealed, patterns(revealed));
-      known = forms;
-    }
-    return forms.patterns();
+  /**
+   * Returns the exception itself, or a masked stand-in if it, a cause or a suppressed exception
+   * quotes a secret.
+   */
+  public Throwable exception(Throwable thrown) {
+    MaskedException masked = MaskedException.of(thrown, this);
+    return masked.differs() ? masked : thrown;
   }
 
   /** Sorts longest first, so that a secret that contains another is fully masked. */

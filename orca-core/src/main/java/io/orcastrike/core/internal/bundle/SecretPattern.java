@@ -21,6 +21,9 @@ import java.util.stream.Collectors;
  * backslashes, and overflow the stack on a long key. So each character has its own, and all
  * readings of the text are followed at once.
  *
+ * <p>Clients clip what they quote before it is masked, so the beginning of the secret is also found
+ * where an ellipsis follows it.
+ *
  * <p>Immutable.
  */
 final class SecretPattern {
@@ -34,6 +37,12 @@ final class SecretPattern {
   private static final String ANY_SPACE =
       SPACES.chars().mapToObj(SecretPattern::encodings).collect(Collectors.joining("|"))
           + "|\\+|\\\\{1,3}[tnrf]";
+
+  /** A shorter beginning would match too much unrelated text. */
+  private static final int MIN_BEGINNING = 4;
+
+  /** The end of a clipped text, which may have been cut within an encoded character. */
+  private static final Pattern CLIPPED = Pattern.compile("(?:[%\\\\&][\\w%#\\\\]{0,10})?(?=…)");
 
   private final char first;
   private final List<Pattern> pieces;
@@ -103,6 +112,7 @@ final class SecretPattern {
   private int end(String text, int start) {
     BitSet lengths = new BitSet();
     lengths.set(0);
+    int clippedEnd = -1;
     for (int i = 0; i < pieces.size() && !lengths.isEmpty(); i++) {
       Matcher piece = pieces.get(i).matcher(text);
       BitSet longer = new BitSet();
@@ -116,7 +126,11 @@ final class SecretPattern {
         }
       }
       lengths = longer;
+      if (i + 1 >= MIN_BEGINNING && !lengths.isEmpty()) {
+        Matcher clipped = CLIPPED.matcher(text).region(start + lengths.length() - 1, text.length());
+        clippedEnd = clipped.lookingAt() ? clipped.end() : clippedEnd;
+      }
     }
-    return lengths.isEmpty() ? -1 : start + lengths.length() - 1;
+    return lengths.isEmpty() ? clippedEnd : start + lengths.length() - 1;
   }
 }

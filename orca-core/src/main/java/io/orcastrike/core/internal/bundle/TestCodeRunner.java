@@ -121,7 +121,7 @@ public final class TestCodeRunner {
   }
 
   /** A test's exception may throw from {@code getMessage}. */
-  private static String message(Throwable thrown) {
+  static String message(Throwable thrown) {
     try {
       return thrown.getMessage() == null ? "" : ": " + thrown.getMessage();
     } catch (RuntimeException | Error e) {

@@ -43,6 +43,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
   private final String runId;
   private final LoadedBundle loaded;
   private final Parameters parameters;
+  private final SecretMask mask;
   private final Map<String, String> values;
   private final RunPlan plan;
   private final DroneLimits limits;
@@ -67,6 +68,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
     this.runId = runId;
     this.loaded = loaded;
     this.parameters = parameters;
+    this.mask = new SecretMask(parameters);
     this.values = announce.values();
     this.plan =
         RunPlan.of(
@@ -84,7 +86,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
   /** Returns the test's results, with secrets masked. */
   Map<String, String> results() {
     Map<String, String> masked = new TreeMap<>();
-    results.forEach((name, value) -> masked.put(mask().apply(name), mask().apply(value)));
+    results.forEach((name, value) -> masked.put(mask.apply(name), mask.apply(value)));
     return masked;
   }
 
@@ -92,7 +94,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
   synchronized Map<String, List<String>> setup() {
     Map<String, List<String>> masked = new TreeMap<>();
     setup.forEach(
-        (name, values) -> masked.put(mask().apply(name), values.stream().map(mask()).toList()));
+        (name, values) -> masked.put(mask.apply(name), values.stream().map(mask).toList()));
     return masked;
   }
 
@@ -104,8 +106,8 @@ public final class DroneTestContext implements DroneContext, ClientContext {
     return background;
   }
 
-  SecretMask mask() {
-    return new SecretMask(parameters);
+  public SecretMask mask() {
+    return mask;
   }
 
   /**
@@ -119,7 +121,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
 
   /** Returns an error reader that masks the test's secrets. */
   public ErrorReader errors() {
-    return new ErrorReader(loaded.test().getClass().getName(), mask());
+    return new ErrorReader(loaded.test().getClass().getName(), mask);
   }
 
   /**
@@ -135,7 +137,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
                 MAX_CLEANUP,
                 () -> false,
                 () -> loaded.test().cleanup())
-            .map(thrown -> "cleanup failed: " + TestCodeRunner.text(thrown, mask()))
+            .map(thrown -> "cleanup failed: " + TestCodeRunner.text(thrown, mask))
         : Optional.empty();
   }
 

@@ -140,7 +140,12 @@ public final class User {
         resource.close();
       } catch (Exception e) {
         // Debug only: the iterations are already counted, and this may occur for every user.
-        LOG.debug("failed to close state of user {}: {}", number, resource, e);
+        // Types only: the text of either may hold a secret.
+        LOG.debug(
+            "failed to close state of user {}: {} threw {}",
+            number,
+            resource.getClass().getName(),
+            e.getClass().getName());
       }
     }
   }

@@ -85,8 +85,9 @@ final class ReportAssembler {
           "partial result: the run was stopped because writing to %s failed: %s"
               .formatted(unwritable.getFile(), unwritable.getReason()));
     }
-    LOG.error("the run failed unexpectedly", thrown);
-    return fail(Verdict.INTERNAL_ERROR, "the run failed unexpectedly: " + thrown);
+    Throwable masked = test.mask().exception(thrown);
+    LOG.error("the run failed unexpectedly", masked);
+    return fail(Verdict.INTERNAL_ERROR, "the run failed unexpectedly: " + masked);
   }
 
   /** Records why the state machine started no load, unless the leader itself has failed. */
@@ -123,7 +124,8 @@ final class ReportAssembler {
 
   RunInfo info(Optional<RunningLoad> load) {
     return RunInfoData.builder(runId, test.plan().plan().name())
-        .targets(test.plan().plan().targets().stream().map(Target::toString).toList())
+        .targets(
+            test.plan().plan().targets().stream().map(Target::toString).map(test.mask()).toList())
         .test(settings.test())
         .lock(settings.lock())
         .startedAt(load.map(RunningLoad::startedAt).orElse(createdAt))

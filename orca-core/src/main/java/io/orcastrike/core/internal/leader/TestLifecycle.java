@@ -2,6 +2,8 @@ package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.api.FinishedRun;
 import io.orcastrike.api.Parameters;
+import io.orcastrike.api.Plan;
+import io.orcastrike.core.internal.bundle.Planning;
 import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.load.RunPlan;
@@ -29,6 +31,7 @@ public final class TestLifecycle {
   private final LoadedBundle loaded;
   private final RunSettings settings;
   private final Parameters parameters;
+  private final SecretMask mask;
   private final RunPlan plan;
   private Map<String, String> values = Map.of();
 
@@ -37,10 +40,11 @@ public final class TestLifecycle {
     this.loaded = loaded;
     this.settings = settings;
     this.parameters = Parameters.of(settings.parameters(), secrets);
+    this.mask = new SecretMask(parameters);
     ClassLoader tests = loaded.classLoader();
+    Function<Plan, RunPlan> override = given -> RunPlan.of(given, settings.overrides(), tests);
     this.plan =
-        TestCodeRunner.here(
-            tests, () -> RunPlan.of(loaded.test().plan(parameters), settings.overrides(), tests));
+        TestCodeRunner.here(tests, () -> Planning.plan(loaded.test(), parameters, override));
   }
 
   /**
@@ -92,7 +96,7 @@ public final class TestLifecycle {
             stopped,
             () -> returned.set(copy(loaded.test().setUp(parameters))));
     if (thrown.isPresent()) {
-      throw new SetUpException("setUp failed: " + TestCodeRunner.text(thrown.get(), mask()));
+      throw new SetUpException("setUp failed: " + TestCodeRunner.text(thrown.get(), mask));
     }
     check(returned.get());
     values = returned.get();
@@ -119,10 +123,10 @@ public final class TestLifecycle {
     int size = 0;
     for (Map.Entry<String, String> entry : returned.entrySet()) {
       size += entry.getKey().length() + entry.getValue().length();
-      if (mask().finds(entry.getValue()) || mask().finds(entry.getKey())) {
+      if (mask.finds(entry.getValue()) || mask.finds(entry.getKey())) {
         throw new SetUpException(
             "setUp returned a secret as \"%s\"; read secrets in prepare instead"
-                .formatted(mask().apply(entry.getKey())));
+                .formatted(mask.apply(entry.getKey())));
       }
     }
     if (size > MAX_VALUE_CHARACTERS) {
@@ -145,7 +149,7 @@ public final class TestLifecycle {
               MAX_TEAR_DOWN,
               () -> false,
               () -> loaded.test().tearDown(parameters, given))
-          .map(e -> "tearDown failed: " + TestCodeRunner.text(e, mask()));
+          .map(e -> "tearDown failed: " + TestCodeRunner.text(e, mask));
     }
   }
 
@@ -156,7 +160,7 @@ public final class TestLifecycle {
 
   /** Describes what the test's code threw, on one line and without secrets. */
   String text(Throwable thrown) {
-    return TestCodeRunner.text(thrown, mask()).replaceAll("[\\s\\p{Cc}]+", " ");
+    return TestCodeRunner.text(thrown, mask).replaceAll("[\\s\\p{Cc}]+", " ");
   }
 
   /** Unloads a test whose {@code setUp} was never called. */
@@ -164,8 +168,13 @@ public final class TestLifecycle {
     loaded.close();
   }
 
+  /** Looks up a secret for a drone in this process, so that the leader masks it, too. */
+  public Optional<String> secret(String name) {
+    return Optional.of(parameters.secret(name).reveal());
+  }
+
   public SecretMask mask() {
-    return new SecretMask(parameters);
+    return mask;
   }
 
   /** Thrown if a test's setup fails. */

@@ -23,7 +23,7 @@ public final class ErrorReader {
   /** The maximum number of characters of a message, and of a response. */
   static final int MAX_LENGTH = 1_000;
 
-  /** How much text is masked before clipping. A secret cut in half would not be found. */
+  /** How much text is masked. It is more than is kept, since masking shortens it. */
   private static final int MAX_SCANNED = 16 * MAX_LENGTH;
 
   private static final int MAX_CAUSES = 8;
@@ -176,7 +176,6 @@ public final class ErrorReader {
   }
 
   private String clipped(String text) {
-    String begin = text.length() > MAX_SCANNED ? text.substring(0, MAX_SCANNED) : text;
-    return TextClipper.text(withoutSecrets(begin), MAX_LENGTH);
+    return TextClipper.text(withoutSecrets(TextClipper.text(text, MAX_SCANNED)), MAX_LENGTH);
   }
 }

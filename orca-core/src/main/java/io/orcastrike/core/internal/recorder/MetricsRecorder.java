@@ -25,7 +25,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.UnaryOperator;
 
 /**
- * Records one drone's metrics for a run and produces snapshots.
+ * Records one drone's metrics for a run and produces snapshots. Secrets are masked in all names,
+ * and names that differ only in a secret are counted as one.
  *
  * <p>Safe for use by many threads; {@link #cut} by one.
  */
@@ -33,6 +34,7 @@ public final class MetricsRecorder {
   private static final long SECOND = 1_000_000_000L;
 
   private final long t0;
+  private final Set<String> reserved;
   private final StepNameLimit stepNames;
   private final NameLimit checkNames;
   private final NameLimit counterNames;
@@ -63,7 +65,7 @@ public final class MetricsRecorder {
   /**
    * Creates a recorder for code without a test class.
    *
-   * @param mask masks secrets in error details
+   * @param mask masks secrets in names and error details
    */
   public MetricsRecorder(long t0, Set<String> reserved, UnaryOperator<String> mask) {
     this(t0, reserved, new ErrorReader("", mask), WriteRecorder.NONE);
@@ -78,6 +80,7 @@ public final class MetricsRecorder {
    */
   public MetricsRecorder(long t0, Set<String> reserved, ErrorReader errors, WriteRecorder writes) {
     this.t0 = t0;
+    this.reserved = Set.copyOf(reserved);
     this.reader = errors;
     this.writes = writes;
     this.errors = new ErrorRecorder(errors);
@@ -139,7 +142,8 @@ public final class MetricsRecorder {
   }
 
   /** Adds to a custom counter. */
-  public void count(String name, long amount) {
+  public void count(String given, long amount) {
+    String name = name(given);
     LongAdder counter = counters.get(name);
     if (counter == null) {
       counter = counters.computeIfAbsent(counterNames.admit(name), key -> new LongAdder());
@@ -148,7 +152,8 @@ public final class MetricsRecorder {
   }
 
   /** Records a value in a custom distribution. */
-  public void value(String name, long nowNanos, long value) {
+  public void value(String given, long nowNanos, long value) {
+    String name = name(given);
     SeriesRecorder cell = values.get(name);
     if (cell == null) {
       cell = values.computeIfAbsent(valueNames.admit(name), MetricsRecorder::ownCell);
@@ -248,7 +253,7 @@ public final class MetricsRecorder {
   void check(String scenario, String name, boolean passed) {
     CheckCell cell =
         checks.computeIfAbsent(
-            new CheckKey(scenario, checkNames.admit(name)),
+            new CheckKey(scenario, checkNames.admit(name(name))),
             key -> new CheckCell(new LongAdder(), new LongAdder()));
     (passed ? cell.passed : cell.failed).increment();
   }
@@ -260,7 +265,18 @@ public final class MetricsRecorder {
 
   void error(
       String scenario, String step, Throwable error, String trace, ErrorGroup.Example iteration) {
-    errors.add(scenario, step.isEmpty() ? "" : stepNames.admit(step), error, trace, iteration);
+    errors.add(scenario, admitStep(step), error, withoutSecrets(trace), iteration);
+  }
+
+  /** Returns the name under which a step is recorded; empty for the whole iteration. */
+  String admitStep(String step) {
+    return step.isEmpty() ? "" : stepNames.admit(name(step));
+  }
+
+  /** Masks a name, unless a threshold has it: there it can match a secret only by chance. */
+  String name(String given) {
+    String masked = withoutSecrets(given);
+    return masked.equals(given) || reserved.contains(given) ? given : masked;
   }
 
   String withoutSecrets(String text) {

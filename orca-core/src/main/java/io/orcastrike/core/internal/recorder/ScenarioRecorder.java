@@ -105,7 +105,7 @@ public final class ScenarioRecorder {
       long ageNanos,
       String step,
       long stepNanos) {
-    String name = step.isEmpty() ? "" : recorder.stepNames().admit(step);
+    String name = recorder.admitStep(step);
     recorder
         .unfinished()
         .add(
@@ -120,11 +120,16 @@ public final class ScenarioRecorder {
 
   /** Records how long an iteration waited for the in-flight limit. */
   public void waited(boolean warm, long endNanos, long waitedNanos) {
-    step(SeriesKey.WAITING, IterationOutcome.SUCCEEDED, warm, endNanos, waitedNanos);
+    record(SeriesKey.WAITING, IterationOutcome.SUCCEEDED, warm, endNanos, waitedNanos);
   }
 
   /** Records a step that ended. */
   public void step(
+      String name, IterationOutcome outcome, boolean warm, long endNanos, long serviceNanos) {
+    record(recorder.name(name), outcome, warm, endNanos, serviceNanos);
+  }
+
+  private void record(
       String name, IterationOutcome outcome, boolean warm, long endNanos, long serviceNanos) {
     Cells cells = steps.get(name);
     if (cells == null) {
@@ -155,7 +160,8 @@ public final class ScenarioRecorder {
       long responseNanos,
       long serviceNanos,
       StepRecorder trail) {
-    StepRecorder.RecordedSteps recorded = trail.recorded(outcome, startNanos, endNanos);
+    StepRecorder.RecordedSteps recorded =
+        trail.recorded(outcome, startNanos, endNanos, recorder::name);
     slowest.add( // the leader knows the drone's index
         SlowIterationDataBuilder.builder()
             .workload(workload)

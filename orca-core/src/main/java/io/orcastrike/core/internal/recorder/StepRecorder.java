@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -240,8 +241,13 @@ public final class StepRecorder {
     return Optional.ofNullable((Mark) OPEN.getAcquire(this));
   }
 
-  /** Returns the iteration's steps. Open steps are timed up to now. */
-  RecordedSteps recorded(IterationOutcome outcome, long start, long now) {
+  /**
+   * Returns the iteration's steps. Open steps are timed up to now.
+   *
+   * @param mask takes secrets out of names and trace ids
+   */
+  RecordedSteps recorded(
+      IterationOutcome outcome, long start, long now, UnaryOperator<String> mask) {
     List<Mark> running = new ArrayList<>();
     for (Mark mark = (Mark) OPEN.getAcquire(this); mark != null; mark = mark.around) {
       running.add(mark);
@@ -255,16 +261,17 @@ public final class StepRecorder {
       }
       List<SlowIteration.Step> longest =
           Stream.concat(
-                  running.stream().map(mark -> step(mark, outcome, now - mark.begin, start)),
+                  running.stream().map(mark -> step(mark, outcome, now - mark.begin, start, mask)),
                   Stream.concat(own.stream(), beside.ended.stream())
                       .filter(mark -> !running.contains(mark)) // may just have ended
-                      .map(mark -> step(mark, mark.outcome, mark.tookNanos, start)))
+                      .map(mark -> step(mark, mark.outcome, mark.tookNanos, start, mask)))
               .sorted(Comparator.comparingLong(SlowIteration.Step::tookMicros).reversed())
               .limit(SlowIteration.MAX_STEPS)
               .sorted(Comparator.comparingLong(SlowIteration.Step::beganMicros))
               .toList();
       long all = running.size() + own.all + beside.ended.all;
-      return new RecordedSteps(clipped(trace), longest, Math.max(0, all - longest.size()));
+      return new RecordedSteps(
+          clipped(mask.apply(trace)), longest, Math.max(0, all - longest.size()));
     }
   }
 
@@ -277,13 +284,13 @@ public final class StepRecorder {
   record RecordedSteps(String trace, List<SlowIteration.Step> steps, long more) {}
 
   private static SlowIteration.Step step(
-      Mark mark, IterationOutcome outcome, long tookNanos, long start) {
+      Mark mark, IterationOutcome outcome, long tookNanos, long start, UnaryOperator<String> mask) {
     return new SlowStepData(
-        clipped(mark.name),
+        clipped(mask.apply(mark.name)),
         outcome,
         (mark.begin - start) / 1_000,
         Math.max(0, tookNanos / 1_000),
-        clipped(mark.trace));
+        clipped(mask.apply(mark.trace)));
   }
 
   private static String clipped(String text) {

@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Parameters;
+import java.io.IOException;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +76,52 @@ class SecretMaskTest {
 
     assertThat(masked("\\".repeat(40) + "x", backslashes)).isEqualTo(backslashes);
     assertThat(masked(key, key.replace("/", "%2F"))).isEqualTo("***");
+  }
+
+  @Test
+  void masksBeginningOfClippedSecret() {
+    assertThat(masked("open/sesame", "open/ses…, open%2Fs…, open%2…, open…, ope…, open/ses"))
+        .isEqualTo("***…, ***…, ***…, ***…, ope…, open/ses");
+  }
+
+  @Test
+  void masksKnownTextOnceItsSecretIsRead() {
+    Parameters two = Parameters.of(Map.of(), name -> Optional.of(name + "-42"));
+    SecretMask ofTwo = new SecretMask(two);
+    two.secret("one");
+    assertThat(ofTwo.apply("one-42 two-42")).isEqualTo("*** two-42");
+
+    two.secret("two");
+
+    assertThat(ofTwo.apply("one-42 two-42")).isEqualTo("*** ***");
+  }
+
+  @Test
+  void remembersResultsUpToLimit() {
+    parameters.secret("password");
+    String first = mask.apply("a " + SECRET);
+    assertThat(mask.apply("a " + SECRET)).isSameAs(first);
+
+    IntStream.range(0, 300).forEach(number -> mask.apply("-".repeat(1_000) + number));
+
+    assertThat(mask.apply("a " + SECRET)).isEqualTo("a ***").isNotSameAs(first);
+  }
+
+  @Test
+  void masksCausesAndSuppressedExceptions() {
+    parameters.secret("password");
+    IOException cause = new IOException("cause");
+    Exception thrown = new IllegalStateException("outer", cause);
+    cause.initCause(thrown);
+    assertThat(mask.exception(thrown)).isSameAs(thrown);
+
+    cause.addSuppressed(new AssertionError("with " + SECRET));
+
+    Throwable masked = mask.exception(thrown);
+    assertThat(masked).hasToString("java.lang.IllegalStateException: outer");
+    assertThat(masked.getStackTrace()).isEqualTo(thrown.getStackTrace());
+    assertThat(masked.getCause().getSuppressed()[0])
+        .hasToString("java.lang.AssertionError: with ***");
   }
 
   private static String masked(String secret, String text) {

@@ -141,6 +141,43 @@ class MetricsRecorderTest {
   }
 
   @Test
+  void countsNamesThatDifferInSecretAsOne() {
+    MetricsRecorder masking =
+        new MetricsRecorder(T0, Set.of(), text -> text.replaceAll("s3cret.", "***"));
+    for (String name : List.of("key s3cret1", "key s3cret2")) {
+      masking.scenario("load", "a").step(name, IterationOutcome.SUCCEEDED, false, T0, 1_000);
+      masking.count(name, 1);
+    }
+
+    MetricsSnapshot snapshot = masking.cutAll(1, DroneHealthData.UNKNOWN);
+
+    assertThat(snapshot.counters()).containsExactly(new MetricsSnapshot.Counter("key ***", 2));
+    assertThat(snapshot.series())
+        .extracting(series -> series.key().step() + " " + series.count())
+        .containsExactly("key *** 2");
+  }
+
+  @Test
+  void keepsNameOfThresholdThatMatchesSecretByChance() {
+    MetricsRecorder masking =
+        new MetricsRecorder(T0, Set.of("admin logins"), text -> text.replace("admin", "***"));
+    masking.count("admin logins", 1);
+
+    assertThat(masking.cutAll(1, DroneHealthData.UNKNOWN).counters())
+        .containsExactly(new MetricsSnapshot.Counter("admin logins", 1));
+  }
+
+  @Test
+  void masksNameOfUnfinishedStep() {
+    MetricsRecorder masking =
+        new MetricsRecorder(T0, Set.of(), text -> text.replace("s3cret", "***"));
+    masking.scenario("load", "a").unfinished(1, 1, false, 0, 0, 0, 0, "key s3cret", 0);
+
+    assertThat(masking.cutAll(1, DroneHealthData.UNKNOWN).unfinished().toString())
+        .contains("key ***");
+  }
+
+  @Test
   void masksErrors() {
     MetricsRecorder masking =
         new MetricsRecorder(T0, Set.of(), text -> text.replace("s3cret", "***"));

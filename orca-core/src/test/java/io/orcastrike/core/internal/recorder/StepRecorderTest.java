@@ -123,6 +123,6 @@ class StepRecorderTest {
 
   /** What an iteration did that began at 5 ms and was interrupted at 100 ms. */
   private StepRecorder.RecordedSteps recorded() {
-    return trail.recorded(IterationOutcome.INTERRUPTED, 5 * MILLI, 100 * MILLI);
+    return trail.recorded(IterationOutcome.INTERRUPTED, 5 * MILLI, 100 * MILLI, text -> text);
   }
 }

@@ -1,0 +1,63 @@
+package io.orcastrike.core.internal.bundle;
+
+import io.orcastrike.api.LoadTest;
+import io.orcastrike.api.Parameters;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Scenario;
+import io.orcastrike.api.Workload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** Calls a test's {@code plan} method so that the secrets which it reads stay hidden. */
+public final class Planning {
+  private Planning() {}
+
+  /**
+   * Plans a test, and applies a function to its plan. What either throws propagates, masked if it
+   * quotes a secret.
+   *
+   * @throws IllegalArgumentException if a name in the plan contains a secret
+   */
+  public static <T> T plan(LoadTest test, Parameters parameters, Function<Plan, T> use) {
+    SecretMask mask = new SecretMask(parameters);
+    try {
+      Plan plan = test.plan(parameters);
+      if (plan != null) { // a mistake that the function reports
+        rejectSecrets(plan, mask);
+      }
+      return use.apply(plan);
+    } catch (Throwable e) {
+      if (mask.exception(e) instanceof MaskedException masked) {
+        throw masked;
+      }
+      throw e;
+    }
+  }
+
+  /** Leader and drones must agree on these names, although each has secrets of its own. */
+  private static void rejectSecrets(Plan plan, SecretMask mask) {
+    for (String name : names(plan)) {
+      if (mask.finds(name)) {
+        throw new IllegalArgumentException(
+            "a name in the plan contains a secret: \"%s\"; choose another name, or in a threshold write *** for the secret"
+                .formatted(mask.apply(name)));
+      }
+    }
+  }
+
+  private static List<String> names(Plan plan) {
+    List<String> names = new ArrayList<>(List.of(plan.name()));
+    for (Workload workload : plan.workloads()) {
+      names.add(workload.name());
+      for (Scenario scenario : workload.scenarios()) {
+        names.add(scenario.name());
+        scenario.feeders().forEach(feeder -> names.add(feeder.name()));
+      }
+    }
+    plan.thresholds().forEach(threshold -> threshold.metric().subject().ifPresent(names::add));
+    names.addAll(plan.ledgers());
+    plan.finalChecks().forEach(check -> names.add(check.name()));
+    return names;
+  }
+}
