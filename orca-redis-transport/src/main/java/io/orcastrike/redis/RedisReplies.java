@@ -75,8 +75,9 @@ final class RedisReplies {
       causes.add(c);
     }
     String reason = reason(causes);
+    // A refusal has no cause, since the server may have quoted the password.
     return causes.stream().anyMatch(RedisReplies::isRefusal)
-        ? new RefusedException(reason, cause)
+        ? new RefusedException(reason)
         : new IOException(reason, cause);
   }
 
@@ -97,7 +98,8 @@ final class RedisReplies {
         return "%s denied this user a permission that Orca needs (%s); 'orca acl' prints the rules"
             .formatted(place, text);
       } else if (text.startsWith("NOPROTO") || text.startsWith("ERR unknown command")) {
-        return place + " is too old: Redis 6 or newer is required (" + text + ")";
+        String withoutArguments = text.replaceFirst("(?s), with args.*", "");
+        return place + " is too old: Redis 6 or newer is required (" + withoutArguments + ")";
       } else if (isConnectionClosed(text)) {
         return place + " closed the connection; does it require TLS (rediss://)?";
       } else if (c instanceof RedisCommandTimeoutException) {

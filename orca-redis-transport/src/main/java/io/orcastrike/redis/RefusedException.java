@@ -6,7 +6,7 @@ import java.io.IOException;
 public final class RefusedException extends IOException {
   private static final long serialVersionUID = 1;
 
-  RefusedException(String message, Throwable cause) {
-    super(message, cause);
+  RefusedException(String message) {
+    super(message);
   }
 }

@@ -40,7 +40,10 @@ public final class LogbackSetup extends ContextAwareBase implements Configurator
     appender.setEncoder(encoder);
     appender.start();
     Logger root = loggers.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
-    root.setLevel(Level.toLevel(System.getProperty(LEVEL), Level.WARN));
+    Level level = Level.toLevel(System.getProperty(LEVEL), Level.WARN);
+    loggers.getLogger("io.orcastrike").setLevel(level);
+    // Below INFO, client libraries log what they send, including passwords.
+    root.setLevel(level.isGreaterOrEqual(Level.INFO) ? level : Level.INFO);
     root.addAppender(appender);
     // These log failures that the transport already retries and reports.
     loggers.getLogger("io.lettuce").setLevel(Level.ERROR);
