@@ -7,10 +7,13 @@ module io.orcastrike.api {
   exports io.orcastrike.api.client;
   exports io.orcastrike.api.internal to
       io.orcastrike.core,
+      io.orcastrike.elasticsearch,
       io.orcastrike.http,
       io.orcastrike.http.websocket,
       io.orcastrike.maven,
       io.orcastrike.otlp,
+      io.orcastrike.probes,
+      io.orcastrike.redis,
       io.orcastrike.report,
       io.orcastrike.testkit;
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.internal.Addresses;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Locale;
@@ -54,10 +55,9 @@ public record Target(String host, int port) {
         return new Target(host, Integer.parseInt(port));
       }
     }
-    boolean mayHoldSecret = text.chars().anyMatch(each -> "@?#".indexOf(each) >= 0);
     throw new IllegalArgumentException(
-        "target must be a URL such as https://shop.example, or host:port, "
-            + (mayHoldSecret ? "without credentials or a query" : "was \"" + text + "\""));
+        "target must be a URL such as https://shop.example, or host:port, was \"%s\""
+            .formatted(Addresses.rejected(text)));
   }
 
   private static String portOf(@Nullable String scheme) {

@@ -1,5 +1,6 @@
 package io.orcastrike.cli;
 
+import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.cli.command.AclCommand;
 import io.orcastrike.cli.command.CheckCommand;
 import io.orcastrike.cli.command.CompareCommand;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -47,6 +49,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
 final class Cli {
   /** The one command that needs all the others loaded. */
   private static final String COMPLETION = "completion";
+
+  private static final Pattern ADDRESS = Pattern.compile("://|:.*@");
 
   private final Console console;
 
@@ -106,7 +110,7 @@ final class Cli {
         CommandLine.Help.defaultColorScheme(
             console.outCapabilities().color() ? Ansi.ON : Ansi.OFF));
     line.setUsageHelpAutoWidth(false).setUsageHelpWidth(100);
-    line.setParameterExceptionHandler((exception, args) -> handleUsageError(exception));
+    line.setParameterExceptionHandler((exception, args) -> handleUsageError(exception, args));
     return line;
   }
 
@@ -148,11 +152,23 @@ final class Cli {
     return commands;
   }
 
-  private int handleUsageError(ParameterException exception) {
+  private int handleUsageError(ParameterException exception, String[] arguments) {
     CommandSpec command = exception.getCommandLine().getCommandSpec();
-    error("orca: " + plain(exception));
+    error("orca: " + withoutCredentials(plain(exception), arguments));
     console.screen().line("  try: " + command.qualifiedName() + " --help");
     return Verdict.USAGE.exitCode();
+  }
+
+  /** Masks the addresses among the arguments that picocli quotes. */
+  private static String withoutCredentials(String message, String[] arguments) {
+    String masked = message;
+    for (String argument : arguments) {
+      String value = argument.replaceFirst("^--?[\\w-]+=", "");
+      if (ADDRESS.matcher(value).find()) {
+        masked = masked.replace(value, Addresses.rejected(value));
+      }
+    }
+    return masked;
   }
 
   /** Rewords picocli's error messages. */

@@ -199,7 +199,7 @@ class ArchitectureTest {
         "org.jsoup");
     usesOnly(
         Module.ES_SINK.classes(),
-        "elasticsearch result spi core.internal.net",
+        "elasticsearch api.internal result spi core.internal.net",
         "javax.net.ssl",
         "org.slf4j",
         "com.fasterxml.jackson",
@@ -208,7 +208,7 @@ class ArchitectureTest {
         "org.apache.http");
     usesOnly(
         Module.REDIS_TRANSPORT.classes(),
-        "redis spi core.internal.net",
+        "redis api.internal spi core.internal.net",
         "javax.naming",
         "javax.net.ssl",
         "org.slf4j",

@@ -1,5 +1,6 @@
 package io.orcastrike.elasticsearch;
 
+import io.orcastrike.api.internal.Addresses;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
@@ -36,12 +37,20 @@ public final class ElasticsearchAddress {
   /**
    * Reads an address: nodes of one cluster, or a cloud id.
    *
-   * @throws IllegalArgumentException if it is neither, or holds a password
+   * @throws IllegalArgumentException if it is neither, or holds a password or a query
    */
   public static ElasticsearchAddress at(String address) {
     if (address.startsWith(CLOUD) && address.length() > CLOUD.length()) {
       return new ElasticsearchAddress(
           List.of(), address.substring(CLOUD.length()), null, Optional.empty());
+    }
+    if (address.contains("@")) {
+      throw new IllegalArgumentException(
+          "Elasticsearch address must not contain credentials, because other users can see command"
+              + " lines");
+    }
+    if (address.contains("?") || address.contains("#")) {
+      throw invalid(address);
     }
     List<URI> nodes =
         Arrays.stream(address.split(",", -1)).map(ElasticsearchAddress::node).toList();
@@ -49,22 +58,21 @@ public final class ElasticsearchAddress {
   }
 
   private static URI node(String text) {
-    if (text.contains("@")) {
-      throw new IllegalArgumentException(
-          "Elasticsearch address must not contain credentials, because other users can see command"
-              + " lines");
-    }
     try {
       URI node = new URI(text.strip());
       String scheme = String.valueOf(node.getScheme());
       if (node.getHost() == null || !(scheme.equals("http") || scheme.equals("https"))) {
-        throw new IllegalArgumentException(
-            "Elasticsearch address must be %s, was \"%s\"".formatted(FORMS, text));
+        throw invalid(text);
       }
       return node;
     } catch (URISyntaxException e) {
       throw new IllegalArgumentException("Elasticsearch address must be " + FORMS, e);
     }
+  }
+
+  private static IllegalArgumentException invalid(String text) {
+    return new IllegalArgumentException(
+        "Elasticsearch address must be %s, was \"%s\"".formatted(FORMS, Addresses.rejected(text)));
   }
 
   /**

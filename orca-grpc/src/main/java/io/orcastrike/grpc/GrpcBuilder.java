@@ -9,6 +9,7 @@ import io.grpc.Metadata;
 import io.grpc.TlsChannelCredentials;
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Target;
+import io.orcastrike.api.internal.Addresses;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -36,7 +37,8 @@ public final class GrpcBuilder {
     String address = target.replaceFirst("^dns:(///)?(?!\\d+$)", "");
     if (!address.matches("[^/@]+:\\d+")) {
       throw new IllegalArgumentException(
-          "gRPC target must be host:port or dns:///host:port, was \"%s\"".formatted(target));
+          "gRPC target must be host:port or dns:///host:port, was \"%s\""
+              .formatted(Addresses.rejected(target)));
     }
     this.target = Target.of(address);
   }

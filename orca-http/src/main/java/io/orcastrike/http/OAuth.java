@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.http.internal.encoding.BoundedCache;
 import io.orcastrike.http.internal.encoding.FormEncoding;
 import io.orcastrike.http.internal.encoding.HeaderField;
@@ -251,7 +252,7 @@ public final class OAuth {
 
   /** Returns the endpoint's URL without its query, which may hold a secret. */
   private String shown() {
-    return RequestAddress.withoutQuery(endpoint.uri().toString());
+    return Addresses.shown(endpoint.uri().toString());
   }
 
   /** Encodes client id and secret before joining them (RFC 6749, 2.3.1). */

@@ -3,6 +3,7 @@ package io.orcastrike.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.http.internal.wire.Origin;
 import io.orcastrike.http.internal.wire.PhaseTimings;
 import io.orcastrike.http.internal.wire.RequestBody;
@@ -25,8 +26,6 @@ final class Transcript {
   private static final Pattern AUTHORIZATION =
       Pattern.compile("(?im)^((?:Proxy-)?Authorization:(?: Basic| Bearer)?).*$");
 
-  private static final Pattern IN_ADDRESS = Pattern.compile("(?<=://)[^/@\\s]*@");
-
   private Transcript() {}
 
   /** Returns a request as the protocol of its exchange has it. */
@@ -42,7 +41,7 @@ final class Transcript {
   /** Returns the header lines with credentials masked. */
   static String head(String lines) {
     String masked = AUTHORIZATION.matcher(lines).replaceAll("$1 ***");
-    return IN_ADDRESS.matcher(masked).replaceAll("***@");
+    return Addresses.maskLogins(masked);
   }
 
   private static String text(RequestBody body) {

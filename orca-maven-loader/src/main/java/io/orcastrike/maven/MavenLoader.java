@@ -1,5 +1,6 @@
 package io.orcastrike.maven;
 
+import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.core.loader.TestFiles;
 import io.orcastrike.maven.ArtifactResolver.Resolved;
 import io.orcastrike.spi.Clock;
@@ -122,25 +123,25 @@ public final class MavenLoader implements TestLoader {
      * Adds a repository, to be searched before those of the settings and before Central.
      *
      * @param id the id of its credentials and mirror in the settings
-     * @param url http, https or file; without user and password
+     * @param url http, https or file; without user, password and query
      * @throws IllegalArgumentException if it is another kind of URL, or the id was given before
      */
     public Builder repository(String id, String url) {
       if (!id.matches("[\\w.-]{1,100}")) {
         throw new IllegalArgumentException(
             "repository ID must contain only letters, digits, dots and dashes, was \"%s\""
-                .formatted(id));
+                .formatted(Addresses.rejected(id)));
       }
       URI uri = uri(id, url);
       if (uri.getScheme() == null || !uri.getScheme().matches("https?|file")) {
         throw new IllegalArgumentException(
             "repository URL must be http, https or file, was %s (repository \"%s\")"
-                .formatted(RepositoryError.withoutUser(url), id));
+                .formatted(Addresses.rejected(url), id));
       }
-      if (uri.getRawUserInfo() != null) {
+      if (String.valueOf(uri.getRawAuthority()).contains("@") || uri.getRawQuery() != null) {
         throw new IllegalArgumentException(
             "repository credentials must be under <server> in settings.xml, not in %s"
-                    .formatted(RepositoryError.withoutUser(url))
+                    .formatted(Addresses.rejected(url))
                 + " (repository \"%s\")".formatted(id));
       }
       if (repositories.putIfAbsent(id, url) != null) {

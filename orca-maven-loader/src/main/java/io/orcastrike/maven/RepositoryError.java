@@ -1,5 +1,6 @@
 package io.orcastrike.maven;
 
+import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.core.internal.net.ConnectionError;
 import java.util.Optional;
 import org.apache.http.client.HttpResponseException;
@@ -84,7 +85,7 @@ record RepositoryError(RemoteRepository repository, Kind kind, String text) {
           case READ_TIMEOUT -> Kind.SILENT;
           case BROKEN -> Kind.OTHER;
         };
-    return new RepositoryError(repository, kind, withoutUser(error.text()));
+    return new RepositoryError(repository, kind, Addresses.maskLogins(error.text()));
   }
 
   private static RepositoryError status(RemoteRepository repository, int status) {
@@ -102,9 +103,9 @@ record RepositoryError(RemoteRepository repository, Kind kind, String text) {
     };
   }
 
-  /** Returns id and URL of a repository, without user and password. */
+  /** Returns id and URL of a repository, without credentials. */
   static String place(RemoteRepository repository) {
-    return "%s (%s)".formatted(repository.getId(), withoutUser(repository.getUrl()));
+    return "%s (%s)".formatted(repository.getId(), Addresses.shown(repository.getUrl()));
   }
 
   /** Returns the message at the end of the chain of causes. */
@@ -113,12 +114,7 @@ record RepositoryError(RemoteRepository repository, Kind kind, String text) {
     while (last.getCause() != null) {
       last = last.getCause();
     }
-    return withoutUser(String.valueOf(last.getMessage()).replaceAll("\\s+", " ").strip());
-  }
-
-  /** Takes user and password out of every URL in a text. */
-  static String withoutUser(String text) {
-    return text.replaceAll("//[^/\\s]*@", "//");
+    return Addresses.maskLogins(String.valueOf(last.getMessage()).replaceAll("\\s+", " ").strip());
   }
 
   @Override

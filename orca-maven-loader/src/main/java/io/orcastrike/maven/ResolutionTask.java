@@ -1,5 +1,6 @@
 package io.orcastrike.maven;
 
+import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.spi.TestNotFoundException;
 import java.util.List;
@@ -80,8 +81,7 @@ final class ResolutionTask {
       throw error;
     }
     return TestNotFoundException.of(
-        "%s cannot be found: %s"
-            .formatted(wanted, RepositoryError.withoutUser(String.valueOf(cause))),
+        "%s cannot be found: %s".formatted(wanted, Addresses.maskLogins(String.valueOf(cause))),
         repositories.described(),
         "an invalid POM or artifact",
         "mvn dependency:get -Dartifact=" + wanted);

@@ -98,7 +98,9 @@ class PolicyTest {
         "acme|ftp://repo.acme.example|must be http, https or file, was ftp://repo.acme.example",
         "acme|repo.acme.example|must be http, https or file",
         "acme|https://joe:secret@repo.acme.example/r|<server> in settings.xml, not in"
-            + " https://repo.",
+            + " https://***@repo.",
+        "acme|https://joe:secret@repo_acme/r|not in https://***@repo_acme/r",
+        "acme|https://repo.acme.example/r?token=secret|not in https://repo.acme.example/r?***",
         "acme|https://joe:se secret@repo.acme.example/r|malformed repository URL: Illegal",
         "a b|https://repo.acme.example|must contain only letters, digits, dots and dashes, was \"a"
             + " b\""

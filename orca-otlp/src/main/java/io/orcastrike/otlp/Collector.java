@@ -5,6 +5,7 @@ import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.common.export.MemoryMode;
 import io.opentelemetry.sdk.common.export.RetryPolicy;
 import io.opentelemetry.sdk.metrics.data.MetricData;
+import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.net.ConnectionError;
 import java.io.IOException;
@@ -108,7 +109,6 @@ final class Collector {
   /** Leaves out the query and the causes, which may hold secrets. */
   private IOException failure(String reason) {
     return new IOException(
-        "cannot export metrics to %s://%s%s: %s"
-            .formatted(url.getScheme(), url.getRawAuthority(), url.getRawPath(), reason));
+        "cannot export metrics to %s: %s".formatted(Addresses.shown(url.toString()), reason));
   }
 }

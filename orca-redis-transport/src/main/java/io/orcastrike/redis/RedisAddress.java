@@ -1,5 +1,6 @@
 package io.orcastrike.redis;
 
+import io.orcastrike.api.internal.Addresses;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -90,7 +91,7 @@ public final class RedisAddress {
     } catch (IllegalArgumentException e) {
       // Its message would show a part of the password.
       throw new IllegalArgumentException(
-          "user and password must be percent-encoded (%s)".formatted(masked(uri)));
+          "user and password must be percent-encoded (%s)".formatted(Addresses.rejected(uri)));
     }
   }
 
@@ -122,11 +123,7 @@ public final class RedisAddress {
 
   private static IllegalArgumentException none(String uri) {
     return new IllegalArgumentException(
-        "Redis address must be %s; was %s".formatted(FORMS, masked(uri)));
-  }
-
-  private static String masked(String uri) {
-    return uri.replaceFirst("^([^:/@]*://)?.*@", "$1***@");
+        "Redis address must be %s; was %s".formatted(FORMS, Addresses.rejected(uri)));
   }
 
   /** Returns a shell command that tests this address without Orca. */

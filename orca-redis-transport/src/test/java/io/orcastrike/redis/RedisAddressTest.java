@@ -122,7 +122,7 @@ class RedisAddressTest {
   void rejectsInvalidAddress(String uri) {
     assertThatThrownBy(() -> RedisAddress.of(uri))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("was " + uri)
+        .hasMessageContaining("was " + uri.replaceFirst("([?#]).*", "$1***"))
         .hasMessageContaining("redis-sentinel://");
   }
 

@@ -160,6 +160,8 @@ public final class KubernetesCommand {
       if (drones < 1) {
         throw LoadOptions.slip("--drones must be at least 1, was " + drones, "--drones 8");
       }
+      maven.loader(console); // rejects invalid repositories
+      List<String> probeWords = probes.words();
       String name =
           "orca-%s-%s"
               .formatted(
@@ -170,7 +172,7 @@ public final class KubernetesCommand {
       Kubectl kubectl = new Kubectl(context, namespace);
       try (ClusterRun run = new ClusterRun(kubectl, console, name)) {
         RunObjects objects = objects(name).drones(drones).both(maven.words()).lead(load.words());
-        objects.lead(probes.words()).resources(requests, limits).show(terminal);
+        objects.lead(probeWords).resources(requests, limits).show(terminal);
         if (secret != null) {
           objects.secret(secret);
         }

@@ -1,5 +1,7 @@
 package io.orcastrike.cli.option;
 
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -173,7 +175,7 @@ public final class Configuration {
         values = mapper.convertValue(tree, new TypeReference<>() {});
       } catch (JsonProcessingException e) {
         throw CliException.of(
-            "the configuration is not a YAML map: " + e.getOriginalMessage(),
+            "the configuration is not a YAML map: " + withoutExcerpts(e.getOriginalMessage()),
             file + (e.getLocation() == null ? "" : ", line " + e.getLocation().getLineNr()),
             "a typo",
             "lines such as \"drones: 3\"");
@@ -191,6 +193,11 @@ public final class Configuration {
             "ls " + file.toAbsolutePath().getParent());
       }
       return values;
+    }
+
+    /** Omits the indented lines, which quote the file and so perhaps a password. */
+    private static String withoutExcerpts(String message) {
+      return message.lines().filter(line -> line.matches("\\S.*")).collect(joining(", "));
     }
   }
 }

@@ -27,7 +27,7 @@ public final class ConfigurationPrinter {
       Optional<String> origin = configuration.find(option).map(Configuration.Value::origin);
       String from = flag ? "flag" : origin.orElse("default");
       if (option.getValue() instanceof Collection<?> values) {
-        values.forEach(value -> table.row(TextStyle.PLAIN, key, value.toString(), from));
+        values.forEach(value -> table.row(TextStyle.PLAIN, key, Flags.shown(option, value), from));
       } else if (option.isMultiValue()) {
         addMap(table, key, option, parsed, configuration);
       } else {
@@ -44,7 +44,9 @@ public final class ConfigurationPrinter {
       ParseResult parsed,
       Configuration configuration) {
     Map<String, String> flags = parsed.matchedOptionValue(option.longestName(), Map.of());
-    flags.forEach((name, value) -> table.row(TextStyle.PLAIN, key + " " + name, value, "flag"));
+    flags.forEach(
+        (name, value) ->
+            table.row(TextStyle.PLAIN, key + " " + name, Flags.shown(option, value), "flag"));
     configuration
         .map(key)
         .forEach(
@@ -60,6 +62,6 @@ public final class ConfigurationPrinter {
     if (value instanceof Duration duration) {
       return Formats.argument(duration);
     }
-    return value == null ? "" : value.toString();
+    return value == null ? "" : Flags.shown(option, value);
   }
 }

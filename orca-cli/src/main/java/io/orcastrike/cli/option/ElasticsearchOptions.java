@@ -1,5 +1,6 @@
 package io.orcastrike.cli.option;
 
+import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.TestEnvironment;
@@ -8,6 +9,7 @@ import io.orcastrike.elasticsearch.TrustedCertificates;
 import io.orcastrike.elasticsearch.kibana.KibanaInstaller;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -53,7 +55,7 @@ public final class ElasticsearchOptions {
    * @throws IOException if the certificates cannot be read
    */
   public KibanaInstaller kibana(String address, Console console) throws CliException, IOException {
-    KibanaInstaller install = KibanaInstaller.at(URI.create(address));
+    KibanaInstaller install = KibanaInstaller.at(uri(address));
     Optional<String> key = secret(API_KEY, console);
     String user = console.environment().getOrDefault(USER, "");
     if (key.isPresent()) {
@@ -65,6 +67,15 @@ public final class ElasticsearchOptions {
     return certificates == null
         ? install
         : install.trusting(TrustedCertificates.only(readable(console)));
+  }
+
+  private static URI uri(String address) {
+    try {
+      return new URI(address);
+    } catch (URISyntaxException e) { // its message quotes the whole address
+      throw new IllegalArgumentException(
+          "malformed Kibana address %s: %s".formatted(Addresses.rejected(address), e.getReason()));
+    }
   }
 
   private static String password(Console console) throws CliException {

@@ -2,6 +2,7 @@ package io.orcastrike.cli.option;
 
 import static java.util.stream.Collectors.joining;
 
+import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.core.config.LossPolicy;
@@ -13,7 +14,10 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Writes options back as a command line: to repeat a run, or to start it elsewhere. */
+/**
+ * Writes options back as a command line: to repeat a run, or to start it elsewhere. Addresses lose
+ * their credentials and queries.
+ */
 final class Flags {
   private Flags() {}
 
@@ -39,12 +43,19 @@ final class Flags {
       switch (value) {
         case Boolean isSet -> words.add(isSet ? name : name + "=false");
         case Map<?, ?> map ->
-            map.forEach((key, each) -> words.addAll(List.of(name, key + "=" + each)));
+            map.forEach((key, each) -> words.addAll(List.of(name, key + "=" + text(option, each))));
         case List<?> list -> list.forEach(each -> words.addAll(List.of(name, text(option, each))));
         default -> words.addAll(List.of(name, text(option, value)));
       }
     }
     return words;
+  }
+
+  /** Returns an option's value for display: an address without what may be a credential. */
+  static String shown(OptionSpec option, Object value) {
+    return value instanceof String text && option.paramLabel().matches(".*URL|ADDRESS")
+        ? Addresses.shown(text)
+        : value.toString();
   }
 
   private static String text(OptionSpec option, Object value) {
@@ -53,7 +64,7 @@ final class Flags {
       case Duration time -> Formats.argument(time);
       case LossPolicy policy -> LossPolicyConverter.text(policy);
       case Double share when isPercent -> PercentConverter.text(share);
-      default -> value.toString();
+      default -> shown(option, value);
     };
   }
 }

@@ -9,13 +9,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** Options for resolving tests by Maven coordinates. */
 public final class MavenOptions {
   @Option(
       names = "--repository",
       paramLabel = "ID=URL",
+      converter = IdConverter.class,
       description =
           "Additional repository for tests: https, http or file; may be repeated. Credentials come"
               + " from settings.xml.")
@@ -76,5 +79,16 @@ public final class MavenOptions {
   /** Returns these options as flags. */
   public String flags() {
     return Flags.of(this, new MavenOptions());
+  }
+
+  /** Rejects a URL without an ID, which was split at an equals sign of its password or query. */
+  static final class IdConverter implements ITypeConverter<String> {
+    @Override
+    public String convert(String id) {
+      if (id.contains(":")) {
+        throw new TypeConversionException("the ID is missing; write ID=URL");
+      }
+      return id;
+    }
   }
 }

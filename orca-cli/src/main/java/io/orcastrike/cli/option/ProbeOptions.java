@@ -1,5 +1,6 @@
 package io.orcastrike.cli.option;
 
+import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.Orca;
@@ -107,8 +108,20 @@ public final class ProbeOptions {
     return Flags.of(this, new ProbeOptions());
   }
 
-  /** Returns all of them, as a command elsewhere takes them. */
-  public List<String> words() {
+  /**
+   * Returns all of them, as the leader in a cluster takes them.
+   *
+   * @throws CliException if a URL has a query, which the cluster would show to all its users
+   */
+  public List<String> words() throws CliException {
+    for (String url : metrics) {
+      if (!Addresses.shown(url).equals(url)) {
+        throw LoadOptions.slip(
+            "--metrics %s may hold a token, which would be visible in the cluster"
+                .formatted(Addresses.rejected(url)),
+            "--secret NAME, with the URL under the key ORCA_METRICS");
+      }
+    }
     return Flags.words(this, new ProbeOptions());
   }
 

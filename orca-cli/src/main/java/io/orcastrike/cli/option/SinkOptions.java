@@ -1,5 +1,6 @@
 package io.orcastrike.cli.option;
 
+import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.elasticsearch.ElasticsearchSink;
@@ -77,7 +78,8 @@ public final class SinkOptions {
       throws CliException {
     if (!address.startsWith(ELASTICSEARCH)) {
       throw LoadOptions.slip(
-          "--sink must start with elasticsearch:, was \"%s\"".formatted(address),
+          "--sink must start with elasticsearch:, was \"%s\""
+              .formatted(Addresses.rejected(address)),
           "--sink elasticsearch:https://localhost:9200");
     }
     String server = address.substring(ELASTICSEARCH.length());

@@ -1,5 +1,6 @@
 package io.orcastrike.elasticsearch.kibana;
 
+import io.orcastrike.api.internal.Addresses;
 import java.net.URI;
 import java.util.regex.Pattern;
 
@@ -18,16 +19,15 @@ record KibanaAddress(URI kibana, String space) {
     if (kibana.getRawUserInfo() != null) {
       throw new IllegalArgumentException(
           "Kibana address must not contain credentials, because it is displayed and logged; was "
-              + scheme
-              + "://***@"
-              + kibana.getHost());
+              + Addresses.rejected(kibana.toString()));
     }
     if (!(scheme.equals("http") || scheme.equals("https"))
         || kibana.getHost() == null
         || kibana.getRawQuery() != null
         || kibana.getRawFragment() != null) {
       throw new IllegalArgumentException(
-          "Kibana address must be http[s]://host[:port][/path], was " + kibana);
+          "Kibana address must be http[s]://host[:port][/path], was "
+              + Addresses.rejected(kibana.toString()));
     }
     if (!SPACE.matcher(space).matches()) {
       throw new IllegalArgumentException(

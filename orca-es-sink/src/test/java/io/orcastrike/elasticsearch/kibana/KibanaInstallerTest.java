@@ -109,7 +109,8 @@ class KibanaInstallerTest {
   void rejectsInvalidAddress(String address) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> KibanaInstaller.at(URI.create(address)))
-        .withMessageContaining("http[s]://host[:port][/path], was " + address);
+        .withMessageContaining(
+            "http[s]://host[:port][/path], was " + address.replaceFirst("([?#]).*", "$1***"));
   }
 
   @ParameterizedTest

@@ -3,6 +3,7 @@ package io.orcastrike.http.internal.encoding;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.http.internal.wire.Origin;
 import java.net.URI;
 import java.nio.charset.Charset;
@@ -115,7 +116,6 @@ public record RequestAddress(Origin origin, String target) {
 
   /** Returns a URL or path for messages, without the parts that may hold secrets. */
   public static String shown(String url) {
-    String plain = url.replaceFirst("(?s)[?#].*", "");
-    return HeaderField.quoted(plain.replaceFirst("(?s)^(?!/[^/])([^:/]*://|//)?.*@", "$1***@"));
+    return HeaderField.quoted(Addresses.shown(url));
   }
 }

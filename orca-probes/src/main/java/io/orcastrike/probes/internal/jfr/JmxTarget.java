@@ -2,6 +2,7 @@ package io.orcastrike.probes.internal.jfr;
 
 import com.sun.tools.attach.AttachNotSupportedException;
 import com.sun.tools.attach.VirtualMachine;
+import io.orcastrike.api.internal.Addresses;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -58,7 +59,9 @@ public final class JmxTarget {
     if (!address.matches() || Integer.parseInt(address.group(2)) > 65_535) {
       throw new IllegalArgumentException(
           "the JVM must be HOST:PORT or a process id, "
-              + (text.contains("@") ? "without user and password" : "was \"" + text + "\""));
+              + (text.contains("@")
+                  ? "without user and password"
+                  : "was \"" + Addresses.rejected(text) + "\""));
     }
     return new JmxTarget(address.group(1), Long.parseLong(address.group(2)), List.of(), false);
   }

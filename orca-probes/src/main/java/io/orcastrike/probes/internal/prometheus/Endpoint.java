@@ -2,6 +2,7 @@ package io.orcastrike.probes.internal.prometheus;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.api.internal.Addresses;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -94,7 +95,7 @@ public final class Endpoint {
 
   /** Returns the URL without its query, which may hold a token. */
   public String address() {
-    return url.getScheme() + "://" + url.getRawAuthority() + url.getRawPath();
+    return Addresses.shown(url.toString());
   }
 
   /** Returns a short name that differs between pages, even on one host. */

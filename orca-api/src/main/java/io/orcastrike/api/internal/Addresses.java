@@ -1,0 +1,60 @@
+package io.orcastrike.api.internal;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Hides the parts of an address that may hold a credential: user, password, query and fragment.
+ *
+ * <p>The address may be malformed, as when a password contains {@code /}, {@code ?} or {@code @}
+ * without percent-encoding. In doubt, too much is hidden.
+ */
+public final class Addresses {
+  private static final String MASK = "***";
+
+  /** A scheme may have a prefix, as in {@code elasticsearch:https://}. */
+  private static final Pattern PARTS =
+      Pattern.compile("(?s)((?:[\\w+.-]+:){0,2}//|)([^?#]*)([?#].*|)");
+
+  private static final Pattern HOST_AND_PATH =
+      Pattern.compile("(?s)(?:\\[[^]]*]|[^:/]*)(?::\\d+)?/.*");
+
+  private static final Pattern LOGIN_IN_TEXT = Pattern.compile("(?<=://)[^/\\s]*@");
+
+  private Addresses() {}
+
+  /** Returns an address or a path with a masked login, and without query and fragment. */
+  public static String shown(String address) {
+    return hide(address, false);
+  }
+
+  /**
+   * Returns an address as {@link #shown} does, but with a mask for its query or fragment, which may
+   * be the reason for rejecting it: {@code https://***@shop/orders?***}.
+   */
+  public static String rejected(String address) {
+    return hide(address, true);
+  }
+
+  /** Masks the login of every URL in a text. */
+  public static String maskLogins(String text) {
+    return LOGIN_IN_TEXT.matcher(text).replaceAll(MASK + "@");
+  }
+
+  private static String hide(String address, boolean marksQuery) {
+    Matcher parts = PARTS.matcher(address);
+    if (!parts.matches()) {
+      throw new IllegalStateException("the address pattern should match any string");
+    }
+    String scheme = parts.group(1);
+    String place = parts.group(2);
+    String query = parts.group(3);
+    if (query.contains("@") && !HOST_AND_PATH.matcher(place).matches()) {
+      return scheme + MASK; // the query may be the rest of a password
+    }
+    int at = place.startsWith("/") ? -1 : place.lastIndexOf('@');
+    return scheme
+        + (at < 0 ? place : MASK + place.substring(at))
+        + (marksQuery && !query.isEmpty() ? query.charAt(0) + MASK : "");
+  }
+}

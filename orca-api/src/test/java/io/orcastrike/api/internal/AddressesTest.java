@@ -1,0 +1,49 @@
+package io.orcastrike.api.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AddressesTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "https://shop:8443/metrics, https://shop:8443/metrics, ''",
+    "http://ann:s3cret@shop/x?key=s3cret, http://***@shop/x, ?***",
+    "http://[::1]:80/x?mail=ann@shop&key=s3cret, http://[::1]:80/x, ?***",
+    "http://shop#key=s3cret, http://shop, #***",
+    "elasticsearch:https://ann:s3cret@es, elasticsearch:https://***@es, ''",
+    "ann:s3cret@shop, ***@shop, ''",
+    "file:///jobs/shop@2/repository, file:///jobs/shop@2/repository, ''",
+    "/mail/ann@shop?key=s3cret, /mail/ann@shop, ?***",
+    "'', '', ''"
+  })
+  void hidesLoginQueryAndFragment(String address, String shown, String mark) {
+    assertThat(Addresses.shown(address)).isEqualTo(shown);
+    assertThat(Addresses.rejected(address)).isEqualTo(shown + mark);
+  }
+
+  @Test
+  void hidesPasswordThatIsNotEncoded() {
+    List<String> delimiters = List.of("", "/", "//", "?", "#", "@", ":", " ", "\n", "%", ",");
+    for (String start : List.of("https://ann:", "redis://:", "//ann:", "ann:")) {
+      for (String first : delimiters) {
+        for (String second : delimiters) {
+          String address = start + "s3" + first + "s3" + second + "s3@shop:80/x?key=s3";
+          if (!address.startsWith("ann:s3://")) { // that is a scheme
+            assertThat(Addresses.rejected(address)).as(address).doesNotContain("s3");
+          }
+        }
+      }
+    }
+  }
+
+  @Test
+  void masksLoginsInText() {
+    assertThat(Addresses.maskLogins("from http://ann:s3@cret@a/b@c to https://token@d, ann@e"))
+        .isEqualTo("from http://***@a/b@c to https://***@d, ann@e");
+  }
+}
