@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Secret;
+import java.net.URLEncoder;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
@@ -98,12 +99,19 @@ public final class SecretMask implements UnaryOperator<String> {
   private static List<SecretPattern> patterns(Set<Secret> secrets) {
     return secrets.stream()
         .map(Secret::reveal)
-        .flatMap(secret -> Stream.concat(Stream.of(secret.strip()), inBase64(secret)))
+        .flatMap(SecretMask::forms)
         .filter(text -> !text.isEmpty())
         .distinct()
         .sorted(Comparator.comparingInt((String text) -> -text.length()))
         .map(SecretPattern::new)
         .toList();
+  }
+
+  /** OAuth percent-encodes a client's secret before it applies Base64 (RFC 6749, 2.3.1). */
+  private static Stream<String> forms(String secret) {
+    return Stream.concat(
+        Stream.of(secret.strip()),
+        Stream.of(secret, URLEncoder.encode(secret, UTF_8)).flatMap(SecretMask::inBase64));
   }
 
   /**

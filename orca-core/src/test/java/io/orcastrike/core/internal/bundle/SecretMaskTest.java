@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Parameters;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
@@ -136,6 +137,8 @@ class SecretMaskTest {
     String alone = Base64.getEncoder().encodeToString(SECRET.getBytes(UTF_8));
 
     assertThat(mask.apply(alone)).isEqualTo("***");
+    byte[] ofOAuth = URLEncoder.encode(SECRET, UTF_8).getBytes(UTF_8);
+    assertThat(mask.apply(Base64.getEncoder().encodeToString(ofOAuth))).isEqualTo("***");
     for (String user : new String[] {"a:", "ab:", "ann:"}) {
       String all = Base64.getEncoder().encodeToString((user + SECRET + "?").getBytes(UTF_8));
 
