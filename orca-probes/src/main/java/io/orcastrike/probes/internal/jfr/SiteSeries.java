@@ -91,7 +91,7 @@ final class SiteSeries {
     Series known = series.get(site.name());
     if (known != null) {
       known.record(span);
-    } else if (held < MAX_HELD) {
+    } else if (held < MAX_HELD || (held < 2 * MAX_HELD && isRequired(site))) {
       hold(span, threadId);
     } else {
       warnOfTooMany();
@@ -105,7 +105,7 @@ final class SiteSeries {
     candidate.threads.add(threadId);
     candidate.seconds += span.seconds();
     held++;
-    boolean isRequired = recorder.required().stream().anyMatch(metric(site, "")::isNamed);
+    boolean isRequired = isRequired(site);
     double bar = FIRST_BAR_SECONDS * (isRequired ? 1 : Math.pow(BAR_GROWTH, series.size()));
     if (candidate.threads.size() < site.minThreads() || candidate.seconds < bar) {
       return;
@@ -119,6 +119,10 @@ final class SiteSeries {
     candidates.remove(site.name());
     held -= candidate.spans.size();
     candidate.spans.forEach(admitted::record);
+  }
+
+  private boolean isRequired(Site site) {
+    return recorder.required().stream().anyMatch(metric(site, "")::isNamed);
   }
 
   private TargetMetric metric(Site site, String detail) {

@@ -38,7 +38,7 @@ record Zeros(String source, List<TargetMetric> known, Recorder recorder) {
       return named;
     }
     if (name.contains("{")) {
-      recorder.warn("no event matched " + name + ", which counts as 0; check its label");
+      recorder.warn("no event matched " + name + " for 0.25 s, which counts as 0; check its label");
     }
     return List.of(new TargetMetric(source, name, Kind.NUMBER, name));
   }

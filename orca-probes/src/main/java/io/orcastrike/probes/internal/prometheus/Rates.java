@@ -56,6 +56,9 @@ final class Rates {
   }
 
   void add(Sample sample) {
+    if (Math.abs(sample.startTime() - startTime) > START_SLACK) {
+      useSkipped();
+    }
     skipped = previous != null && isBadlyTimed(sample, previous) ? sample : null;
     if (skipped == null) {
       use(sample);
@@ -64,6 +67,7 @@ final class Rates {
 
   /** Notes that the values on the next page may not continue those on the last. */
   void interrupt() {
+    useSkipped();
     if (previous != null) {
       restart = previous.time().plusNanos(1);
     }
@@ -71,10 +75,16 @@ final class Rates {
 
   /** Records what is held back. */
   void end() {
+    useSkipped();
+    rates.values().forEach(Rate::end);
+  }
+
+  /** A page that was skipped for its timing may be the last of its process. */
+  private void useSkipped() {
     if (skipped != null) {
       use(skipped);
+      skipped = null;
     }
-    rates.values().forEach(Rate::end);
   }
 
   /**
@@ -85,6 +95,7 @@ final class Rates {
     Duration period = Duration.between(earlier.time(), sample.time());
     Duration doubt = sample.latency().minus(earlier.latency()).abs();
     return earlier.time().isAfter(began)
+        && period.isPositive()
         && period.compareTo(patience) < 0
         && period.compareTo(doubt.multipliedBy(PRECISION)) < 0;
   }

@@ -161,6 +161,28 @@ class PageRecorderTest {
   }
 
   @Test
+  void keepsCountsOfSlowPagesBeforeCrash() {
+    for (int t = 0; t <= 10; t++) {
+      pages.add(scrape(counter("", 100 * t), Instant.ofEpochSecond(t), t < 3 ? 0 : 600));
+    }
+    pages.interrupt();
+    pages.add(scrape(counter("", 0), Instant.ofEpochSecond(15), 0));
+    pages.end();
+
+    assertThat(total()).isCloseTo(1_000, within(1e-3));
+  }
+
+  @Test
+  void keepsRateWhenClockIsSetBack() {
+    for (int t = 0; t <= 80; t++) {
+      pages.add(scrape(counter("", 10 * t), Instant.ofEpochSecond(t < 5 ? 100 + t : 40 + t), 0));
+    }
+    pages.end();
+
+    assertThat(values.named(SUM)).extracting(Value::value).containsOnly(10.0);
+  }
+
+  @Test
   void addsUpCountersThatChurn() {
     read(t -> lines(1_000, i -> counter(t + "-" + i, 1)));
 
