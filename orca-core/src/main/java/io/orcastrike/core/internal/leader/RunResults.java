@@ -56,7 +56,7 @@ public final class RunResults {
   private final RunAggregator aggregation;
   private final RunEvaluator evaluator;
   private final WriteHistory writes;
-  private final TargetHistory target = new TargetHistory();
+  private final TargetHistory target;
 
   /**
    * Creates the results of a run.
@@ -74,6 +74,11 @@ public final class RunResults {
       ObjIntConsumer<MetricsSnapshot> unfinished,
       Consumer<Interval> seconds) {
     RunEvaluator evaluator = new RunEvaluator(plan.get().plan(), maxLag);
+    TargetHistory target =
+        new TargetHistory(
+            plan.get().targetMetrics(),
+            second ->
+                second >= plan.get().measuredFrom() && plan.get().isMeasured(second, second + 1));
     RunAggregator.Listener listener =
         new RunAggregator.Listener() {
           @Override
@@ -102,6 +107,7 @@ public final class RunResults {
     this.names = List.copyOf(names);
     this.maxLag = maxLag;
     this.evaluator = evaluator;
+    this.target = target;
     this.writes =
         new WriteHistory(
             plan.get().plan().ledgers(), names.size(), Runtime.getRuntime().maxMemory());
@@ -166,7 +172,7 @@ public final class RunResults {
         .rates(evaluator.rates(run))
         .series(run.whole().series(key -> !key.warmUp()))
         .recent(aggregation.recent())
-        .targetSeries(target.series(target.seconds() - SHOWN_SECONDS, metric -> true))
+        .targetSeries(target.series(target.seconds() - SHOWN_SECONDS))
         .oldestRunning(Duration.ofNanos(oldestMicros * 1_000))
         .thresholds(evaluator.thresholds(run))
         .errors(aggregation.errorGroups())
@@ -238,8 +244,7 @@ public final class RunResults {
 
   private List<Finding> findings(RunPlan steered, Evaluation evaluation) {
     int from = steered.measuredFrom();
-    return Findings.of(
-        target.load(from), target.series(0, metric -> true), evaluation.failedOnSpeed());
+    return Findings.of(target.load(from), target.series(0), evaluation.failedOnSpeed());
   }
 
   private Measurements measurements(Map<String, Long> stoppedMicros) {

@@ -3,7 +3,6 @@ package io.orcastrike.core.internal.probe;
 import io.orcastrike.core.internal.probe.ProbeBatch.Definition;
 import io.orcastrike.core.internal.probe.ProbeBatch.Sample;
 import io.orcastrike.result.Interval;
-import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.TargetSeries.Point;
 import java.util.ArrayList;
@@ -11,8 +10,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /**
  * The probes' series beside the load, second by second. Beyond two hours, neighbours are merged, so
@@ -30,6 +31,12 @@ public final class TargetHistory {
   private final List<LoadSlot> load = new ArrayList<>();
   private final Map<Integer, Slots> series = new TreeMap<>();
 
+  /** The series that thresholds check, without the seconds that merging must keep out of them. */
+  private final Map<Integer, Slots> measured = new TreeMap<>();
+
+  private final Set<String> checked;
+  private final IntPredicate isMeasured;
+
   /** By source, the first second for which anything was recorded. */
   private final Map<String, Integer> firstValues = new TreeMap<>();
 
@@ -42,6 +49,17 @@ public final class TargetHistory {
   /** The seconds in a slot, a power of two. */
   private int grain = 1;
 
+  /**
+   * Creates an empty history.
+   *
+   * @param checked the names of the metrics that thresholds check
+   * @param isMeasured tells whether a second lies outside of the warm-up and of pauses
+   */
+  public TargetHistory(Set<String> checked, IntPredicate isMeasured) {
+    this.checked = checked;
+    this.isMeasured = isMeasured;
+  }
+
   /** Adds a second of the load. Call once for each, in order. */
   public void add(Interval second) {
     end = second.toSecond();
@@ -52,6 +70,7 @@ public final class TargetHistory {
       grain *= 2;
       finer.forEach(this::append);
       series.values().forEach(Slots::halve);
+      measured.values().forEach(Slots::halve);
     }
   }
 
@@ -63,12 +82,19 @@ public final class TargetHistory {
   public void add(ProbeBatch batch) {
     for (Definition each : batch.definitions()) {
       series.computeIfAbsent(each.series(), number -> new Slots(each)).definition = each;
+      if (checked.stream().anyMatch(each.metric()::isNamed)) {
+        measured.computeIfAbsent(each.series(), number -> new Slots(each)).definition = each;
+      }
     }
     for (Sample sample : batch.samples()) {
       Slots slots = series.get(sample.series());
       if (slots != null) {
+        Slots ofThreshold = measured.get(sample.series());
         for (int second = sample.fromSecond(); second < sample.toSecond(); second++) {
           slots.add(second, sample);
+          if (ofThreshold != null && isMeasured.test(second)) {
+            ofThreshold.add(second, sample);
+          }
         }
         String source = slots.definition.metric().source();
         firstValues.merge(source, sample.fromSecond(), Math::min);
@@ -89,19 +115,25 @@ public final class TargetHistory {
     return load.stream().filter(each -> each.fromSecond() >= fromSecond).toList();
   }
 
-  /** Returns the selected series from a second on, at full resolution. */
-  public List<TargetSeries> series(int fromSecond, Predicate<TargetMetric> selected) {
-    return series(Math.ceilDiv(Math.max(0, fromSecond), grain), 1, selected);
+  /** Returns all series from a second on, at full resolution. */
+  public List<TargetSeries> series(int fromSecond) {
+    return series(series.values().stream(), Math.ceilDiv(Math.max(0, fromSecond), grain), 1);
+  }
+
+  /** Returns the measured values of a checked metric, from the slot that holds a second on. */
+  public List<TargetSeries> measured(String name, int fromSecond) {
+    Stream<Slots> named =
+        measured.values().stream().filter(each -> each.definition.metric().isNamed(name));
+    return series(named, fromSecond / grain, 1);
   }
 
   /** Returns all series, with at most 300 points each. */
   public List<TargetSeries> thinned() {
-    return series(0, Math.max(1, Math.ceilDiv(slots(), MAX_POINTS)), metric -> true);
+    return series(series.values().stream(), 0, Math.max(1, Math.ceilDiv(slots(), MAX_POINTS)));
   }
 
-  private List<TargetSeries> series(int from, int width, Predicate<TargetMetric> selected) {
-    return series.values().stream()
-        .filter(each -> selected.test(each.definition.metric()))
+  private static List<TargetSeries> series(Stream<Slots> selected, int from, int width) {
+    return selected
         .map(each -> new TargetSeries(each.definition.metric(), each.points(from, width)))
         .filter(each -> !each.points().isEmpty())
         .toList();

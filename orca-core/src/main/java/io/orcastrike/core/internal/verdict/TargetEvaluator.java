@@ -35,7 +35,7 @@ record TargetEvaluator(Threshold threshold, Origin origin, Metric.OfTarget metri
     int from = run.plan().measuredFrom();
     LoadClock clock = run.clock();
     List<TargetSeries> all =
-        run.target().series(from, each -> each.isNamed(metric.name())).stream()
+        run.target().measured(metric.name(), from).stream()
             .map(series -> inLoadTime(series, clock))
             .filter(series -> !series.points().isEmpty())
             .toList();

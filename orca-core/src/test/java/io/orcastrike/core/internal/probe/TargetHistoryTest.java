@@ -29,7 +29,7 @@ class TargetHistoryTest {
   private final ProbeBuffer buffer =
       new ProbeBuffer(Clock.system(), Set.of("needed"), text -> text.replace("hunter2", "***"));
   private final Probe.Recorder recorder = buffer.recorder("shop");
-  private final TargetHistory history = new TargetHistory();
+  private final TargetHistory history = new TargetHistory(Set.of("queue"), second -> second >= 61);
 
   TargetHistoryTest() {
     buffer.begin(T0);
@@ -155,9 +155,20 @@ class TargetHistoryTest {
     assertThat(points.getFirst().max()).isEqualTo(30_001);
     assertThat(points.stream().mapToDouble(p -> p.mean() * (p.toSecond() - p.fromSecond())).sum())
         .isBetween(2.0 * length - 0.01, 2.0 * length + 0.01);
-    assertThat(history.series(0, metric -> true).getFirst().points())
+    assertThat(history.series(0).getFirst().points())
         .extracting(Point::toSecond)
         .isEqualTo(history.load(0).stream().map(LoadSlot::toSecond).toList());
+  }
+
+  @Test
+  void keepsWarmUpOutOfThresholdsWhenSecondsAreMerged() {
+    for (int second = 0; second < 15_000; second++) {
+      recorder.set(QUEUE, at(second), at(second + 1), second == 60 ? 99 : second == 61 ? 50 : 1);
+      history.add(buffer.take().orElseThrow());
+      history.add(interval(second));
+    }
+
+    assertThat(history.measured("queue", 61).getFirst().points().getFirst().max()).isEqualTo(50);
   }
 
   @Test
