@@ -59,7 +59,7 @@ class TargetTest {
       })
   void doesNotQuoteCredentials(String text) {
     assertThatThrownBy(() -> Target.of(text))
-        .hasMessageEndingWith("without credentials or a query")
+        .hasMessageContaining("***")
         .hasMessageNotContaining("hunter2");
   }
 
