@@ -19,6 +19,10 @@ public final class Addresses {
   private static final Pattern HOST_AND_PATH =
       Pattern.compile("(?s)(?:\\[[^]]*]|[^:/]*)(?::\\d+)?/.*");
 
+  /** A path, perhaps after a host with a dot. Any {@code @} in it is part of the path. */
+  private static final Pattern WITHOUT_LOGIN =
+      Pattern.compile("(?s)(?:file:|[^:/@.]*\\.[^:/@]*(?::\\d+)?)?/.*");
+
   private static final Pattern LOGIN_IN_TEXT = Pattern.compile("(?<=://)[^/\\s]*@");
 
   private Addresses() {}
@@ -52,7 +56,7 @@ public final class Addresses {
     if (query.contains("@") && !HOST_AND_PATH.matcher(place).matches()) {
       return scheme + MASK; // the query may be the rest of a password
     }
-    int at = place.startsWith("/") ? -1 : place.lastIndexOf('@');
+    int at = WITHOUT_LOGIN.matcher(place).matches() ? -1 : place.lastIndexOf('@');
     return scheme
         + (at < 0 ? place : MASK + place.substring(at))
         + (marksQuery && !query.isEmpty() ? query.charAt(0) + MASK : "");

@@ -18,6 +18,8 @@ class AddressesTest {
     "elasticsearch:https://ann:s3cret@es, elasticsearch:https://***@es, ''",
     "ann:s3cret@shop, ***@shop, ''",
     "file:///jobs/shop@2/repository, file:///jobs/shop@2/repository, ''",
+    "file:/jobs/shop@2, file:/jobs/shop@2, ''",
+    "https://repo.example/feed@Release/v1, https://repo.example/feed@Release/v1, ''",
     "/mail/ann@shop?key=s3cret, /mail/ann@shop, ?***",
     "'', '', ''"
   })
