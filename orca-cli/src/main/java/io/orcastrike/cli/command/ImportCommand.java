@@ -121,6 +121,7 @@ public final class ImportCommand implements Callable<Integer> {
     } catch (ExecutionException e) {
       switch (e.getCause()) {
         case CliException problem -> throw problem;
+        case StackOverflowError error -> throw tooLarge("a value is too long or too deeply nested");
         case VirtualMachineError error -> throw tooLarge("out of memory");
         case null, default -> throw new IllegalStateException(e.getCause());
       }
