@@ -134,7 +134,8 @@ class TargetHistoryTest {
     }
     points(1);
 
-    List<TargetSeries> needed = history.series(0, metric -> metric.isNamed("needed"));
+    List<TargetSeries> needed =
+        history.series(0).stream().filter(each -> each.metric().isNamed("needed")).toList();
     assertThat(needed).hasSize(201);
     assertThat(needed.getLast().points().getFirst().max()).isEqualTo(999);
     assertThat(buffer.warnings()).singleElement().asString().contains("the rest of needed");
