@@ -92,6 +92,7 @@ class SecretsTest {
               "api-key=" + Markers.of("otlp")));
       try (SwarmProcess drone = start("drone --accept-inline --runs 1 -v");
           SwarmProcess leader = start("lead Planted.java --quorum 1 --out out -v")) {
+        drone.awaitText("is preparing");
         assertThat(leader.awaitEnd()).as(leader.err()).isEqualTo(99);
         drone.awaitEnd();
       }
