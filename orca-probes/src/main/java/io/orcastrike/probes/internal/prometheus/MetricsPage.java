@@ -55,7 +55,9 @@ final class MetricsPage {
     try {
       Map<String, String> labels = new HashMap<>();
       for (LineScanner.Label label : scanner.labels()) {
-        labels.put(label.name(), TextClipper.name(label.value(), SeriesName.MAX_LENGTH));
+        if (!label.value().isEmpty()) { // as in Prometheus, an empty label is a missing one
+          labels.put(label.name(), TextClipper.name(label.value(), SeriesName.MAX_LENGTH));
+        }
       }
       add(new SeriesName(metric, Map.copyOf(labels)), scanner.value());
     } catch (IllegalArgumentException e) {
@@ -98,6 +100,16 @@ final class MetricsPage {
   /** Returns a series' value; NaN if it is missing. */
   double value(SeriesName series) {
     return samples.getOrDefault(series.metric(), Map.of()).getOrDefault(series, Double.NaN);
+  }
+
+  /** Returns the metrics on this page that only grow. */
+  List<String> counters() {
+    return samples.keySet().stream().filter(this::isCounter).toList();
+  }
+
+  /** Takes metrics for counters, unless this page declares their type. */
+  void assumeCounters(Set<String> metrics) {
+    metrics.forEach(metric -> types.putIfAbsent(metric, "counter"));
   }
 
   /** Tells whether a metric only grows: by its declared type, or else by its suffix. */

@@ -22,6 +22,9 @@ final class PageRecorder {
   private final List<SeriesSelector> unseen;
   private final Rates rates;
 
+  /** The counters of earlier pages, in case a page lacks their type. */
+  private final Set<String> counters = new HashSet<>();
+
   /** Null after a failed scrape. */
   private @Nullable Instant previous;
 
@@ -58,6 +61,8 @@ final class PageRecorder {
     for (String metric : page.leftOut()) {
       recorder.warn("the page has too many series or labels, so " + metric + " is left out");
     }
+    page.assumeCounters(counters);
+    counters.addAll(page.counters());
     Readings readings = Readings.of(source, page, selectors);
     Instant to = scrape.time();
     Instant from = previous == null ? to.minus(interval) : previous;

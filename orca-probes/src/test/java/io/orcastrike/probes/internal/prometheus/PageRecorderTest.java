@@ -183,6 +183,27 @@ class PageRecorderTest {
   }
 
   @Test
+  void remembersTypeOfCounter() {
+    Values named = new Values("calls");
+    PageRecorder typed = new PageRecorder("shop", List.of(), named, Duration.ofSeconds(1));
+    for (int t = 0; t <= LAST; t++) {
+      String text = (t == 7 ? "" : "# TYPE calls counter\n") + "calls " + (OLD + 10 * t) + "\n";
+      MetricsPage page = MetricsPage.parse(text, typed.metrics());
+      typed.add(new Scrape(page, Instant.ofEpochSecond(t), Duration.ZERO));
+    }
+    typed.end();
+
+    assertThat(named.named("calls")).extracting(Value::value).containsOnly(10.0);
+  }
+
+  @Test
+  void takesEmptyLabelForMissingOne() {
+    read(t -> (t < 7 ? "a_total " : "a_total{id=\"\"} ") + (500 + 10 * t) + "\n");
+
+    assertRecorded(10, 300, 30);
+  }
+
+  @Test
   void addsUpCountersThatChurn() {
     read(t -> lines(1_000, i -> counter(t + "-" + i, 1)));
 
