@@ -26,8 +26,9 @@ public interface Probe {
 
   /**
    * Takes a probe's measurements. Each covers a period, by the leader's wall clock, and is spread
-   * over the seconds of that period. Parts outside the load are dropped, as is NaN. Infinity counts
-   * as 1e18, with a warning. If a metric's description changes, the last one is kept.
+   * over the seconds of that period. Parts outside the load are dropped, as is NaN. Values beyond
+   * 1e18, including infinity, count as 1e18, with a warning. If a metric's description changes, the
+   * last one is kept.
    *
    * <p>A probe may have 100 metrics, plus 100 that thresholds name. Further ones cost a warning:
    * they are dropped, or combined into one if a threshold names them. A metric's texts are clipped

@@ -124,12 +124,12 @@ final class ProbeBuffer {
 
     /** Dropping an infinite value would let a threshold pass. */
     private double finite(TargetMetric metric, double value) {
-      if (Double.isFinite(value)) {
+      if (Math.abs(value) <= 1e18) {
         return value;
       }
       if (!sawInfinity) {
         sawInfinity = true;
-        warn(metric.name() + " was infinite, which is recorded as 1e18");
+        warn(metric.name() + " was infinite or beyond 1e18, which is recorded as 1e18");
       }
       return Math.copySign(1e18, value);
     }
