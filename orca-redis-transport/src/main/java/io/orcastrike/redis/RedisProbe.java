@@ -148,7 +148,8 @@ public final class RedisProbe implements AutoCloseable {
 
   /** Rethrows the exception unless it is an error reply from the server. */
   private static void requireRefusal(IOException e) throws IOException {
-    if (!(e.getCause() instanceof RedisCommandExecutionException)) {
+    if (!(e instanceof RefusedException
+        || e.getCause() instanceof RedisCommandExecutionException)) {
       throw e;
     }
   }

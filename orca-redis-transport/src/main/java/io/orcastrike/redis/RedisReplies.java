@@ -67,7 +67,8 @@ final class RedisReplies {
 
   /** Returns an exception with a readable message. */
   IOException explain(Throwable cause) {
-    if (cause instanceof IOException e && e.getCause() instanceof RedisException) {
+    if (cause instanceof IOException e
+        && (e instanceof RefusedException || e.getCause() instanceof RedisException)) {
       return e;
     }
     List<Throwable> causes = new ArrayList<>();
