@@ -71,9 +71,9 @@ class ProjectTemplateTest {
 
   @Test
   void pointsAtGivenRepository() {
-    Optional<Repository> plain = Optional.of(Repository.parse("https://acme.example/m?a=1&b=2"));
+    Optional<Repository> plain = Optional.of(Repository.parse("https://acme.example/r&d"));
     assertThat(ProjectTemplate.files("shop-load", "1", false, plain).get("pom.xml"))
-        .contains("<id>orca</id>", "<url>https://acme.example/m?a=1&amp;b=2</url>")
+        .contains("<id>orca</id>", "<url>https://acme.example/r&amp;d</url>")
         .doesNotContain(ProjectTemplate.REPOSITORY_FOLDER);
     Optional<Repository> named = Optional.of(Repository.parse("acme=https://acme.example/o'b"));
     assertThat(ProjectTemplate.files("shop-load", "1", true, named).get("build.gradle"))
