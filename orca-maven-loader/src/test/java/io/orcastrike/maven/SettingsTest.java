@@ -145,7 +145,8 @@ class SettingsTest {
 
     assertFound(machine.loader());
     assertThatThrownBy(() -> machine.loader().build().find("com.acme:other:1"))
-        .hasMessageContaining("profiles (%s): not found".formatted(server.url()))
+        .hasMessageContaining(
+            "profiles (%s): not found".formatted(server.url().replace("//", "//***@")))
         .hasMessageNotContaining(PASSWORD);
   }
 
