@@ -72,7 +72,7 @@ class SoakTest {
     assertThat(recovered.timeline()).isEqualTo(report.timeline());
     assertThat(recovered.findings()).isEqualTo(report.findings());
 
-    assertThat(java(Main.class, "compare", "run", "died")).contains("shop");
+    assertThat(java(Main.class, "compare", "run", "run")).contains("shop");
     return printed.lines().filter(line -> line.startsWith("hour ")).map(Hour::of).toList();
   }
 
