@@ -8,6 +8,7 @@ module io.orcastrike.api {
   exports io.orcastrike.api.internal to
       io.orcastrike.core,
       io.orcastrike.elasticsearch,
+      io.orcastrike.grpc,
       io.orcastrike.http,
       io.orcastrike.http.websocket,
       io.orcastrike.maven,
