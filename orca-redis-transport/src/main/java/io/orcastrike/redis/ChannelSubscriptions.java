@@ -26,9 +26,19 @@ final class ChannelSubscriptions extends RedisPubSubAdapter<String, byte[]> {
   /** Guards the connection, and keeps the Redis subscriptions in sync with the map. */
   private final ReentrantLock lock = new ReentrantLock();
 
+  private final boolean lazy;
   private @Nullable RedisConnection link;
   private @Nullable IOException disconnectCause;
   private boolean closed;
+
+  /**
+   * Creates an instance without a connection.
+   *
+   * @param lazy whether readers may be added while there is no connection
+   */
+  ChannelSubscriptions(boolean lazy) {
+    this.lazy = lazy;
+  }
 
   @Override
   public void message(String channel, byte[] message) {
@@ -95,13 +105,14 @@ final class ChannelSubscriptions extends RedisPubSubAdapter<String, byte[]> {
       if (closed || !all.contains(mailbox)) {
         throw new IOException("the %s is closed".formatted(closed ? "transport" : "subscription"));
       }
-      if (now == null) {
+      if (now == null && !lazy) {
+        String reason = disconnectCause == null ? "not connected" : disconnectCause.getMessage();
         throw new IOException(
-            "cannot subscribe to %s: not connected".formatted(channel), disconnectCause);
+            "cannot subscribe to %s: %s".formatted(channel, reason), disconnectCause);
       }
       Set<Mailbox> readers =
           mailboxes.computeIfAbsent(channel, unused -> ConcurrentHashMap.newKeySet());
-      if (readers.add(mailbox) && readers.size() == 1) {
+      if (readers.add(mailbox) && readers.size() == 1 && now != null) {
         subscribe(now, channel, mailbox);
       }
     } finally {

@@ -2,6 +2,8 @@ package io.orcastrike.redis;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ConnectionMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionMonitor.class);
+  private static final int MAX_LOGGED = 10;
 
   private final RedisAddress address;
   private final RedisConnector connector;
@@ -22,6 +25,10 @@ final class ConnectionMonitor implements AutoCloseable {
   private final RedisTimeouts timing;
   private final Semaphore ended = new Semaphore(0);
   private final Thread thread;
+
+  /** The reasons that have been logged during this outage. Only the monitor's thread uses it. */
+  private final Set<String> logged = new HashSet<>();
+
   private volatile @Nullable RedisConnection link;
   private volatile @Nullable IOException disconnectCause;
 
@@ -47,11 +54,18 @@ final class ConnectionMonitor implements AutoCloseable {
     thread.start();
   }
 
+  /** Connects as soon as possible, and stays connected from then on. */
+  void startInBackground() {
+    thread.start();
+  }
+
   /** Returns the connection to publish on. */
   RedisConnection link() throws IOException {
     RedisConnection now = link;
     if (now == null) {
-      throw new IOException("not connected to %s".formatted(address), disconnectCause);
+      IOException cause = disconnectCause;
+      String reason = cause == null ? "" : ": " + cause.getMessage();
+      throw new IOException("not connected to " + address + reason, cause);
     }
     return now;
   }
@@ -96,10 +110,15 @@ final class ConnectionMonitor implements AutoCloseable {
   private void reconnect() {
     try {
       connect();
-      LOG.info("reconnected to {}", address);
+      LOG.info("connected to {}", address);
+      logged.clear();
     } catch (IOException e) {
-      disconnectCause = e;
-      LOG.debug("not connected to {} yet", address, e);
+      disconnect(e);
+      if (!Thread.currentThread().isInterrupted()
+          && logged.size() < MAX_LOGGED
+          && logged.add(String.valueOf(e.getMessage()))) {
+        LOG.warn("cannot connect to {}, retrying: {}", address, e.getMessage());
+      }
     }
   }
 

@@ -15,12 +15,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class RedisTransport implements Transport {
   private final LettuceClient client;
-  private final ChannelSubscriptions readers = new ChannelSubscriptions();
+  private final ChannelSubscriptions readers;
   private final ConnectionMonitor upkeep;
   private final AsyncPublisher outbox;
   private final AtomicBoolean closed = new AtomicBoolean();
 
-  private RedisTransport(RedisAddress address, RedisTimeouts timing) {
+  private RedisTransport(RedisAddress address, RedisTimeouts timing, boolean lazy)
+      throws IOException {
+    Path trusted = address.trusted();
+    if (trusted != null && !Files.isReadable(trusted)) {
+      throw new IOException("cannot read trusted certificates: " + trusted);
+    }
+    this.readers = new ChannelSubscriptions(lazy);
     this.client = new LettuceClient(address, timing);
     this.upkeep =
         new ConnectionMonitor(
@@ -39,11 +45,7 @@ public final class RedisTransport implements Transport {
   }
 
   static RedisTransport connect(RedisAddress address, RedisTimeouts timing) throws IOException {
-    Path trusted = address.trusted();
-    if (trusted != null && !Files.isReadable(trusted)) {
-      throw new IOException("cannot read trusted certificates: " + trusted);
-    }
-    RedisTransport transport = new RedisTransport(address, timing);
+    RedisTransport transport = new RedisTransport(address, timing, false);
     try {
       transport.upkeep.start();
       return transport;
@@ -51,6 +53,22 @@ public final class RedisTransport implements Transport {
       transport.client.close();
       throw e;
     }
+  }
+
+  /**
+   * Returns a transport at once, and connects in the background, so that an application can start
+   * while Redis is down. It tries until it is closed, and logs each new reason for a failure as a
+   * warning.
+   *
+   * <p>Subscriptions made without a connection take effect when there is one. A drone therefore
+   * waits for Redis, and so does a run, for as long as it waits for its drones.
+   *
+   * @throws IOException if the address's trusted certificates cannot be read
+   */
+  public static RedisTransport connectLazily(RedisAddress address) throws IOException {
+    RedisTransport transport = new RedisTransport(address, RedisTimeouts.DEFAULT, true);
+    transport.upkeep.startInBackground();
+    return transport;
   }
 
   /**
@@ -66,6 +84,7 @@ public final class RedisTransport implements Transport {
 
   /**
    * Subscribes to channels and waits until Redis confirms each; see {@link Transport#subscribe}.
+   * Without a connection this throws, unless the transport {@linkplain #connectLazily is lazy}.
    */
   @Override
   public Subscription subscribe(String... channels) throws IOException {

@@ -141,7 +141,7 @@ public final class Leader {
   }
 
   /** Announces the run, and drives the state machine until the drones are released. */
-  private void run(Message.Announcement announcement) throws IOException, InterruptedException {
+  private void run(Message.Announcement announcement) throws InterruptedException {
     Header header = new Header(Header.VERSION, runId, process, process, 0, clock.wallNanos());
     Optional<String> refusal = outbox.refusal(new Envelope(header, announcement));
     if (refusal.isPresent()) {
@@ -162,13 +162,15 @@ public final class Leader {
       while (machine.state() != LeaderStateMachine.State.OVER) {
         turn(machine, inbox.next(machine, TICK));
       }
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException e) { // from subscribing, so nothing has been announced
+      reports.unreachable(e);
+    } catch (RuntimeException e) {
       // Not journaled, since ending the load is always safe.
       outbox.send(machine.order(Message.Order.RELEASE, "the leader failed", now()), false);
       throw e;
     }
     if (load.isEmpty()) {
-      reports.notStarted(machine);
+      reports.notStarted(machine, outbox.failure());
     }
   }
 

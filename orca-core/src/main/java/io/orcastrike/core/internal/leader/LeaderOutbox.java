@@ -10,15 +10,34 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends the leader's messages. Failures are only logged, since the protocol repeats them. */
-record LeaderOutbox(Transport transport, Codec codec) {
+/**
+ * Sends the leader's messages. A failure is not thrown, since the protocol repeats them.
+ *
+ * <p>Used by one thread: the leader's.
+ */
+final class LeaderOutbox {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderOutbox.class);
 
   /** Leaves room for a signature. */
   private static final int MAX_ANNOUNCE_BYTES = Codec.MAX_BYTES - 1_024;
+
+  private final Transport transport;
+  private final Codec codec;
+  private @Nullable IOException failure;
+
+  LeaderOutbox(Transport transport, Codec codec) {
+    this.transport = transport;
+    this.codec = codec;
+  }
+
+  /** Returns why the latest message was not sent, if it was not. */
+  Optional<IOException> failure() {
+    return Optional.ofNullable(failure);
+  }
 
   /** Says why an announcement is too large, if it is. It would otherwise be lost silently. */
   Optional<String> refusal(Envelope announcement) {
@@ -60,7 +79,9 @@ record LeaderOutbox(Transport transport, Codec codec) {
   private void publish(String channel, byte[] message) {
     try {
       transport.publish(channel, message);
+      failure = null;
     } catch (IOException e) {
+      failure = e;
       LOG.debug("the leader failed to send a message; will retry", e);
     }
   }

@@ -26,6 +26,7 @@ import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
+import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
@@ -90,12 +91,27 @@ final class ReportAssembler {
     return fail(Verdict.INTERNAL_ERROR, "the run failed unexpectedly: " + masked);
   }
 
-  /** Records why the state machine started no load, unless the leader itself has failed. */
-  void notStarted(LeaderStateMachine machine) {
-    if (failure == null) {
-      Verdict verdict = machine.prepareFailed() ? Verdict.NOT_PREPARED : Verdict.NO_QUORUM;
-      fail(verdict, machine.failure().orElse(""));
+  /**
+   * Records why the state machine started no load, unless the leader itself has failed.
+   *
+   * @param unsent why the leader's last message was not sent, if it was not
+   */
+  void notStarted(LeaderStateMachine machine, Optional<IOException> unsent) {
+    if (failure != null) {
+      return;
     }
+    if (machine.prepareFailed()) {
+      fail(Verdict.NOT_PREPARED, machine.failure().orElse(""));
+    } else if (unsent.isPresent() && !isEnding()) {
+      unreachable(unsent.get());
+    } else {
+      fail(Verdict.NO_QUORUM, machine.failure().orElse(""));
+    }
+  }
+
+  /** Records that no load started because the transport does not work. */
+  void unreachable(IOException cause) {
+    fail(Verdict.NO_QUORUM, "cannot reach the drones: " + cause.getMessage());
   }
 
   /** Records why the run ends early. The first reason wins. */
