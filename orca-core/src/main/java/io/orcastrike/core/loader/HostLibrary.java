@@ -43,15 +43,16 @@ public final class HostLibrary {
     }
   }
 
+  /** The first that has a package owns it, so orca-websocket precedes orca-http. */
   private static final List<HostLibrary> ALL =
       List.of(
           api(Mode.SHARED, ORCA, "orca-api", "io.orcastrike.api.LoadTest"),
-          api(Mode.SHARED_IF_PRESENT, ORCA, "orca-http", "io.orcastrike.http.Http"),
           api(
               Mode.SHARED_IF_PRESENT,
               ORCA,
               "orca-websocket",
               "io.orcastrike.http.websocket.WebSockets"),
+          api(Mode.SHARED_IF_PRESENT, ORCA, "orca-http", "io.orcastrike.http.Http"),
           service("orca-http2"),
           service("orca-native-tls"),
           new HostLibrary(
@@ -135,13 +136,26 @@ public final class HostLibrary {
 
   /** Returns how the host provides a class, or null if it does not. */
   static @Nullable Mode modeOf(String className) {
+    HostLibrary owner = of(className);
+    return owner == null ? null : owner.mode;
+  }
+
+  /** Returns the library that a class belongs to, or null if it is none of the host's. */
+  static @Nullable HostLibrary of(String className) {
     String name = packageOf(className);
     for (HostLibrary each : ALL) {
       if (each.hasPackage.test(name)) {
-        return each.mode;
+        return each;
       }
     }
     return null;
+  }
+
+  /** Tells whether this is a module of Orca, and no class file of it exists. */
+  boolean isMissingModule(Predicate<String> fileExists) {
+    return group.equals(ORCA)
+        && apiClass != null
+        && !fileExists.test(apiClass.replace('.', '/') + ".class");
   }
 
   /** Tells whether a class belongs to a shared library. */

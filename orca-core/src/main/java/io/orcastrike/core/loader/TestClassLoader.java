@@ -117,7 +117,15 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
       throw new ClassNotFoundException(
           "cannot read class %s: %s".formatted(name, e.getMessage()), e);
     }
+    HostLibrary owner = HostLibrary.of(name);
+    if (owner != null && owner.isMissingModule(this::existsHereOrInHost)) {
+      throw new MissingModuleError(owner);
+    }
     throw new ClassNotFoundException(name + " not found on the test class path");
+  }
+
+  private boolean existsHereOrInHost(String file) {
+    return host.getResource(file) != null || findResource(file) != null;
   }
 
   private boolean isCopied(String name) throws IOException {

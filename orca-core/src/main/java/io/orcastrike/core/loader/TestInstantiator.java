@@ -46,7 +46,10 @@ final class TestInstantiator {
           "add \"public %s() {}\" and read values from Parameters".formatted(found.getSimpleName()),
           e);
     } catch (InvocationTargetException e) {
-      throw constructorThrew(found, e.getCause() == null ? e : e.getCause());
+      Throwable thrown = e.getCause() == null ? e : e.getCause();
+      throw thrown instanceof MissingModuleError
+          ? unlinked(found.getName(), thrown)
+          : constructorThrew(found, thrown);
     } catch (ReflectiveOperationException | LinkageError | SecurityException e) {
       throw unlinked(found.getName(), e);
     }
@@ -162,6 +165,13 @@ final class TestInstantiator {
   }
 
   private TestNotFoundException unlinked(String name, Throwable thrown) {
+    if (thrown instanceof MissingModuleError missing) {
+      return notFound(
+          "class %s needs %s".formatted(name, missing.module()),
+          "a test gets Orca's modules from the application that loads it, which lacks this one",
+          "add the dependency %s to that application".formatted(missing.module()),
+          thrown);
+    }
     if (thrown instanceof UnsupportedClassVersionError) {
       return notFound(
           "cannot load class %s: %s".formatted(name, thrown.getMessage()),
