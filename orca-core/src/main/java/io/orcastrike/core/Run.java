@@ -12,7 +12,8 @@ import java.util.Optional;
  * A run in progress. It does not keep the JVM alive, so it ends when the program exits. Swarm
  * drones then detect that their leader is gone.
  *
- * <p>Closing a run stops it and waits for its end, so that no load outlives a {@code try} block.
+ * <p>Closing a run stops it and waits for its end, so that no load outlives a {@code try} block. A
+ * run that has ended keeps its report and last status, but none of the test's classes.
  *
  * <p>Safe for use by many threads.
  */

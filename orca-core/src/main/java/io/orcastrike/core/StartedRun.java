@@ -21,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -33,13 +34,26 @@ final class StartedRun implements Run {
   private static final Logger LOG = LoggerFactory.getLogger(StartedRun.class);
 
   private final String id;
-  private final Leader leader;
   private final FutureTask<RunReport> result;
 
-  private StartedRun(String id, Leader leader, FutureTask<RunReport> result) {
+  /** Empty after the run, which an application may keep: the leader holds the test's classes. */
+  private volatile Optional<Leader> leader;
+
+  private volatile Optional<Progress> lastProgress = Optional.empty();
+
+  private StartedRun(String id, Leader leading, Callable<RunReport> lead) {
     this.id = id;
-    this.leader = leader;
-    this.result = result;
+    this.leader = Optional.of(leading);
+    this.result =
+        new FutureTask<>(
+            () -> {
+              try {
+                return lead.call();
+              } finally {
+                lastProgress = leading.progress();
+                leader = Optional.empty();
+              }
+            });
   }
 
   static Run start(Orca.Builder asked) throws TestNotFoundException {
@@ -79,9 +93,9 @@ final class StartedRun implements Run {
             new RunSinks(asked.sinks, folder.path()),
             new RunProbes(asked.probes, asked.clock, test.plan().targetMetrics(), test.mask()),
             isLocal ? asked.drones : asked.swarmSize);
-    FutureTask<RunReport> result = new FutureTask<>(() -> lead(leader, local, folder, log));
-    Thread.ofPlatform().name("orca-leader").daemon().start(result);
-    return new StartedRun(id, leader, result);
+    StartedRun run = new StartedRun(id, leader, () -> lead(leader, local, folder, log));
+    Thread.ofPlatform().name("orca-leader").daemon().start(run.result);
+    return run;
   }
 
   private static RunReport lead(
@@ -106,7 +120,7 @@ final class StartedRun implements Run {
 
   @Override
   public Optional<Progress> progress() {
-    return leader.progress();
+    return leader.flatMap(Leader::progress).or(() -> lastProgress);
   }
 
   @Override
@@ -120,17 +134,24 @@ final class StartedRun implements Run {
 
   @Override
   public void stop(Verdict verdict, String reason) {
-    leader.end(new StopReason(verdict, Notice.Kind.STEERING, reason, false));
+    end(new StopReason(verdict, Notice.Kind.STEERING, reason, false));
   }
 
   @Override
   public void abort(Verdict verdict, String reason) {
-    leader.end(new StopReason(verdict, Notice.Kind.STEERING, reason, true));
+    end(new StopReason(verdict, Notice.Kind.STEERING, reason, true));
+  }
+
+  private void end(StopReason ending) {
+    leader.ifPresent(leading -> leading.end(ending));
   }
 
   @Override
   public SteeringResponse steer(SteeringCommand command, String by) throws InterruptedException {
-    return leader.steer(command, by);
+    Optional<Leader> leading = leader;
+    return leading.isPresent()
+        ? leading.get().steer(command, by)
+        : SteeringResponse.no("the run has ended");
   }
 
   @Override

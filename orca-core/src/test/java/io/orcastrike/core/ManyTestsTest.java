@@ -20,15 +20,10 @@ import io.orcastrike.core.loader.Compiled;
 import io.orcastrike.core.loader.Jar;
 import io.orcastrike.core.loader.JarLoader;
 import io.orcastrike.core.transport.InProcessTransport;
-import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.Clock;
-import io.orcastrike.spi.LoadedBundle;
-import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestLoader;
-import io.orcastrike.spi.TestNotFoundException;
 import java.lang.management.ManagementFactory;
-import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,8 +32,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,34 +74,8 @@ class ManyTestsTest {
       """;
 
   @TempDir Path folder;
-  private final Queue<WeakReference<ClassLoader>> loaders = new ConcurrentLinkedQueue<>();
   private final TestLoader jars = new JarLoader();
-  private final TestLoader loader = test -> new Watched(jars.find(test));
-
-  private final class Watched implements TestBundle {
-    private final TestBundle found;
-
-    Watched(TestBundle found) {
-      this.found = found;
-    }
-
-    @Override
-    public String address() {
-      return found.address();
-    }
-
-    @Override
-    public List<LockedFile> lock() {
-      return found.lock();
-    }
-
-    @Override
-    public LoadedBundle open() throws TestNotFoundException {
-      LoadedBundle loaded = found.open();
-      loaders.add(new WeakReference<>(loaded.classLoader()));
-      return loaded;
-    }
-  }
+  private final WatchingLoader loader = new WatchingLoader(jars);
 
   @BeforeEach
   void compile() throws Exception {
@@ -136,7 +103,7 @@ class ManyTestsTest {
     SwarmDrone drone = Orca.drone(loader, swarm).name("drone").start();
     try {
       run(swarm, 0);
-      collect();
+      loader.collect();
       Levels before = Levels.now();
       List<RunReport> kept = new ArrayList<>();
       for (int i = 1; i < RUNS; i++) {
@@ -146,10 +113,10 @@ class ManyTestsTest {
         prepare(i);
       }
       // A leader's and a drone's loader each of the runs, and one each of the others.
-      assertThat(loaders).hasSizeBetween(RUNS * 2 + (TESTS - RUNS) * 9 / 10, RUNS + TESTS);
-      collect();
+      assertThat(loader.opened()).isBetween(RUNS * 2 + (TESTS - RUNS) * 9 / 10, RUNS + TESTS);
+      loader.collect();
       assertThat(kept).hasSize(RUNS - 1);
-      assertThat(held()).as("loaders that are still held").isZero();
+      assertThat(loader.held()).as("loaders that are still held").isZero();
       Levels.now().assertNotAbove(before);
     } finally {
       drone.close();
@@ -213,17 +180,6 @@ class ManyTestsTest {
 
   private Path jar(int number) {
     return folder.resolve("t%s.jar".formatted(number));
-  }
-
-  private long held() {
-    return loaders.stream().filter(each -> !each.refersTo(null)).count();
-  }
-
-  /** Some threads end just after they have said so. */
-  private void collect() {
-    for (int i = 0; i < 50 && held() > 0; i++) {
-      System.gc();
-    }
   }
 
   private record Levels(long threads, long files, long classes) {

@@ -1,0 +1,59 @@
+package io.orcastrike.core;
+
+import io.orcastrike.result.LockedFile;
+import io.orcastrike.spi.LoadedBundle;
+import io.orcastrike.spi.TestBundle;
+import io.orcastrike.spi.TestLoader;
+import io.orcastrike.spi.TestNotFoundException;
+import java.lang.ref.WeakReference;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/** Tells how many class loaders of the tests that it has opened are still reachable. */
+final class WatchingLoader implements TestLoader {
+  private final Queue<WeakReference<ClassLoader>> loaders = new ConcurrentLinkedQueue<>();
+  private final TestLoader loader;
+
+  WatchingLoader(TestLoader loader) {
+    this.loader = loader;
+  }
+
+  @Override
+  public TestBundle find(String test) throws TestNotFoundException {
+    TestBundle found = loader.find(test);
+    return new TestBundle() {
+      @Override
+      public String address() {
+        return found.address();
+      }
+
+      @Override
+      public List<LockedFile> lock() {
+        return found.lock();
+      }
+
+      @Override
+      public LoadedBundle open() throws TestNotFoundException {
+        LoadedBundle loaded = found.open();
+        loaders.add(new WeakReference<>(loaded.classLoader()));
+        return loaded;
+      }
+    };
+  }
+
+  int opened() {
+    return loaders.size();
+  }
+
+  long held() {
+    return loaders.stream().filter(each -> !each.refersTo(null)).count();
+  }
+
+  /** Some threads end just after they have said so. */
+  void collect() {
+    for (int i = 0; i < 50 && held() > 0; i++) {
+      System.gc();
+    }
+  }
+}
