@@ -20,7 +20,7 @@ module io.orcastrike.core {
   exports io.orcastrike.result;
   exports io.orcastrike.spi;
   exports io.orcastrike.core.internal.bundle to
-      io.orcastrike.report;
+      io.orcastrike.report, io.orcastrike.testkit;
   exports io.orcastrike.core.internal.debug to
       io.orcastrike.testkit;
   exports io.orcastrike.core.internal.metrics to

@@ -39,9 +39,29 @@ public interface DroneContext {
   void requirePermitted(Target target);
 
   /**
+   * Hands a resource to the drone, which closes it at the end of the run. Orca's own clients hand
+   * themselves over in {@code open(drone)}.
+   *
+   * <pre>{@code
+   * pool = drone.closeAtEnd(new HikariDataSource(config));
+   * drone.closeAtEnd(executor::shutdownNow);
+   * }</pre>
+   *
+   * <p>Resources are closed after the users' {@linkplain Iteration#userState state} and after
+   * {@link LoadTest#cleanup()}, even if {@code prepare} failed. Each is closed once, newest first.
+   * A {@code close} that throws, or is interrupted after 10 s, causes a warning, and the others are
+   * still closed. The drone waits 30 s for all of them.
+   *
+   * @return the resource
+   * @throws IllegalStateException if the drone has begun to close its resources, or already has
+   *     10,000; the resource is then closed at once
+   */
+  <T extends AutoCloseable> T closeAtEnd(T resource);
+
+  /**
    * Adds to a custom counter from outside an iteration, such as from a listener's thread. Calls
-   * count from the end of the plan's shortest warm-up until {@link LoadTest#cleanup()} returns, and
-   * are ignored at other times.
+   * count from the end of the plan's shortest warm-up until the drone has {@linkplain #closeAtEnd
+   * closed its resources}, and are ignored at other times.
    *
    * @throws IllegalArgumentException if the name is blank
    * @see Iteration#count
@@ -59,7 +79,7 @@ public interface DroneContext {
 
   /**
    * Reports a free-form result, which appears under this drone's name in the run's result. The last
-   * value for a name wins. Calls after {@link LoadTest#cleanup()} are ignored.
+   * value for a name wins. Calls after the drone has closed its resources are ignored.
    *
    * @throws IllegalArgumentException if this drone's results would exceed 32 KB
    */

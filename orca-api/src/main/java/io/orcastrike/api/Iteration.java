@@ -98,7 +98,8 @@ public interface Iteration {
    * Returns state that the user keeps across iterations, such as a login or a connection. It is
    * created on first use. If it is {@link AutoCloseable}, it is closed when the user ends, newest
    * first. In the open model, that happens after each iteration, and closing does not count towards
-   * the iteration's time.
+   * the iteration's time. After the load, the drone waits 10 s for all users' state before it
+   * closes its clients. A {@code close} that throws or takes longer causes a warning.
    *
    * <pre>{@code
    * String token = it.userState("login", () -> logIn(it));

@@ -43,15 +43,18 @@ public interface LoadTest {
   default void tearDown(Parameters parameters, Map<String, String> values) throws Exception {}
 
   /**
-   * Prepares this drone, once per run, before it joins. Open clients and connection pools here.
+   * Prepares this drone, once per run, before it joins. Open clients and connection pools here. The
+   * drone closes those that were opened with {@code open(drone)} or given to {@link
+   * DroneContext#closeAtEnd}.
    *
    * @throws Exception keeps this drone out of the run, with its reason
    */
   default void prepare(DroneContext context) throws Exception {}
 
   /**
-   * Closes what {@link #prepare} opened, once per run and drone, after the last iteration, even if
-   * {@code prepare} failed.
+   * Does a drone's last work, once per run, even if {@link #prepare} failed. Most tests need none.
+   * It is called after the users' state is closed, while the drone's {@linkplain
+   * DroneContext#closeAtEnd resources} are still open, and is interrupted after 10 s.
    *
    * @throws Exception is reported as a warning and does not change the result
    */

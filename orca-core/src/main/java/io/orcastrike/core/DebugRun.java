@@ -4,6 +4,7 @@ import io.orcastrike.api.Scenario;
 import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.debug.StandaloneIteration;
+import io.orcastrike.core.internal.drone.Cleanup;
 import io.orcastrike.core.internal.drone.DroneSettings;
 import io.orcastrike.core.internal.drone.DroneTestContext;
 import io.orcastrike.core.internal.drone.DroneWarmUp;
@@ -158,11 +159,11 @@ public record DebugRun(
         if (failure.isEmpty()) {
           results =
               earlier.isPresent()
-                  ? List.of(runOnce(drone, earlier.get(), writes))
-                  : runOnce(drone, writes);
+                  ? List.of(runOnce(drone, earlier.get(), writes, warnings))
+                  : runOnce(drone, writes, warnings);
         }
       } finally {
-        drone.cleanUp().ifPresent(warnings::add);
+        warnings.addAll(drone.cleanUp());
         drone.loaded().close();
       }
       if (failure.isEmpty() && earlier.isEmpty()) {
@@ -201,34 +202,40 @@ public record DebugRun(
     }
   }
 
-  private static List<ScenarioResult> runOnce(DroneTestContext test, WriteRecorder writes)
+  private static List<ScenarioResult> runOnce(
+      DroneTestContext test, WriteRecorder writes, List<String> warnings)
       throws InterruptedException {
     List<ScenarioResult> results = new ArrayList<>();
     for (Schedule schedule : test.plan().schedules()) {
       for (int place = 0; place < schedule.workload().scenarios().size(); place++) {
-        results.add(runOnce(test, schedule, StandaloneIteration.first(schedule, place, writes)));
+        StandaloneIteration first = StandaloneIteration.first(schedule, place, writes);
+        results.add(runOnce(test, schedule, first, warnings));
       }
     }
     return results;
   }
 
   private static ScenarioResult runOnce(
-      DroneTestContext test, EarlierIteration earlier, WriteRecorder writes)
+      DroneTestContext test, EarlierIteration earlier, WriteRecorder writes, List<String> warnings)
       throws InterruptedException {
     Schedule schedule = earlier.schedule(test.plan());
     return runOnce(
         test,
         schedule,
-        new StandaloneIteration(schedule, earlier.number(), earlier.user(schedule), writes));
+        new StandaloneIteration(schedule, earlier.number(), earlier.user(schedule), writes),
+        warnings);
   }
 
   private static ScenarioResult runOnce(
-      DroneTestContext test, Schedule schedule, StandaloneIteration iteration)
+      DroneTestContext test,
+      Schedule schedule,
+      StandaloneIteration iteration,
+      List<String> warnings)
       throws InterruptedException {
     ClassLoader tests = test.loaded().classLoader();
     SecretMask mask = test.mask();
     Scenario scenario = iteration.scenario();
-    try (iteration) {
+    try {
       long begin = System.nanoTime();
       Optional<Throwable> failure =
           TestCodeRunner.call("orca-iteration", tests, MAX_TIME, () -> false, iteration::run);
@@ -240,6 +247,9 @@ public record DebugRun(
           failure.map(mask::exception),
           errors(scenario.name(), iteration.events(), failure, test),
           iteration.events().stream().map(event -> withoutSecrets(event, mask)).toList());
+    } finally {
+      TestCodeRunner.call("orca-cleanup", tests, Cleanup.LIMIT, () -> false, iteration::endUser)
+          .ifPresent(e -> warnings.add(Cleanup.stateFailed(1, TestCodeRunner.text(e, mask))));
     }
   }
 

@@ -114,7 +114,7 @@ public final class GrpcBuilder {
 
   /**
    * Creates the client, and waits up to 5 s for its shared channels to connect. If they cannot, the
-   * calls fail.
+   * calls fail. The drone closes the client at the end of the run.
    *
    * @throws io.orcastrike.api.NotPermittedException if the drone may not send load to the target
    */
@@ -125,7 +125,8 @@ public final class GrpcBuilder {
         .reportSetup("gRPC channels", channels == 0 ? "one per user" : Integer.toString(channels));
     CallSettings settings = new CallSettings(target, deadline, traced, headers, null, Set.of());
     GrpcClient client =
-        new GrpcClient(factory(target, credentials, customizer), channels, settings);
+        drone.closeAtEnd(
+            new GrpcClient(factory(target, credentials, customizer), channels, settings));
     client.connect();
     return client;
   }

@@ -15,8 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The channels from one drone to one gRPC target. Open it in {@code prepare} and close it in {@code
- * cleanup}.
+ * The channels from one drone to one gRPC target. Open it in {@code prepare}; the drone closes it.
  *
  * <pre>{@code
  * grpc = GrpcClient.to("shop.example:443").channels(4).open(drone);

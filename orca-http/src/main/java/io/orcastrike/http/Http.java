@@ -14,7 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * The HTTP client of one drone. Open it in {@code prepare} and close it in {@code cleanup}.
+ * The HTTP client of one drone. Open it in {@code prepare}; the drone closes it.
  *
  * <pre>{@code
  * http = Http.to("https://shop.example").connectionsPerUser(6).open(drone);

@@ -349,7 +349,7 @@ public final class HttpBuilder {
 
   /**
    * Opens the client and warms it up for as long as the drone allows. The warm-up uses a loopback
-   * server, never the target.
+   * server, never the target. The drone closes the client at the end of the run.
    *
    * @throws IllegalArgumentException if the settings are wrong, naming every mistake
    * @throws io.orcastrike.api.NotPermittedException if the drone may not send load to the target;
@@ -368,13 +368,16 @@ public final class HttpBuilder {
     permission.accept(settings.origin());
     WarmUpClient.warmUp(settings, context);
     context.reportSetup("protocol", http2 ? "HTTP/2" : "HTTP/1.1");
-    Http http = new Http(settings, permission, () -> context.reportSetup("protocol", "HTTP/1.1"));
+    Http http =
+        drone.closeAtEnd(
+            new Http(settings, permission, () -> context.reportSetup("protocol", "HTTP/1.1")));
     http.eventLoops().forEach(context::watchEventLoop);
     return http;
   }
 
   /**
-   * Opens the client without warm-up or target checks, for unit tests.
+   * Opens the client without warm-up or target checks, for unit tests or the leader. The caller
+   * closes it.
    *
    * @throws IllegalArgumentException if the settings are wrong, naming every mistake
    */

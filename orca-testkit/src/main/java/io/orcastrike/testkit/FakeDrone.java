@@ -6,7 +6,9 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.api.client.WarmUp;
+import io.orcastrike.core.internal.bundle.OpenResources;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -21,11 +23,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fake drone for preparing a test without a swarm. It records results and custom metrics.
+ * A fake drone for preparing a test without a swarm. It records results and custom metrics. Close
+ * it to close the clients that the test opened.
  *
  * <p>Safe for use by many threads.
  */
-public final class FakeDrone implements DroneContext {
+public final class FakeDrone implements DroneContext, AutoCloseable {
   private final Parameters parameters;
   private final Map<String, String> values;
   private volatile @Nullable Set<Target> permitted;
@@ -33,6 +36,7 @@ public final class FakeDrone implements DroneContext {
   private final Map<String, Set<String>> setup = new ConcurrentHashMap<>();
   private final Map<String, Long> counters = new ConcurrentHashMap<>();
   private final Map<String, Queue<Long>> recorded = new ConcurrentHashMap<>();
+  private final OpenResources resources = new OpenResources();
   private final String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
 
   /** Creates a drone with no parameters and no {@code setUp} values. */
@@ -86,6 +90,37 @@ public final class FakeDrone implements DroneContext {
     if (permitted != null && !permitted.contains(target)) {
       throw new NotPermittedException(
           "target must be one of %s, was %s".formatted(permitted, target));
+    }
+  }
+
+  @Override
+  public <T extends AutoCloseable> T closeAtEnd(T resource) {
+    return resources.add(resource);
+  }
+
+  /**
+   * Closes the resources that were handed over, newest first, on the calling thread. It does not
+   * call the test's {@code cleanup}. Later calls do nothing.
+   *
+   * @throws IllegalStateException if any of them threw, after all were closed
+   */
+  @Override
+  public void close() {
+    List<Exception> failures = new ArrayList<>();
+    for (AutoCloseable resource : resources.take()) {
+      try {
+        resource.close();
+      } catch (Exception e) {
+        failures.add(e);
+      }
+    }
+    if (failures.stream().anyMatch(InterruptedException.class::isInstance)) {
+      Thread.currentThread().interrupt();
+    }
+    if (!failures.isEmpty()) {
+      var failure = new IllegalStateException("closing a resource failed", failures.removeFirst());
+      failures.forEach(failure::addSuppressed);
+      throw failure;
     }
   }
 

@@ -20,6 +20,22 @@ class FakesTest {
   private final FakeIteration it = new FakeIteration();
 
   @Test
+  void droneClosesAllResourcesOnceNewestFirst() {
+    List<String> closed = new ArrayList<>();
+    FakeDrone drone = new FakeDrone();
+    drone.closeAtEnd(() -> closed.add("first"));
+    drone.closeAtEnd(
+        () -> {
+          throw new IOException("broken");
+        });
+    drone.closeAtEnd(() -> closed.add("last"));
+
+    assertThatThrownBy(drone::close).hasRootCauseMessage("broken");
+    drone.close();
+    assertThat(closed).containsExactly("last", "first");
+  }
+
+  @Test
   void iterationRecordsEvents() throws Exception {
     String page = it.step("get", () -> "page");
     it.check("is a page", page.equals("page"));

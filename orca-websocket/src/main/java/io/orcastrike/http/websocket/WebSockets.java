@@ -21,7 +21,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The WebSocket client of one drone. Open it in {@code prepare} and close it in {@code cleanup}.
+ * The WebSocket client of one drone. Open it in {@code prepare}; the drone closes it.
  *
  * <pre>{@code
  * sockets = WebSockets.builder().open(drone);
@@ -236,9 +236,10 @@ public final class WebSockets implements AutoCloseable {
       return this;
     }
 
-    /** Returns the client, which counts its messages on the given drone. */
+    /** Returns the client. The drone counts its messages, and closes it at the end of the run. */
     public WebSockets open(DroneContext drone) {
-      return new WebSockets(
+      Objects.requireNonNull(drone, "drone");
+      Settings settings =
           new Settings(
               subprotocols,
               compression,
@@ -246,8 +247,8 @@ public final class WebSockets implements AutoCloseable {
               pingInterval,
               maxMessage,
               bufferMessages,
-              bufferBytes),
-          Objects.requireNonNull(drone, "drone"));
+              bufferBytes);
+      return drone.closeAtEnd(new WebSockets(settings, drone));
     }
 
     private static void requirePositive(String name, long value) {

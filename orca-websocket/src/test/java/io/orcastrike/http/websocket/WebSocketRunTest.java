@@ -13,6 +13,7 @@ import io.orcastrike.http.Http;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.OrcaAssertions;
 import io.orcastrike.testkit.TestSwarm;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 @Tag("machine")
 class WebSocketRunTest {
   private static final int USERS = 20;
+  private static final int CROWD = 500;
   private static final int BROADCASTS = 5;
 
   @Test
@@ -40,6 +42,20 @@ class WebSocketRunTest {
       int opened = (int) server.sent.get() - 200; // each got a welcome
       assertThat(opened).isBetween(1, 4);
       assertThat(server.closes.tryAcquire(opened, 30, TimeUnit.SECONDS)).isTrue();
+    } finally {
+      server.stop();
+    }
+  }
+
+  @Test
+  void closesEveryKeptSocketWithAHandshake() throws Exception {
+    JettyChat server = new JettyChat();
+    try (TestSwarm swarm = TestSwarm.of(2, () -> new Crowd(server))) {
+      RunReport report = swarm.test().start().await();
+      OrcaAssertions.assertThat(report).hasNoErrors();
+      assertThat(report.warnings()).noneMatch(warning -> warning.text().contains("closing"));
+      assertThat(server.sent).as("welcomes").hasValue(CROWD);
+      assertThat(server.closes.tryAcquire(CROWD, 30, TimeUnit.SECONDS)).isTrue();
     } finally {
       server.stop();
     }
@@ -73,14 +89,8 @@ class WebSocketRunTest {
     @Override
     public void prepare(DroneContext context) {
       drone = context;
-      http = Http.to(server.url()).connectionsPerUser(6).open();
+      http = context.closeAtEnd(Http.to(server.url()).connectionsPerUser(6).open());
       sockets = WebSockets.builder().open(context);
-    }
-
-    @Override
-    public void cleanup() {
-      sockets.close();
-      http.close();
     }
   }
 
@@ -101,6 +111,26 @@ class WebSocketRunTest {
                       .step("echo")
                       .request("x", "x"::equals))
           .build();
+    }
+  }
+
+  /** Users that all still have their sockets when the load ends. */
+  private static final class Crowd extends ChatTest {
+    Crowd(JettyChat server) {
+      super(server);
+    }
+
+    @Override
+    public Plan plan(Parameters parameters) {
+      return Plan.named("crowd")
+          .load("users", LoadProfile.users(CROWD).hold(Duration.ofSeconds(5)))
+          .scenario("stay", this::stay)
+          .build();
+    }
+
+    private void stay(Iteration it) throws Exception {
+      sockets.keep(it, "chat", () -> sockets.open(http.user(it), "/chat"));
+      it.pause(Duration.ofMillis(500));
     }
   }
 

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Owns an iteration and its user outside of any load. The iteration is the one that a drone runs,
@@ -92,7 +93,10 @@ public final class StandaloneIteration implements AutoCloseable {
   /** Runs the scenario's body and its end actions, and throws the first failure. */
   public void run() throws Exception {
     long now = clock.nanos();
-    Throwable failure = iteration.run(now, now);
+    rethrow(iteration.run(now, now));
+  }
+
+  private static void rethrow(@Nullable Throwable failure) throws Exception {
     if (failure instanceof Error error) {
       throw error;
     }
@@ -117,7 +121,12 @@ public final class StandaloneIteration implements AutoCloseable {
     log.happened(new IterationEvent.Pause(pause, true));
   }
 
-  /** Runs any remaining end actions, ends the user and closes its resources. */
+  /** Ends the user and closes its state, and throws the first failure. */
+  public void endUser() throws Exception {
+    rethrow(user.end());
+  }
+
+  /** Runs any remaining end actions, ends the user and closes its state. */
   @Override
   public void close() {
     Throwable failure = iteration.runEndActions();

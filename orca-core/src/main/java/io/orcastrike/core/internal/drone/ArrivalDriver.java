@@ -239,7 +239,7 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
     IterationRun iteration = new IterationRun(run, number, user, due);
     run.inFlight().enter(user);
     if (!run.admit(iteration, run.clock().nanos())) {
-      run.inFlight().leave(user);
+      run.inFlight().remove(user);
       slots.release();
       return;
     }
@@ -253,7 +253,6 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
                 iteration.run(run.clock().nanos(), slotFree);
               } finally {
                 run.inFlight().leave(user);
-                user.end();
                 release();
               }
             });

@@ -329,7 +329,7 @@ public final class Drone implements Runnable, AutoCloseable {
 
   private void cleanUp(DroneTestContext test) {
     try {
-      test.cleanUp().ifPresent(text -> LOG.warn("drone {}: {}", settings.name(), text));
+      test.cleanUp().forEach(text -> LOG.warn("drone {}: {}", settings.name(), text));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

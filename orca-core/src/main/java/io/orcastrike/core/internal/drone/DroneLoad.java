@@ -89,6 +89,11 @@ public final class DroneLoad {
     probe.watch(loops);
   }
 
+  /** Returns the users of each workload. */
+  List<InFlight> users() {
+    return parts.stream().map(part -> part.run.inFlight()).toList();
+  }
+
   /** Starts the drivers. No iteration starts before the run does. */
   public void start() {
     probe.start();
@@ -164,6 +169,7 @@ public final class DroneLoad {
     if (part.stoppedAt == 0 && part.driver.isStopped()) {
       part.stoppedAt = now;
       part.run.inFlight().close();
+      part.driver.end(); // wakes the users that wait for their next turn, so that they leave
     }
     if (aborted) {
       part.run.inFlight().close();
@@ -174,6 +180,9 @@ public final class DroneLoad {
       part.run.inFlight().running().filter(IterationRun::isPolling).forEach(IterationRun::abort);
     }
     boolean endless = part.cutAt != 0 && now - part.cutAt >= MAX_UNWINDING;
+    if (endless) {
+      part.run.inFlight().abandonRunning();
+    }
     part.done = part.stoppedAt != 0 && (endless || part.run.inFlight().isEmpty());
   }
 

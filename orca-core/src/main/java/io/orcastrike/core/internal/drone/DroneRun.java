@@ -12,7 +12,6 @@ import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.spi.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
@@ -38,7 +37,7 @@ final class DroneRun {
   private final HealthSampler health;
   private final CountAggregator sums = new CountAggregator();
   private final long startSkewMicros;
-  private @Nullable FutureTask<Optional<String>> cleanup;
+  private @Nullable FutureTask<List<String>> cleanup;
   private String failure = "";
   private long loadEnd;
   private int cut;
@@ -62,6 +61,7 @@ final class DroneRun {
     Partition partition = new Partition(begin.number(), begin.of());
     DroneLoad made = new DroneLoad(test.plan(), partition, clock, lease, t0, recorder);
     made.watch(test.eventLoops());
+    test.cleanup().awaits(made.users());
     test.background().start(recorder, clock, made::isMeasured);
     made.start();
     return made;
@@ -141,10 +141,6 @@ final class DroneRun {
 
   /** Returns the final report. Call after the last snapshot. */
   Message.FinalReport last() {
-    List<String> warnings = new ArrayList<>();
-    if (cleanup != null) {
-      cleanup.resultNow().ifPresent(warnings::add);
-    }
     return FinalReportBuilder.builder()
         .failure(
             load.failure().map(thrown -> TestCodeRunner.text(thrown, test.mask())).orElse(failure))
@@ -153,7 +149,7 @@ final class DroneRun {
         .endless(load.endless())
         .setup(test.setup())
         .results(test.results())
-        .warnings(warnings)
+        .warnings(cleanup == null ? List.of() : cleanup.resultNow())
         .asked(List.copyOf(test.parameters().asked()))
         .startSkewMicros(startSkewMicros)
         .stoppedMicros(load.stoppedMicros())

@@ -7,7 +7,6 @@ import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.api.client.WarmUp;
 import io.orcastrike.core.config.DroneLimits;
 import io.orcastrike.core.internal.bundle.SecretMask;
-import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.ledger.WriteIds;
 import io.orcastrike.core.internal.ledger.WriteRecorder;
 import io.orcastrike.core.internal.load.RunPlan;
@@ -21,13 +20,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * A loaded and planned test on a drone, and the context passed to its preparation.
@@ -35,7 +32,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p>Safe for use by many threads.
  */
 public final class DroneTestContext implements DroneContext, ClientContext {
-  private static final Duration MAX_CLEANUP = Duration.ofSeconds(10);
   private static final int MAX_RESULT_CHARACTERS = 32 * 1024;
 
   private final String drone;
@@ -52,7 +48,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
   private final Map<String, Set<String>> setup = new TreeMap<>();
   private final EventLoops eventLoops = new EventLoops();
   private final BackgroundRecorder background = new BackgroundRecorder();
-  private final AtomicBoolean cleanedUp = new AtomicBoolean();
+  private final Cleanup cleanup;
   private int resultCharacters;
 
   /** Plans the test; runs the author's {@code plan}. */
@@ -69,6 +65,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
     this.loaded = loaded;
     this.parameters = parameters;
     this.mask = new SecretMask(parameters);
+    this.cleanup = new Cleanup(loaded.test(), loaded.classLoader(), mask, Cleanup.LIMIT);
     this.values = announce.values();
     this.plan =
         RunPlan.of(
@@ -124,21 +121,22 @@ public final class DroneTestContext implements DroneContext, ClientContext {
     return new ErrorReader(loaded.test().getClass().getName(), mask);
   }
 
+  Cleanup cleanup() {
+    return cleanup;
+  }
+
   /**
-   * Calls the author's {@code cleanup}, the first time only.
+   * Performs the {@link Cleanup}, the first time only.
    *
    * @return what went wrong, as text
    */
-  public Optional<String> cleanUp() throws InterruptedException {
-    return cleanedUp.compareAndSet(false, true)
-        ? TestCodeRunner.call(
-                "orca-cleanup-" + drone,
-                loaded.classLoader(),
-                MAX_CLEANUP,
-                () -> false,
-                () -> loaded.test().cleanup())
-            .map(thrown -> "cleanup failed: " + TestCodeRunner.text(thrown, mask))
-        : Optional.empty();
+  public List<String> cleanUp() throws InterruptedException {
+    return cleanup.run();
+  }
+
+  @Override
+  public <T extends AutoCloseable> T closeAtEnd(T resource) {
+    return cleanup.resources().add(resource);
   }
 
   @Override

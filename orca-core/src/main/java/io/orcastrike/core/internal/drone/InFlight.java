@@ -1,27 +1,85 @@
 package io.orcastrike.core.internal.drone;
 
+import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The iterations of a workload that run now on this drone, each held by its user.
+ * The users of a workload on this drone, until they have closed their state, and the iterations
+ * that they run now.
  *
  * <p>Safe for use by many threads.
  */
 final class InFlight {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
+
   private final Set<User> users = ConcurrentHashMap.newKeySet();
+  private final AtomicLong failedToClose = new AtomicLong();
+  private final AtomicReference<@Nullable Throwable> closeFailure = new AtomicReference<>();
   private volatile boolean closed;
+  private volatile boolean abandoned;
 
   /** Lets a user run iterations. */
   void enter(User user) {
     users.add(user);
   }
 
-  /** Removes a user that has finished. */
+  /** Closes the state of a user that has finished, on its own thread, and removes the user. */
   void leave(User user) {
+    Thread.interrupted(); // an interrupt aimed at the last iteration must not affect closing
+    Throwable failure = user.end();
+    if (failure != null) {
+      failedToClose.incrementAndGet();
+      closeFailure.compareAndSet(null, failure);
+    }
+    remove(user);
+  }
+
+  /** Removes a user that has no state. */
+  void remove(User user) {
     users.remove(user);
+  }
+
+  /** Gives up on the iterations that are still running, since they ignore interrupts. */
+  void abandonRunning() {
+    abandoned = true;
+  }
+
+  /**
+   * Waits until all users have left, except those that are stuck in an abandoned iteration.
+   *
+   * @param deadline by {@link System#nanoTime}
+   */
+  void awaitLeaving(long deadline) throws InterruptedException {
+    while (users.stream().anyMatch(user -> !abandoned || user.running() == null)
+        && System.nanoTime() - deadline < 0) {
+      Thread.sleep(POLL_INTERVAL);
+    }
+  }
+
+  /** Interrupts the users that are closing their state, and returns how many there were. */
+  long interruptClosing() {
+    long interrupted = 0;
+    for (User user : users) {
+      interrupted += user.interruptClosing() ? 1 : 0;
+    }
+    return interrupted;
+  }
+
+  /** Returns how many users had state whose {@code close} threw. */
+  long failedToClose() {
+    return failedToClose.get();
+  }
+
+  /** Returns the first exception that closing a user's state threw. */
+  Optional<Throwable> closeFailure() {
+    return Optional.ofNullable(closeFailure.get());
   }
 
   /** Adds an iteration of a user who has entered; false when closed. */

@@ -45,9 +45,8 @@ final class IterationDriver implements WorkloadDriver {
       }
       share(user);
     } finally {
+      living.decrementAndGet(); // first, since closing the user's state is no part of the load
       run.inFlight().leave(user);
-      user.end();
-      living.decrementAndGet();
     }
   }
 

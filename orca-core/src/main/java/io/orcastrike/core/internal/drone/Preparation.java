@@ -215,7 +215,7 @@ public final class Preparation {
   private void cleanUp(DroneTestContext test) throws InterruptedException {
     // An interrupt aimed at the preparation must not affect cleanup.
     Thread.interrupted();
-    test.cleanUp().ifPresent(text -> LOG.warn("drone {}: {}", settings.name(), text));
+    test.cleanUp().forEach(text -> LOG.warn("drone {}: {}", settings.name(), text));
   }
 
   /** Says why a drone does not take part, with secrets masked. */

@@ -3,8 +3,6 @@ package io.orcastrike.core.internal.drone;
 import io.orcastrike.api.Iteration;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A virtual user: it runs one iteration at a time, and keeps state from one to the next.
@@ -12,8 +10,6 @@ import org.slf4j.LoggerFactory;
  * <p>Safe for use by many threads: those that an iteration starts act for its user.
  */
 public final class User {
-  private static final Logger LOG = LoggerFactory.getLogger(User.class);
-
   private final long number;
   private volatile @Nullable IterationRun running;
 
@@ -22,6 +18,9 @@ public final class User {
 
   /** The resource that was created last. */
   private @Nullable Resource kept;
+
+  /** The thread that is closing a resource. */
+  private @Nullable Thread closing;
 
   private record Resource(AutoCloseable resource, @Nullable Resource before) {}
 
@@ -116,8 +115,10 @@ public final class User {
     Resource newest = kept;
     if (newest == null) {
       states = null;
+      closing = null;
       return null;
     }
+    closing = Thread.currentThread();
     kept = newest.before;
     return newest.resource;
   }
@@ -133,20 +134,28 @@ public final class User {
     return this == other;
   }
 
-  /** Ends the user and closes its resources, newest first. */
-  public void end() {
+  /**
+   * Ends the user and closes its resources, newest first.
+   *
+   * @return the first exception that a resource threw
+   */
+  public @Nullable Throwable end() {
+    Throwable first = null;
     for (AutoCloseable resource = nextToClose(); resource != null; resource = nextToClose()) {
       try {
         resource.close();
-      } catch (Exception e) {
-        // Debug only: the iterations are already counted, and this may occur for every user.
-        // Types only: the text of either may hold a secret.
-        LOG.debug(
-            "failed to close state of user {}: {} threw {}",
-            number,
-            resource.getClass().getName(),
-            e.getClass().getName());
+      } catch (Throwable e) {
+        first = first == null ? e : first;
       }
     }
+    return first;
+  }
+
+  /** Interrupts the closing of a resource; false if none is being closed. */
+  synchronized boolean interruptClosing() {
+    if (closing != null) {
+      closing.interrupt();
+    }
+    return closing != null;
   }
 }

@@ -156,7 +156,6 @@ final class UserDriver implements WorkloadDriver, Runnable {
                   run.inFlight().enter(slot.user());
                   live(slot);
                   run.inFlight().leave(slot.user());
-                  slot.user().end();
                   slot.rest();
                 });
       }

@@ -1,0 +1,143 @@
+package io.orcastrike.core.internal.drone;
+
+import io.orcastrike.api.LoadTest;
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.bundle.OpenResources;
+import io.orcastrike.core.internal.bundle.TestCodeRunner;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
+
+/**
+ * Ends a test on a drone, in the order in which things depend on each other: the users' state is
+ * closed, then the test's {@code cleanup} is called, and then its resources are closed. Whatever
+ * fails or hangs becomes a warning, and the rest goes on.
+ *
+ * <p>Safe for use by many threads.
+ */
+public final class Cleanup {
+  /**
+   * The limit for the users' state, for {@code cleanup} and for each resource. All of it takes at
+   * most five times as long, which is less than a leader waits.
+   */
+  public static final Duration LIMIT = Duration.ofSeconds(10);
+
+  private static final int LIMITS_FOR_ALL_RESOURCES = 3;
+  private static final int MAX_LISTED = 3;
+
+  private final LoadTest test;
+  private final ClassLoader classLoader;
+  private final UnaryOperator<String> mask;
+  private final Duration limit;
+  private final OpenResources resources = new OpenResources();
+  private volatile List<InFlight> users = List.of();
+  private boolean done;
+
+  Cleanup(LoadTest test, ClassLoader classLoader, UnaryOperator<String> mask, Duration limit) {
+    this.test = test;
+    this.classLoader = classLoader;
+    this.mask = mask;
+    this.limit = limit;
+  }
+
+  OpenResources resources() {
+    return resources;
+  }
+
+  /** Names the users to wait for, by workload. Each user closes its state on its own thread. */
+  void awaits(List<InFlight> ofWorkloads) {
+    users = ofWorkloads;
+  }
+
+  /** Cleans up, and returns the warnings. Later calls wait for the first, and return none. */
+  synchronized List<String> run() throws InterruptedException {
+    List<String> warnings = new ArrayList<>();
+    if (!done) {
+      done = true;
+      try {
+        awaitUsers(warnings);
+        call(test::cleanup).ifPresent(text -> warnings.add("cleanup failed: " + text));
+      } finally {
+        closeResources(warnings);
+      }
+    }
+    return warnings;
+  }
+
+  private void awaitUsers(List<String> warnings) throws InterruptedException {
+    long deadline = System.nanoTime() + limit.toNanos();
+    for (InFlight workload : users) {
+      workload.awaitLeaving(deadline);
+    }
+    long failed = users.stream().mapToLong(InFlight::failedToClose).sum();
+    users.stream()
+        .flatMap(workload -> workload.closeFailure().stream())
+        .findFirst()
+        .ifPresent(first -> warnings.add(stateFailed(failed, TestCodeRunner.text(first, mask))));
+    long late = users.stream().mapToLong(InFlight::interruptClosing).sum();
+    if (late > 0) {
+      warnings.add(stateFailed(late, "did not finish within " + Formats.duration(limit)));
+    }
+  }
+
+  /** Returns the warning that the state of some users could not be closed. */
+  public static String stateFailed(long users, String reason) {
+    return "closing the state of %s failed: %s".formatted(Formats.plural(users, "user"), reason);
+  }
+
+  private void closeResources(List<String> warnings) throws InterruptedException {
+    List<AutoCloseable> open = resources.take();
+    Queue<String> failures = new ConcurrentLinkedQueue<>();
+    Future<?> closing =
+        TestCodeRunner.start(
+            "orca-cleanup",
+            classLoader,
+            () -> {
+              for (AutoCloseable each : open) {
+                call(each::close)
+                    .ifPresent(text -> failures.add("closing " + name(each) + " failed: " + text));
+              }
+              return true;
+            });
+    Duration all = limit.multipliedBy(LIMITS_FOR_ALL_RESOURCES);
+    try {
+      closing.get(all.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException e) {
+      warnings.add(
+          "resources were not closed within %s; closing continues in the background"
+              .formatted(Formats.duration(all)));
+    } catch (ExecutionException e) {
+      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+      warnings.add("closing resources failed: " + TestCodeRunner.text(cause, mask));
+    }
+    failures.stream().limit(MAX_LISTED).forEach(warnings::add);
+    if (failures.size() > MAX_LISTED) {
+      warnings.add(
+          "closing %s failed"
+              .formatted(Formats.plural(failures.size() - MAX_LISTED, "more resource")));
+    }
+  }
+
+  /** Returns what went wrong, as text. */
+  private Optional<String> call(TestCodeRunner.Action action) throws InterruptedException {
+    return TestCodeRunner.call("orca-cleanup", classLoader, limit, () -> false, action)
+        .map(thrown -> TestCodeRunner.text(thrown, mask));
+  }
+
+  /** Names the type only, since {@code toString} may hang or show a password. */
+  private static String name(AutoCloseable resource) {
+    Class<?> type = resource.getClass();
+    return type.isHidden() || type.isAnonymousClass()
+        ? "a resource of " + type.getNestHost().getSimpleName()
+        : type.getSimpleName();
+  }
+}

@@ -1,0 +1,134 @@
+package io.orcastrike.core.internal.drone;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.orcastrike.api.LoadTest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(30)
+class CleanupTest {
+  private static final LoadTest TEST =
+      parameters -> {
+        throw new UnsupportedOperationException();
+      };
+
+  private final List<String> closed = new CopyOnWriteArrayList<>();
+  private final Cleanup cleanup =
+      new Cleanup(
+          TEST,
+          getClass().getClassLoader(),
+          text -> text.replace("sesame", "***"),
+          Duration.ofMillis(500));
+
+  /** Equal to any other of its name. */
+  private record Client(String name, List<String> closed) implements AutoCloseable {
+    @Override
+    public void close() {
+      closed.add(name);
+    }
+  }
+
+  private Client open(String name) {
+    return cleanup.resources().add(new Client(name, closed));
+  }
+
+  @Test
+  void closesEachObjectOnceNewestFirst() throws Exception {
+    Client first = open("a");
+    open("b");
+    open("a");
+    assertThat(cleanup.resources().add(first)).isSameAs(first);
+
+    assertThat(cleanup.run()).isEmpty();
+    assertThat(cleanup.run()).isEmpty();
+    assertThat(closed).containsExactly("a", "b", "a");
+  }
+
+  @Test
+  void goesOnAfterFailuresAndListsTheFirst() throws Exception {
+    open("a");
+    for (int i = 0; i < 5; i++) {
+      String message = "sesame " + i;
+      cleanup
+          .resources()
+          .add(
+              () -> {
+                throw new IOException(message);
+              });
+    }
+
+    assertThat(cleanup.run())
+        .hasSize(4)
+        .startsWith("closing a resource of CleanupTest failed: IOException: *** 4")
+        .endsWith("closing 2 more resources failed");
+    assertThat(closed).containsExactly("a");
+  }
+
+  @Test
+  void goesOnAfterResourceThatIgnoresInterrupts() throws Exception {
+    Semaphore stuck = new Semaphore(0);
+    open("a");
+    cleanup.resources().add(stuck::acquireUninterruptibly);
+
+    assertThat(cleanup.run()).singleElement().asString().contains("did not return within 500 ms");
+    assertThat(closed).containsExactly("a");
+    stuck.release();
+  }
+
+  @Test
+  void stopsWaitingForManyHangingResources() throws Exception {
+    CountDownLatch stuck = new CountDownLatch(1);
+    CountDownLatch last = new CountDownLatch(1);
+    cleanup.resources().add(last::countDown);
+    for (int i = 0; i < 100; i++) {
+      cleanup.resources().add(stuck::await);
+    }
+
+    assertThat(cleanup.run()).first().asString().startsWith("resources were not closed within");
+    stuck.countDown();
+    last.await();
+  }
+
+  @Test
+  void interruptsUserWhoseStateHangs() throws Exception {
+    InFlight users = new InFlight();
+    User user = new User(0);
+    AutoCloseable hanging = new CountDownLatch(1)::await;
+    user.keep("hanging", () -> hanging);
+    users.enter(user);
+    Thread leaving = Thread.startVirtualThread(() -> users.leave(user));
+    cleanup.awaits(List.of(users));
+    open("a");
+
+    assertThat(cleanup.run())
+        .containsExactly("closing the state of 1 user failed: did not finish within 500 ms");
+    assertThat(closed).containsExactly("a");
+    leaving.join();
+  }
+
+  @Test
+  void closesAndRejectsResourceThatComesTooLate() throws Exception {
+    cleanup.run();
+
+    assertThatThrownBy(() -> open("late")).hasMessageContaining("the run has ended");
+    assertThat(closed).containsExactly("late");
+  }
+
+  @Test
+  void closesAndRejectsResourceBeyondTheLimit() {
+    for (int i = 0; i < 10_000; i++) {
+      open("kept");
+    }
+
+    assertThatThrownBy(() -> open("more")).hasMessageContainingAll("10,000", "userState");
+    assertThat(closed).containsExactly("more");
+  }
+}
