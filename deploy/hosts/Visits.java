@@ -35,13 +35,6 @@ public final class Visits implements LoadTest {
         Http.to(parameters.text("target", "http://target:8080")).sharedConnections(20).open(drone);
   }
 
-  @Override
-  public void cleanup() {
-    if (http != null) {
-      http.close();
-    }
-  }
-
   void visit(Iteration it) throws Exception {
     http.user(it).step("visit").get("/visit/{name}/{number}", name, it.number());
   }

@@ -28,9 +28,4 @@ public final class Catalog implements LoadTest {
   void browse(Iteration it) throws Exception {
     http.user(it).get("/catalog");
   }
-
-  @Override
-  public void cleanup() {
-    http.close();
-  }
 }

@@ -61,9 +61,4 @@ public final class KeycloakTest implements LoadTest {
   private static String refreshToken(Response tokens) {
     return tokens.json("/refresh_token", String.class);
   }
-
-  @Override
-  public void cleanup() {
-    http.close();
-  }
 }

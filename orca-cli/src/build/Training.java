@@ -61,7 +61,7 @@ public final class Training implements LoadTest {
   @Override
   public void prepare(DroneContext drone) {
     target = URI.create("http://localhost:" + drone.values().get("port") + "/");
-    jdk = HttpClient.newHttpClient();
+    jdk = drone.closeAtEnd(HttpClient.newHttpClient());
     orca = Http.to(target.toString()).sharedConnections(10).open(drone);
   }
 
@@ -70,12 +70,6 @@ public final class Training implements LoadTest {
     HttpResponse<String> response =
         iteration.step("get", () -> jdk.send(request, HttpResponse.BodyHandlers.ofString()));
     iteration.require("all of it", response.body().endsWith("]"));
-  }
-
-  @Override
-  public void cleanup() {
-    jdk.close();
-    orca.close();
   }
 
   @Override

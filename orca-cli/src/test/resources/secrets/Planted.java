@@ -50,6 +50,7 @@ public class Planted implements LoadTest {
     http = Http.to(url).header("X-Key", secret("header")).sharedConnections(2).open(drone);
     proxied = Http.to(url).proxy(url.replace("//", "//ann:" + encoded("proxy").replace("+", "%20") + "@")).sharedConnections(2).open(drone);
     sockets = WebSockets.builder().open(drone);
+    drone.closeAtEnd(() -> { throw exception("cleanup"); });
     drone.result(secret("result"), secret("result"));
   }
 
@@ -87,11 +88,6 @@ public class Planted implements LoadTest {
 
   @Override
   public void cleanup() {
-    if (http != null) {
-      sockets.close();
-      proxied.close();
-      http.close();
-    }
     throw exception("cleanup");
   }
 

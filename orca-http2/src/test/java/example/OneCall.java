@@ -27,9 +27,4 @@ public final class OneCall implements LoadTest {
   public void prepare(DroneContext drone) {
     http = Http.to(drone.parameters().text("target")).http2().connectionsPerUser(1).open(drone);
   }
-
-  @Override
-  public void cleanup() {
-    http.close();
-  }
 }

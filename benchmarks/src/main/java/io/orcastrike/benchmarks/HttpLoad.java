@@ -27,7 +27,6 @@ final class HttpLoad implements LoadTest {
   private final int rate;
   private final Duration length;
   private Call call = it -> {};
-  private AutoCloseable opened = () -> {};
 
   private interface Call {
     void run(Iteration iteration) throws Exception;
@@ -53,27 +52,21 @@ final class HttpLoad implements LoadTest {
     HttpBuilder builder = Http.to(target).sharedConnections(CONNECTIONS);
     switch (client) {
       case "orca-http" -> take(builder.open(drone));
-      case "cold" -> take(builder.open());
-      case "jdk" -> take(HttpClient.newHttpClient());
+      case "cold" -> take(drone.closeAtEnd(builder.open()));
+      case "jdk" -> take(HttpClient.newHttpClient(), drone);
       default ->
           throw new IllegalArgumentException(
               "client must be one of %s, was %s".formatted(CLIENTS, client));
     }
   }
 
-  @Override
-  public void cleanup() throws Exception {
-    opened.close();
-  }
-
   private void take(Http http) {
-    opened = http;
     call = it -> http.user(it).get("/");
   }
 
-  private void take(HttpClient jdk) {
+  private void take(HttpClient jdk, DroneContext drone) {
+    drone.closeAtEnd(jdk::shutdownNow);
     HttpRequest request = HttpRequest.newBuilder(URI.create(target + "/")).build();
-    opened = jdk::shutdownNow;
     call = it -> it.step("GET /", () -> jdk.send(request, BodyHandlers.ofByteArray()));
   }
 }

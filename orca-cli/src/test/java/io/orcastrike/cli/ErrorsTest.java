@@ -41,10 +41,6 @@ class ErrorsTest {
         public void prepare(DroneContext drone) {
           http = Http.to(drone.parameters().text("target")).sharedConnections(1).open(drone);
         }
-
-        public void cleanup() {
-          http.close();
-        }
       }
       """;
 

@@ -85,10 +85,6 @@ class SummaryFiguresTest {
           public void prepare(DroneContext drone) {
             http = Http.to("%s").sharedConnections(%s).open(drone);
           }
-
-          public void cleanup() {
-            http.close();
-          }
           """
               .formatted(server.address(), connections));
     }

@@ -43,9 +43,4 @@ public final class EchoLoad implements LoadTest {
       ClientCalls.blockingServerStreamingCall(channel, method, CallOptions.DEFAULT, words).next();
     }
   }
-
-  @Override
-  public void cleanup() {
-    Objects.requireNonNull(grpc).close();
-  }
 }

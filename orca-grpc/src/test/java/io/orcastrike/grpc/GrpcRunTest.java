@@ -127,11 +127,6 @@ class GrpcRunTest {
     private String secret(String name) {
       return parameters.secret(name).reveal();
     }
-
-    @Override
-    public void cleanup() {
-      grpc.close();
-    }
   }
 
   @Test

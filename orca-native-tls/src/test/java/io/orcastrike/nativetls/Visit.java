@@ -29,12 +29,6 @@ public final class Visit implements LoadTest {
     jdk = client.withoutNativeTls().open(drone);
   }
 
-  @Override
-  public void cleanup() {
-    standard.close();
-    jdk.close();
-  }
-
   private void visit(Iteration it) throws Exception {
     standard.user(it).get("/");
     jdk.user(it).get("/");

@@ -28,9 +28,4 @@ public final class PingTest implements LoadTest {
   public void prepare(DroneContext drone) {
     http = Http.to(PingServer.url()).sharedConnections(10).open(drone);
   }
-
-  @Override
-  public void cleanup() {
-    http.close();
-  }
 }

@@ -58,13 +58,6 @@ public final class $TYPE implements LoadTest {
     http = Http.to(context.values().get("target")).sharedConnections(100).open(context);
   }
 
-  @Override
-  public void cleanup() {
-    if (http != null) {
-      http.close();
-    }
-  }
-
   void visit(Iteration it) throws Exception {
     http.user(it)
         .step("page")

@@ -48,10 +48,6 @@ class JavaSourceTest {
         public void prepare(DroneContext drone) {
           http = Http.to(drone.parameters().text("target")).sharedConnections(2).open(drone);
         }
-
-        public void cleanup() {
-          http.close();
-        }
       }
       """;
 

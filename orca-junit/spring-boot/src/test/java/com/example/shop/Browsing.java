@@ -35,9 +35,4 @@ public class Browsing implements LoadTest {
   void browse(Iteration it) throws Exception {
     http.user(it).step("item").require(HttpCheck.json("/state", "available")).get("/items/7");
   }
-
-  @Override
-  public void cleanup() {
-    http.close();
-  }
 }

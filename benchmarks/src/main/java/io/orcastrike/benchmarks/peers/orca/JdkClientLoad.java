@@ -1,5 +1,6 @@
 package io.orcastrike.benchmarks.peers.orca;
 
+import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
@@ -35,7 +36,7 @@ public final class JdkClientLoad implements LoadTest {
   }
 
   @Override
-  public void cleanup() {
-    client.close();
+  public void prepare(DroneContext drone) {
+    drone.closeAtEnd(client);
   }
 }

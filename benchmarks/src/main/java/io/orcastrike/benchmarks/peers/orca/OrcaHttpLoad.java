@@ -65,9 +65,4 @@ public final class OrcaHttpLoad implements LoadTest {
       }
     }
   }
-
-  @Override
-  public void cleanup() {
-    http.close();
-  }
 }

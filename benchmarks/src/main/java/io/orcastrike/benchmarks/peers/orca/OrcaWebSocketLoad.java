@@ -44,10 +44,4 @@ public final class OrcaWebSocketLoad implements LoadTest {
     echo(it);
     it.pause(Duration.ofSeconds(1));
   }
-
-  @Override
-  public void cleanup() {
-    sockets.close();
-    http.close();
-  }
 }

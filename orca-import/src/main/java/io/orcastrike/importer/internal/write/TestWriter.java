@@ -137,11 +137,6 @@ public final class TestWriter {
       void visit(Iteration it) throws Exception {
         HttpUser user = http.user(it);
     %s  }
-
-      @Override
-      public void cleanup() {
-        http.close();
-      }
     %s}
     """
         .formatted(

@@ -68,13 +68,6 @@ public final class BoxOfficeTest implements LoadTest {
     requireNonNull(http).user(it).step("buy").post("/tickets/{id}", it.random().nextInt(1, 1001));
   }
 
-  @Override
-  public void cleanup() {
-    if (http != null) {
-      http.close();
-    }
-  }
-
   private static String server(Parameters parameters) {
     return parameters.text("server", "http://127.0.0.1:8080");
   }

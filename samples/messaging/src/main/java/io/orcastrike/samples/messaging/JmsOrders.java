@@ -30,7 +30,6 @@ public final class JmsOrders implements LoadTest {
 
   private @Nullable JmsShop ownShop;
   private Replies<String, String> replies;
-  private Connection connection;
   private Session session;
   private MessageProducer producer;
   private Queue replyQueue;
@@ -65,7 +64,8 @@ public final class JmsOrders implements LoadTest {
   public void prepare(DroneContext drone) throws JMSException {
     timeout = Orders.timeout(drone.parameters());
     replies = new Replies<>(drone, Orders.REPLIES, sender);
-    connection = connect(Orders.permittedBroker(drone));
+    Connection connection = drone.closeAtEnd(connect(Orders.permittedBroker(drone)));
+    drone.closeAtEnd(sender::shutdownNow);
     connection.setClientID(drone.runId() + "-" + drone.droneId());
     connection.setExceptionListener(replies::failAll);
     Session listening = connection.createSession();
@@ -98,14 +98,6 @@ public final class JmsOrders implements LoadTest {
     message.setJMSReplyTo(replyQueue);
     producer.send(message);
     return message.getJMSMessageID();
-  }
-
-  @Override
-  public void cleanup() throws JMSException {
-    sender.shutdownNow();
-    if (connection != null) {
-      connection.close();
-    }
   }
 
   static Connection connect(Target broker) throws JMSException {

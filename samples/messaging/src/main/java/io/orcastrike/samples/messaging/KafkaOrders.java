@@ -26,7 +26,6 @@ public final class KafkaOrders implements LoadTest {
 
   private @Nullable KafkaShop ownShop;
   private Replies<String, String> replies;
-  private KafkaListener listener;
   private KafkaProducer<String, String> producer;
   private Duration timeout;
   private String keyPrefix;
@@ -62,10 +61,13 @@ public final class KafkaOrders implements LoadTest {
     timeout = Orders.timeout(drone.parameters());
     keyPrefix = drone.runId() + "-" + drone.droneId() + "-";
     replies = new Replies<>(drone, Orders.REPLIES, sender);
-    listener = new KafkaListener(broker, this::receive, replies::failAll);
+    KafkaListener listener = new KafkaListener(broker, this::receive, replies::failAll);
+    drone.closeAtEnd(listener::stop);
     listener.brokersOf(Orders.REQUESTS, Orders.REPLIES).forEach(drone::requirePermitted);
     listener.start(Orders.REPLIES);
     producer = producer(broker, timeout.dividedBy(2)); // gives up first, and says why
+    drone.closeAtEnd(() -> producer.close(Duration.ofSeconds(1)));
+    drone.closeAtEnd(sender::shutdownNow);
     producer.partitionsFor(Orders.REQUESTS); // so that the first order need not wait for metadata
   }
 
@@ -92,17 +94,6 @@ public final class KafkaOrders implements LoadTest {
           }
         };
     producer.send(new ProducerRecord<>(Orders.REQUESTS, key, order), onAcknowledgement);
-  }
-
-  @Override
-  public void cleanup() throws InterruptedException {
-    sender.shutdownNow();
-    if (producer != null) {
-      producer.close(Duration.ofSeconds(1));
-    }
-    if (listener != null) {
-      listener.stop();
-    }
   }
 
   static KafkaProducer<String, String> producer(Target broker, Duration timeout) {

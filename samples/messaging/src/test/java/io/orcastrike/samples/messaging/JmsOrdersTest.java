@@ -66,12 +66,13 @@ class JmsOrdersTest {
   @Test
   void failsIterationWithWrongReply() throws Exception {
     JmsOrders test = new JmsOrders();
-    try (Connection rival = JmsOrders.connect(Target.of(broker))) {
+    try (FakeDrone drone =
+            new FakeDrone(Parameters.of(Map.of("timeout", "30s")), Map.of("broker", broker));
+        Connection rival = JmsOrders.connect(Target.of(broker))) {
       Session session = rival.createSession();
       var orders = session.createConsumer(session.createQueue("orders?consumer.priority=9"));
       rival.start();
-      test.prepare(
-          new FakeDrone(Parameters.of(Map.of("timeout", "30s")), Map.of("broker", broker)));
+      test.prepare(drone);
       var buying =
           new FutureTask<>(
               () -> {
@@ -85,8 +86,6 @@ class JmsOrdersTest {
       session.createProducer(order.getJMSReplyTo()).send(reply);
 
       assertThatThrownBy(buying::get).hasRootCauseMessage("required: the order is confirmed");
-    } finally {
-      test.cleanup();
     }
   }
 
@@ -99,7 +98,7 @@ class JmsOrdersTest {
     assertThatThrownBy(() -> test.prepare(drone)).hasMessageContainingAll(closed, "refused");
     assertThatThrownBy(() -> test.prepare(drone.permitting(Target.of(broker))))
         .isInstanceOf(NotPermittedException.class);
-    test.cleanup();
+    drone.close();
   }
 
   @Test

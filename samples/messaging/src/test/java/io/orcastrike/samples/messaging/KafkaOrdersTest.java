@@ -149,8 +149,7 @@ class KafkaOrdersTest {
       }
       assertThat(drones).allSatisfy(drone -> assertThat(drone.counters()).isEmpty());
     } finally {
-      tests.get(0).cleanup();
-      tests.get(1).cleanup();
+      drones.forEach(FakeDrone::close);
     }
   }
 
@@ -159,10 +158,11 @@ class KafkaOrdersTest {
     String alias = broker.replace("127.0.0.1", "localhost");
     for (String given : List.of(broker, alias)) {
       KafkaOrders test = new KafkaOrders();
-      assertThatThrownBy(() -> test.prepare(drone(given, "30s").permitting(Target.of(alias))))
-          .isInstanceOf(NotPermittedException.class)
-          .hasMessageEndingWith(broker);
-      test.cleanup();
+      try (FakeDrone drone = drone(given, "30s").permitting(Target.of(alias))) {
+        assertThatThrownBy(() -> test.prepare(drone))
+            .isInstanceOf(NotPermittedException.class)
+            .hasMessageEndingWith(broker);
+      }
     }
   }
 
@@ -170,14 +170,12 @@ class KafkaOrdersTest {
   @Order(Integer.MAX_VALUE)
   void failsOrderWhenBrokerIsGone() throws Exception {
     KafkaOrders test = new KafkaOrders();
-    try {
-      test.prepare(drone(broker, "4s"));
+    try (FakeDrone drone = drone(broker, "4s")) {
+      test.prepare(drone);
       stop();
       assertThatThrownBy(() -> test.buy(new FakeIteration()))
           .hasMessageStartingWith("cannot send the request with key run-1-")
           .hasCauseInstanceOf(org.apache.kafka.common.errors.TimeoutException.class);
-    } finally {
-      test.cleanup();
     }
   }
 

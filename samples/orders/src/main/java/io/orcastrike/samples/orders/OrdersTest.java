@@ -118,11 +118,4 @@ public final class OrdersTest implements LoadTest {
             .firstByteTimeout(drone.parameters().duration("timeout", ofSeconds(30)))
             .open(drone);
   }
-
-  @Override
-  public void cleanup() {
-    if (http != null) {
-      http.close();
-    }
-  }
 }

@@ -123,13 +123,6 @@ public final class ShopTest implements LoadTest {
     thinkTime = parameters.duration("thinkTime", ofMillis(300));
   }
 
-  @Override
-  public void cleanup() {
-    if (http != null) {
-      http.close();
-    }
-  }
-
   void browse(Iteration it) throws Exception {
     HttpUser shopper = http().user(it);
     shopper.step("catalog").check(HAS_ITEMS).get("/catalog");

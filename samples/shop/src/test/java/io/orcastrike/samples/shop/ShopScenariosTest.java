@@ -23,16 +23,18 @@ class ShopScenariosTest {
   private final Parameters parameters = Parameters.of(Map.of("latency", "0s"));
   private final ShopTest test = new ShopTest();
   private Map<String, String> values = Map.of();
+  private FakeDrone drone = new FakeDrone();
 
   @BeforeEach
   void setUp() throws IOException {
     values = test.setUp(parameters);
-    test.prepare(new FakeDrone(parameters, values));
+    drone = new FakeDrone(parameters, values);
+    test.prepare(drone);
   }
 
   @AfterEach
   void tearDown() {
-    test.cleanup();
+    drone.close();
     test.tearDown(parameters, values);
   }
 
