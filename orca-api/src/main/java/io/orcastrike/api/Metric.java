@@ -55,7 +55,8 @@ public sealed interface Metric {
   /**
    * Returns a percentile of response time over all scenarios.
    *
-   * @param percent above 0, at most 100, such as 99.9
+   * @param percent above 0, at most 100, such as 99.9; what looks like a share, 0.5 to below 1, is
+   *     rejected
    */
   static Latency percentile(double percent) {
     return new Latency(new Statistic.Percentile(percent), Selector.ALL, false);
@@ -281,7 +282,7 @@ public sealed interface Metric {
       return new ErrorRate(of.step(step));
     }
 
-    /** Passes if the metric is below the given share, 0 to 1. */
+    /** Passes if the metric is below the given share: 0.01 is 1%, and 1 is rejected. */
     public Threshold below(double share) {
       return Threshold.below(this, share);
     }
@@ -300,7 +301,7 @@ public sealed interface Metric {
   /** The pass rate of the named check. */
   record CheckRate(String check) implements Metric {
 
-    /** Passes if the metric is above the given share, 0 to 1. */
+    /** Passes if the metric is above the given share: 0.99 is 99%, and 1 is rejected. */
     public Threshold above(double share) {
       return Threshold.above(this, share);
     }
@@ -347,9 +348,14 @@ public sealed interface Metric {
    */
   record Dropped(Optional<String> workload) implements Metric {
 
-    /** Passes if the metric is below the given share, 0 to 1. */
+    /** Passes if the metric is below the given share: 0.01 is 1%, and 1 is rejected. */
     public Threshold below(double share) {
       return Threshold.below(this, share);
+    }
+
+    /** Passes if the metric is at most the given share, 0 to 1. With 1, all may be dropped. */
+    public Threshold atMost(double share) {
+      return Threshold.of(this, Threshold.Comparison.AT_MOST, share);
     }
 
     @Override
@@ -360,7 +366,7 @@ public sealed interface Metric {
 
   /** The share of a workload's user time that was spent in failed iterations. */
   record FailedTime(String workload) implements Metric {
-    /** Passes if the metric is below the given share, 0 to 1. */
+    /** Passes if the metric is below the given share: 0.01 is 1%, and 1 is rejected. */
     public Threshold below(double share) {
       return Threshold.below(this, share);
     }

@@ -27,7 +27,7 @@ record Mistakes(List<String> found, String place) {
     }
   }
 
-  private void add(String mistake) {
+  void add(String mistake) {
     found.add(place.isEmpty() ? mistake : "%s (%s)".formatted(mistake, place));
   }
 

@@ -205,9 +205,17 @@ final class ThresholdParser {
     BigDecimal value = new BigDecimal(bound.group(1));
     return switch (unit()) {
       case "s" -> value.movePointRight(3).doubleValue();
-      case "%" -> value.movePointLeft(2).doubleValue();
+      case "%" -> share(value.movePointLeft(2).doubleValue());
       default -> value.doubleValue();
     };
+  }
+
+  /**
+   * A plan rejects {@code below(1)}, which may mean 1%. The text {@code < 100%} leaves no doubt, so
+   * it gets the next lower bound, which no measured share can tell from 1.
+   */
+  private double share(double share) {
+    return share == 1 && comparison == Comparison.BELOW ? Math.nextDown(share) : share;
   }
 
   private Duration time(String time) {

@@ -1,7 +1,10 @@
 package io.orcastrike.api;
 
+import static io.orcastrike.api.internal.Formats.exact;
+
 import io.orcastrike.api.internal.Formats;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -115,17 +118,47 @@ final class ThresholdRules {
     if (statistic instanceof Statistic.Percentile(double percent)) {
       mistakes.rule(
           percent > 0 && percent <= 100,
-          "percentile must be greater than 0 and at most 100, was " + Formats.exact(percent));
+          "percentile must be greater than 0 and at most 100, was " + exact(percent));
+      if (percent >= 0.5 && percent < 1) {
+        mistakes.add(
+            "a percentile is given in percent, was %s; write %s for p%2$s"
+                .formatted(exact(percent), exact(percent * 100)));
+      }
     }
   }
 
   private void checkShare() {
     checkNotNegative("a ratio");
+    double bound = threshold.bound();
     switch (threshold.comparison()) {
-      case BELOW -> checkBound(threshold.bound() <= 1, "upper limit of a ratio must be <= 1");
-      case ABOVE -> checkBound(threshold.bound() < 1, "lower limit of a ratio must be < 1");
-      case AT_MOST, AT_LEAST -> checkBound(threshold.bound() <= 1, "limit of a ratio must be <= 1");
+      case BELOW -> checkShare(bound < 1, "upper limit of a ratio must be < 1", "below", "atMost");
+      case ABOVE -> checkShare(bound < 1, "lower limit of a ratio must be < 1", "above", "atLeast");
+      case AT_MOST -> checkShare(bound <= 1, "limit of a ratio must be <= 1", "atMost", "atMost");
+      case AT_LEAST ->
+          checkShare(bound <= 1, "limit of a ratio must be <= 1", "atLeast", "atLeast");
     }
+  }
+
+  /**
+   * Rejects a share that is too high, and offers what its author may have meant.
+   *
+   * @param method the method that made the threshold
+   * @param inclusive its counterpart that passes at the bound
+   */
+  private void checkShare(boolean condition, String rule, String method, String inclusive) {
+    double bound = threshold.bound();
+    if (condition || !Double.isFinite(bound)) {
+      return;
+    }
+    List<String> offers = new ArrayList<>();
+    if (bound < 100) {
+      offers.add("%s(%s) for %s%%".formatted(method, exact(bound / 100), exact(bound)));
+    }
+    if (bound == 1 || bound == 100) {
+      offers.add(inclusive + "(1) for 100%");
+    }
+    String advice = offers.isEmpty() ? "" : "; write " + String.join(", or ", offers);
+    mistakes.add(rule + ", was " + exact(bound) + advice);
   }
 
   /** Rejects a bound that a non-negative metric would always pass or always fail. */
@@ -140,7 +173,7 @@ final class ThresholdRules {
 
   private void checkBound(boolean condition, String rule) {
     double bound = threshold.bound();
-    mistakes.rule(condition || !Double.isFinite(bound), rule + ", was " + Formats.exact(bound));
+    mistakes.rule(condition || !Double.isFinite(bound), rule + ", was " + exact(bound));
   }
 
   private void checkSelector(Selector selector) {

@@ -88,7 +88,7 @@ class PlanTest {
               - the workload has no duration; add rampTo(...) or hold(...) (workload "back office")
               - the workload has no scenarios; add one with scenario(...) (workload "back office")
               - unknown scenario "chekout"; expected one of [browse] (threshold p95(chekout) < 800 ms)
-              - upper limit of a ratio must be <= 1, was 5 (threshold errorRate < 500% over 120 s)
+              - upper limit of a ratio must be < 1, was 5; write below(0.05) for 5% (threshold errorRate < 500% over 120 s)
               - window must not be longer than the run (60 s), was 120 s (threshold errorRate < 500% over 120 s)\
             """)
         .satisfies(e -> assertThat(e.mistakes()).hasSize(9));

@@ -77,6 +77,7 @@ class ThresholdParserTest {
     assertThat(Threshold.parse("  errorRate <1% over 1m or abort "))
         .isEqualTo(Metric.errorRate().below(0.01).over(Duration.ofMinutes(1)).abort());
     assertThat(Threshold.parse("errorRate<=100%")).isEqualTo(Metric.errorRate().atMost(1));
+    assertThat(Threshold.parse("errorRate<100%")).hasToString("errorRate < 100%");
     assertThat(Threshold.parse("p95 <= 800 ms")).hasToString("p95 <= 800 ms");
     assertThat(Threshold.parse("throughput > 100 /s"))
         .isEqualTo(Metric.throughput().above(perSecond(100)));

@@ -30,6 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class ThresholdRulesTest {
   private static final Duration TIME = ofMillis(100);
+  private static final String BELOW_ONE =
+      "upper limit of a ratio must be < 1, was 1; write below(0.01) for 1%, or atMost(1) for 100%";
 
   static Stream<Threshold> fine() {
     return Stream.of(
@@ -38,7 +40,12 @@ class ThresholdRulesTest {
         percentile(100).below(TIME),
         percentile(0.001, "browse").below(TIME),
         mean("browse").below(TIME),
-        errorRate("browse").below(1),
+        errorRate("browse").below(0.999),
+        Threshold.parse("errorRate < 1%"),
+        Threshold.parse("errorRate < 100%"),
+        Threshold.parse("dropped < 100.0 %"),
+        dropped().atMost(1),
+        percentile(1).below(TIME),
         errorRate().step("login").below(1e-9),
         checkRate("has items").above(0),
         throughput().above(perSecond(0)),
@@ -106,10 +113,31 @@ class ThresholdRulesTest {
         arguments(p95().below(Duration.ZERO), "upper limit of a duration must be > 0, was 0"),
         arguments(p95().below(ofSeconds(-5)), "upper limit of a duration must be > 0, was -5000"),
         arguments(errorRate().below(0), "upper limit of a ratio must be > 0, was 0"),
-        arguments(errorRate().below(5), "upper limit of a ratio must be <= 1, was 5"),
+        arguments(
+            errorRate().below(5),
+            "upper limit of a ratio must be < 1, was 5; write below(0.05) for 5%"),
+        arguments(errorRate().below(1), BELOW_ONE),
+        arguments(errorRate("browse").step("login").below(1), BELOW_ONE),
+        arguments(dropped().below(1), BELOW_ONE),
+        arguments(errorRate().below(101), "upper limit of a ratio must be < 1, was 101"),
+        arguments(
+            errorRate().atMost(2.5),
+            "limit of a ratio must be <= 1, was 2.5; write atMost(0.025) for 2.5%"),
+        arguments(
+            checkRate("c").above(99),
+            "lower limit of a ratio must be < 1, was 99; write above(0.99) for 99%"),
+        arguments(
+            checkRate("c").atLeast(100),
+            "limit of a ratio must be <= 1, was 100; write atLeast(1) for 100%"),
+        arguments(
+            percentile(0.95).below(TIME),
+            "a percentile is given in percent, was 0.95; write 95 for p95"),
         arguments(dropped().below(-0.1), "upper limit of a ratio must be > 0, was -0.1"),
         arguments(checkRate("c").above(-0.1), "lower limit of a ratio must be >= 0, was -0.1"),
-        arguments(checkRate("c").above(1), "lower limit of a ratio must be < 1, was 1"),
+        arguments(
+            checkRate("c").above(1),
+            "lower limit of a ratio must be < 1, was 1; write above(0.01) for 1%, or atLeast(1) for"
+                + " 100%"),
         arguments(throughput().below(perSecond(0)), "upper limit of a rate must be > 0, was 0"),
         arguments(throughput().above(perSecond(-1)), "lower limit of a rate must be >= 0, was -1"),
         arguments(counter("c").below(Double.NaN), "limit must be finite, was NaN"),
