@@ -40,6 +40,7 @@ public interface Run extends AutoCloseable {
    *
    * @param verdict the resulting verdict, such as {@link Verdict#INTERRUPTED}
    * @param reason in plain words, for the report
+   * @throws IllegalArgumentException if the verdict is {@link Verdict#PASSED}; the run goes on
    */
   void stop(Verdict verdict, String reason);
 

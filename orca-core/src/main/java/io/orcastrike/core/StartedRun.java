@@ -134,15 +134,20 @@ final class StartedRun implements Run {
 
   @Override
   public void stop(Verdict verdict, String reason) {
-    end(new StopReason(verdict, Notice.Kind.STEERING, reason, false));
+    end(verdict, reason, false);
   }
 
   @Override
   public void abort(Verdict verdict, String reason) {
-    end(new StopReason(verdict, Notice.Kind.STEERING, reason, true));
+    end(verdict, reason, true);
   }
 
-  private void end(StopReason ending) {
+  private void end(Verdict verdict, String reason, boolean interrupts) {
+    if (verdict == Verdict.PASSED) {
+      throw new IllegalArgumentException(
+          "verdict must not be PASSED, which only the thresholds decide; use INTERRUPTED");
+    }
+    StopReason ending = new StopReason(verdict, Notice.Kind.STEERING, reason, interrupts);
     leader.ifPresent(leading -> leading.end(ending));
   }
 
