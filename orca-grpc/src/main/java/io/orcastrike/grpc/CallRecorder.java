@@ -4,6 +4,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.client.BuiltCall;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ final class CallRecorder {
   private final Iteration iteration;
   private final MethodDescriptor<?, ?> method;
   private final String name;
+  private final BuiltCall built;
   private @Nullable String trace;
   private long begin;
   private long firstArrival;
@@ -33,10 +35,12 @@ final class CallRecorder {
     this.method = method;
     this.settings = settings;
     this.name = Objects.requireNonNullElse(settings.step(), method.getFullMethodName());
+    this.built = iteration.forClient().built(name);
   }
 
   void started(Metadata headers, int inFlight) {
     trace = settings.addTo(headers);
+    built.sent();
     iteration.record(IN_FLIGHT, inFlight);
     begin = System.nanoTime();
   }

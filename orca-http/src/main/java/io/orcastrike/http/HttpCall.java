@@ -3,6 +3,7 @@ package io.orcastrike.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.http.internal.encoding.FormEncoding;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.PercentEncoding;
@@ -22,7 +23,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A builder for one HTTP call. Configure it, then call a verb method to send it as a step.
+ * A builder for one HTTP call. Configure it, then call a verb method to send it as a step. An
+ * iteration that builds calls and sends none fails.
  *
  * <p>Used by one thread, once.
  */
@@ -32,6 +34,7 @@ public final class HttpCall {
 
   private final HttpUser user;
   private final @Nullable String step;
+  private final BuiltCall built;
   private List<HeaderField> headers = List.of();
   private @Nullable StringBuilder query;
   private @Nullable CallBody body;
@@ -50,6 +53,7 @@ public final class HttpCall {
   HttpCall(HttpUser user, @Nullable String step) {
     this.user = user;
     this.step = step;
+    this.built = user.iteration().forClient().built(step == null ? "" : step);
     this.redirects = user.http().settings().redirects();
   }
 
@@ -391,6 +395,10 @@ public final class HttpCall {
     List<T> longer = list.isEmpty() ? new ArrayList<>(2) : list;
     longer.add(more);
     return longer;
+  }
+
+  BuiltCall built() {
+    return built;
   }
 
   HttpUser user() {

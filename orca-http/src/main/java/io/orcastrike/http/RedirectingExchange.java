@@ -55,6 +55,7 @@ final class RedirectingExchange {
   }
 
   Response run() throws IOException, InterruptedException {
+    call.built().sent();
     return run(0);
   }
 

@@ -70,6 +70,15 @@ public interface ClientIteration {
   void onEnd(Iteration.Action action);
 
   /**
+   * Reports a call that the test has begun to build, and could forget to send. An iteration that
+   * built calls and sent none of them fails. Any call that is left unsent by an iteration that did
+   * not fail otherwise is named in one warning for the run.
+   *
+   * @param step the name of the call's step; empty if it is not known yet
+   */
+  BuiltCall built(String step);
+
+  /**
    * Reports a request of a client that can resend requests by itself. A {@linkplain Iteration#write
    * write} in progress may be found twice without counting as duplicated if a request with its id
    * is resent. A resent safe request has that effect only if the write makes no other kind of

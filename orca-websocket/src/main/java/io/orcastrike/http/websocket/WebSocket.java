@@ -3,6 +3,7 @@ package io.orcastrike.http.websocket;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.internal.Formats;
 import java.io.Closeable;
 import java.io.IOException;
@@ -180,12 +181,14 @@ public final class WebSocket implements AutoCloseable {
    */
   public final class Step {
     private final String name;
+    private final BuiltCall built;
     private Duration timeout = connection.settings.timeout();
     private Iteration.@Nullable Action trigger;
     private @Nullable Duration repeat;
 
     private Step(String name) {
       this.name = name;
+      this.built = iteration.forClient().built(name);
     }
 
     /** Replaces the client's timeout. It counts from the start of the step. */
@@ -237,6 +240,7 @@ public final class WebSocket implements AutoCloseable {
     }
 
     <M> M await(Class<M> type, Predicate<M> wanted) throws Exception {
+      built.sent();
       Iteration current = iteration;
       return current.step(
           name,

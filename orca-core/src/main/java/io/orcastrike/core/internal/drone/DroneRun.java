@@ -151,6 +151,7 @@ final class DroneRun {
         .results(test.results())
         .warnings(cleanup == null ? List.of() : cleanup.resultNow())
         .asked(List.copyOf(test.parameters().asked()))
+        .unsent(recorder.unsent().names(test.mask()))
         .startSkewMicros(startSkewMicros)
         .stoppedMicros(load.stoppedMicros())
         .loadMicros((loadEnd - t0) / 1_000)

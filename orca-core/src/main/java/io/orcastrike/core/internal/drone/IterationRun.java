@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.drone;
 
+import static io.orcastrike.core.internal.metrics.Shortage.outcomeOf;
 import static io.orcastrike.core.internal.recorder.Arguments.checkName;
 import static io.orcastrike.core.internal.recorder.Arguments.checkStep;
 import static io.orcastrike.core.internal.recorder.Arguments.checkValue;
@@ -8,6 +9,7 @@ import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Ledger;
 import io.orcastrike.api.Scenario;
+import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.core.internal.drone.IterationTimer.Times;
 import io.orcastrike.core.internal.ledger.Resends;
@@ -51,6 +53,7 @@ public final class IterationRun implements Iteration, ClientIteration {
   private final StepRecorder trail = new StepRecorder();
   private final CountedErrors counted = new CountedErrors();
   private final EndActions endActions = new EndActions();
+  private final BuiltCalls calls = new BuiltCalls();
   private final AtomicBoolean ended = new AtomicBoolean();
   private final IterationTimer timer;
   private volatile @Nullable Thread thread;
@@ -118,6 +121,7 @@ public final class IterationRun implements Iteration, ClientIteration {
     }
     failure = endActions.run(failure);
     if (ended.compareAndSet(false, true)) {
+      failure = failure == null ? calls.end(workload.unsent()) : failure;
       Shortage.of(failure).ifPresent(workload::recordShortage);
       record(outcomeOf(failure), failure);
     }
@@ -127,16 +131,6 @@ public final class IterationRun implements Iteration, ClientIteration {
   /** Runs the end actions of an iteration that was not {@link #run}, and returns their failure. */
   public @Nullable Throwable runEndActions() {
     return endActions.run(null);
-  }
-
-  /** A resource shortage on the drone does not count as a failure of the target. */
-  private static IterationOutcome outcomeOf(@Nullable Throwable failure) {
-    if (failure == null) {
-      return IterationOutcome.SUCCEEDED;
-    }
-    return Shortage.of(failure).filter(lack -> lack != Shortage.NAME).isPresent()
-        ? IterationOutcome.INTERRUPTED
-        : IterationOutcome.FAILED;
   }
 
   /** Records a running iteration as interrupted, and interrupts it. */
@@ -405,6 +399,11 @@ public final class IterationRun implements Iteration, ClientIteration {
   public <T extends @Nullable Object, E extends Exception> T userState(
       Object key, Factory<T, E> factory) throws E {
     return user.keep(key, factory);
+  }
+
+  @Override
+  public BuiltCall built(String step) {
+    return calls.add(step);
   }
 
   @Override

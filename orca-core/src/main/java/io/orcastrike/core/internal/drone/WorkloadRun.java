@@ -7,6 +7,7 @@ import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
+import io.orcastrike.core.internal.recorder.UnsentSteps;
 import io.orcastrike.core.internal.recorder.WorkloadRecorder;
 import io.orcastrike.spi.Clock;
 import java.util.List;
@@ -132,6 +133,10 @@ public final class WorkloadRun {
   /** Notes that an iteration failed because of a resource shortage on this drone. */
   void recordShortage(Shortage shortage) {
     recorder.recordShortage(shortage);
+  }
+
+  UnsentSteps unsent() {
+    return recorder.unsent();
   }
 
   WriteRecorder.Log log(Ledger ledger) {

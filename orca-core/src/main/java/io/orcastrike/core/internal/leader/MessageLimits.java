@@ -218,6 +218,8 @@ final class MessageLimits {
   private void check(Message.FinalReport last) {
     text("failure message", last.failure(), MAX_TEXT_LENGTH);
     rule(last.warnings().size() <= FEW, "warnings", FEW, last.warnings().size());
+    rule(last.unsent().size() <= FEW, "unsent steps", FEW, last.unsent().size());
+    last.unsent().forEach(step -> text("step name", step, MAX_NAME_LENGTH));
     check(last.sums());
     counts(last.notReached().values());
     counts(last.endless().values());

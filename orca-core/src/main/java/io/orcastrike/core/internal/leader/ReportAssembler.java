@@ -9,6 +9,7 @@ import io.orcastrike.core.internal.protocol.Loss;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.RunSettings;
 import io.orcastrike.core.internal.protocol.TeamMember;
+import io.orcastrike.core.internal.recorder.UnsentSteps;
 import io.orcastrike.core.internal.verdict.RunEnd;
 import io.orcastrike.core.internal.verdict.RunEndBuilder;
 import io.orcastrike.core.internal.verdict.RunEvaluator;
@@ -42,6 +43,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -216,8 +218,11 @@ final class ReportAssembler {
             .verified(verified)
             .build();
     RunReport report = results.report(info(Optional.of(load)), end, stoppedMicros, drones);
+    Optional<Notice> unsent = unsent(lasts.values());
+    unsent.ifPresent(warnings::add);
     warnings.addAll(report.warnings());
     return RunReportData.toBuilder(report)
+        .reasons(Stream.concat(report.reasons().stream(), unsent.stream()).toList())
         .elapsed(
             loadMicros == 0
                 ? Duration.ofSeconds(results.aggregation().covered())
@@ -271,6 +276,14 @@ final class ReportAssembler {
       }
     }
     return failures.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", failures));
+  }
+
+  /** Returns the one warning for the calls that any drone built but never sent. */
+  private static Optional<Notice> unsent(Collection<Message.FinalReport> lasts) {
+    List<String> steps = lasts.stream().flatMap(last -> last.unsent().stream()).toList();
+    return steps.isEmpty()
+        ? Optional.empty()
+        : Optional.of(Notice.of(Kind.TEST, UnsentSteps.describe(steps)));
   }
 
   private static long notReached(Map<String, Totals> workloads, Schedule schedule) {

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.metrics;
 
+import io.orcastrike.result.IterationOutcome;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -58,6 +59,16 @@ public enum Shortage {
     } catch (RuntimeException | Error e) {
       return Optional.empty(); // a test's exception may throw when inspected
     }
+  }
+
+  /** Returns the outcome of a step or iteration. A shortage is not a failure of the target. */
+  public static IterationOutcome outcomeOf(@Nullable Throwable failure) {
+    if (failure == null) {
+      return IterationOutcome.SUCCEEDED;
+    }
+    return of(failure).filter(lack -> lack != NAME).isPresent()
+        ? IterationOutcome.INTERRUPTED
+        : IterationOutcome.FAILED;
   }
 
   private static Optional<Shortage> find(@Nullable Throwable failure) {

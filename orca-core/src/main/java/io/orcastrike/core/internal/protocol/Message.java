@@ -181,6 +181,7 @@ public sealed interface Message {
    * @param results free-form results of the test
    * @param warnings in plain words
    * @param asked the parameters its code has asked for
+   * @param unsent a few steps whose calls were built but never sent
    * @param startSkewMicros how long after T0 its load began, by the leader's clock
    * @param startSkewBoundMicros the skew's error bound, in either direction
    * @param stoppedMicros how long after T0 it stopped starting iterations, by workload
@@ -196,6 +197,7 @@ public sealed interface Message {
       Map<String, String> results,
       List<String> warnings,
       List<String> asked,
+      List<String> unsent,
       long startSkewMicros,
       long startSkewBoundMicros,
       Map<String, Long> stoppedMicros,
@@ -213,6 +215,7 @@ public sealed interface Message {
       results = Map.copyOf(results);
       warnings = List.copyOf(warnings);
       asked = List.copyOf(asked);
+      unsent = List.copyOf(unsent);
     }
 
     /**

@@ -47,6 +47,7 @@ public final class MetricsRecorder {
   private final Map<ScenarioKey, SlowIterationRecorder> slow = new ConcurrentHashMap<>();
   private final Map<ScenarioKey, LongAccumulator> longest = new ConcurrentHashMap<>();
   private final UnfinishedRecorder unfinished = new UnfinishedRecorder();
+  private final UnsentSteps unsent = new UnsentSteps();
   private final ErrorReader reader;
   private final ErrorRecorder errors;
   private final WriteRecorder writes;
@@ -119,6 +120,11 @@ public final class MetricsRecorder {
   /** Returns the recorder for writes to ledgers. */
   public WriteRecorder writes() {
     return writes;
+  }
+
+  /** Returns the steps of the whole run that were never sent. They are in no snapshot. */
+  public UnsentSteps unsent() {
+    return unsent;
   }
 
   /** Records the start delay caused by the drone. */
