@@ -37,7 +37,8 @@ public interface Iteration {
    * Returns this iteration's row of a feeder that its scenario declares with {@link
    * Plan.Builder#feed}. Repeated calls return the same row.
    *
-   * @throws IllegalArgumentException if the scenario does not declare the feeder
+   * @throws UsageException if the scenario does not declare the feeder; the run ends even if this
+   *     is caught
    */
   <T> T row(Feeder<T> feeder);
 
@@ -122,7 +123,7 @@ public interface Iteration {
    * action must wait for the answer and throw unless it confirms the write. If the action throws or
    * is cut off, the outcome is unknown, and the write may or may not be found.
    *
-   * @throws IllegalArgumentException if the plan does not verify the ledger
+   * @throws UsageException if the plan does not verify the ledger
    * @throws IllegalStateException if the iteration has ended
    * @throws Exception what the action threw
    */

@@ -87,9 +87,9 @@ class PlanMistakesTest {
     String words = "scenario \"login\" must declare feeder \"rows\" with feed(...)";
     write("", "iterations(2)", "it.row(rows);", "");
 
-    assertThat(checkOnce()).isEqualTo(99);
+    assertThat(checkOnce()).isEqualTo(2);
     assertThat(console.out()).contains(words);
-    run();
+    assertThat(run()).isEqualTo(2);
     assertThat(folder.resolve("out/result.json")).content().contains(words.replace("\"", "\\\""));
   }
 

@@ -28,8 +28,8 @@ public enum Validity {
   /** Returns the validity of a run. */
   public static Validity of(RunReport report) {
     return switch (report.verdict()) {
-      case USAGE, NO_QUORUM, NOT_PREPARED -> NO_LOAD;
-      case INTERNAL_ERROR, NOT_COMPLETED, INTERRUPTED, TERMINATED ->
+      case NO_QUORUM, NOT_PREPARED -> NO_LOAD;
+      case USAGE, INTERNAL_ERROR, NOT_COMPLETED, INTERRUPTED, TERMINATED ->
           report.series().isEmpty() ? NO_LOAD : PARTIAL;
       case INVALID -> report.invalid().isEmpty() && !isDecided(report) ? UNDECIDED : NOT_AS_PLANNED;
       case PASSED, FAILED, INCONCLUSIVE -> {

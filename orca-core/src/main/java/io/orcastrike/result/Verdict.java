@@ -6,7 +6,9 @@ public enum Verdict {
   PASSED(0),
   /** Orca itself failed. */
   INTERNAL_ERROR(1),
-  /** The command, the plan or a parameter was wrong; nothing was run. */
+  /**
+   * The command, the plan or a parameter was wrong, or an iteration found a mistake in the test.
+   */
   USAGE(2),
   /** No quorum of drones, or a server that is needed was out of reach. */
   NO_QUORUM(3),

@@ -264,8 +264,8 @@ class LedgerRunTest {
 
     assertThat(stored).isEmpty();
     assertThat(report.errors().getFirst().samples())
-        .containsExactly(
-            "IllegalArgumentException: the plan must declare ledger \"orders\" with verify(...)");
+        .containsExactly("the plan must declare ledger \"orders\" with verify(...)");
+    assertThat(report.verdict()).isEqualTo(Verdict.USAGE);
   }
 
   @Test

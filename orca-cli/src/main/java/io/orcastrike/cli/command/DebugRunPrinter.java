@@ -6,6 +6,7 @@ import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.DebugRun;
 import io.orcastrike.core.DebugRun.ScenarioResult;
 import io.orcastrike.core.Orca;
+import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.report.internal.text.ErrorText;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TerminalText;
@@ -86,6 +87,11 @@ final class DebugRunPrinter {
     debugRun.warnings().forEach(warning -> console.screen().line("warning: " + warning));
     if (debugRun.failure().isPresent()) {
       throw new CliException(Verdict.NOT_PREPARED, debugRun.failure().get(), null);
+    }
+    if (debugRun.results().stream()
+        .flatMap(result -> result.errors().stream())
+        .anyMatch(error -> StopReason.isMistake(error.key()))) {
+      return Verdict.USAGE.exitCode();
     }
     boolean allSucceeded =
         debugRun.results().stream().allMatch(result -> result.failure().isEmpty());

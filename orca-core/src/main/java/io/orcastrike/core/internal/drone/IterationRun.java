@@ -9,6 +9,7 @@ import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Ledger;
 import io.orcastrike.api.Scenario;
+import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.core.internal.drone.IterationTimer.Times;
@@ -209,8 +210,12 @@ public final class IterationRun implements Iteration, ClientIteration {
     recorder.ended(
         outcome, isWarmUp(), times.end(), times.response(), times.service(), times.paused());
     recordIfSlow(outcome, times);
+    recordError("", failure, trail.trace());
+  }
+
+  private void recordError(String step, @Nullable Throwable failure, String trace) {
     if (failure != null && counted.isNew(failure)) {
-      recorder.error("", failure, trail.trace(), number, user.number());
+      recorder.error(step, failure, trace, number, user.number());
     }
   }
 
@@ -257,8 +262,10 @@ public final class IterationRun implements Iteration, ClientIteration {
   @SuppressWarnings("unchecked") // a feeder's rows are of its type
   public <T> T row(Feeder<T> feeder) {
     if (!scenario.feeders().contains(feeder)) {
-      throw new IllegalArgumentException(
-          "scenario \"%s\" must declare %s with feed(...)".formatted(scenario.name(), feeder));
+      String text = "scenario \"%s\" must declare %s with feed(...)";
+      UsageException mistake = new UsageException(text.formatted(scenario.name(), feeder));
+      recordError("", mistake, ""); // the body may catch it
+      throw mistake;
     }
     if (rows == null) {
       rows = new HashMap<>();
@@ -284,8 +291,8 @@ public final class IterationRun implements Iteration, ClientIteration {
       return result;
     } catch (Throwable e) {
       String trace = recordStep(mark, pausedBefore, e);
-      if (!ended.get() && counted.isNew(e)) {
-        recorder.error(name, e, trace, number, user.number());
+      if (!ended.get()) {
+        recordError(name, e, trace);
       }
       throw e;
     }
@@ -361,9 +368,7 @@ public final class IterationRun implements Iteration, ClientIteration {
     IterationOutcome outcome = outcomeOf(failure);
     recorder.step(name, outcome, isWarmUp(), end, took);
     trail.timed(name, outcome, end, took);
-    if (failure != null && counted.isNew(failure)) {
-      recorder.error(name, failure, trail.trace(), number, user.number());
-    }
+    recordError(name, failure, trail.trace());
   }
 
   @Override

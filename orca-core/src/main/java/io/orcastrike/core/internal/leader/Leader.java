@@ -239,10 +239,13 @@ public final class Leader {
   }
 
   /**
-   * Ends the run if a threshold or timeout requires it, and publishes progress once a second. The
-   * first update precedes the load, so that cold code does not disturb it.
+   * Ends the run if a mistake, threshold or timeout requires it, and publishes progress once a
+   * second. The first update precedes the load, so that cold code does not disturb it.
    */
   private void watch(RunningLoad running) {
+    if (!reports.isEnding()) {
+      running.mistake().ifPresent(control::end);
+    }
     Optional<Threshold> failed = running.results().abortDemanded();
     if (failed.isPresent() && !reports.isEnding()) {
       String reason = "threshold %s ended the run early".formatted(failed.get());

@@ -208,7 +208,7 @@ final class ReportAssembler {
     Map<String, Totals> workloads = balance.workloads();
     RunEnd end =
         RunEndBuilder.builder()
-            .ending(Optional.ofNullable(failure != null ? failure : ending))
+            .ending(Optional.ofNullable(failure != null ? failure : ending).or(load::mistake))
             .failure(failureOf(load, workloads))
             .complete(complete)
             .lost(load.lost().stream().map(DroneLoss::drone).toList())

@@ -10,6 +10,7 @@ import io.orcastrike.core.internal.protocol.LeaderStateMachine;
 import io.orcastrike.core.internal.protocol.Loss;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.TeamMember;
+import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.core.internal.verdict.Verified;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.Progress;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -43,6 +45,7 @@ final class RunningLoad {
   private final RunResults results;
   private final Map<Integer, Message.FinalReport> finalReports = new HashMap<>();
   private final List<DroneLoss> lost = new ArrayList<>();
+  private Optional<StopReason> mistake = Optional.empty();
 
   RunningLoad(Effect.Go go, TestLifecycle test, LeaderStateMachine machine, JournalWriter journal) {
     this.test = test;
@@ -68,6 +71,9 @@ final class RunningLoad {
       MetricsSnapshot merged = results.aggregation().add(drone, batch.snapshot(), batch.closes());
       intervals.add(drone, batch, merged);
       results.writes().add(drone, batch.snapshot().writes());
+      if (mistake.isEmpty()) {
+        mistake = StopReason.ofMistake(batch.snapshot());
+      }
     }
     if (batch.last() != null) {
       finalReports.put(drone, batch.last());
@@ -169,6 +175,11 @@ final class RunningLoad {
   /** Returns the final reports that have arrived, by the index of their drone. */
   Map<Integer, Message.FinalReport> finalReports() {
     return finalReports;
+  }
+
+  /** Returns the first mistake in the test that a drone has reported. */
+  Optional<StopReason> mistake() {
+    return mistake;
   }
 
   /** Returns the drones that were lost, in order. */

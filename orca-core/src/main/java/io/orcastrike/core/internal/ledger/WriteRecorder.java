@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.ledger;
 
+import io.orcastrike.api.UsageException;
 import io.orcastrike.core.internal.ledger.Writes.Kind;
 import io.orcastrike.core.internal.ledger.Writes.Range;
 import java.util.ArrayList;
@@ -50,12 +51,12 @@ public final class WriteRecorder {
   /**
    * Returns the log of a ledger.
    *
-   * @throws IllegalArgumentException if the plan does not have the ledger
+   * @throws UsageException if the plan does not have the ledger
    */
   public Log log(String ledger) {
     Log log = logs.getOrDefault(ledger, undeclared);
     if (log == null) {
-      throw new IllegalArgumentException(
+      throw new UsageException(
           "the plan must declare ledger \"%s\" with verify(...)".formatted(ledger));
     }
     return log;

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.recorder;
 
 import io.orcastrike.api.RequirementException;
+import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.core.internal.metrics.TextClipper;
 import io.orcastrike.result.ErrorGroup;
@@ -132,9 +133,12 @@ public final class ErrorReader {
     return cause != null && message.equals(asked(cause::toString, ""));
   }
 
-  /** Prefixes the exception's name, except for self-explanatory requirement and response errors. */
+  /** Prefixes the exception's name, unless its message explains itself. */
   private static String named(Throwable error, String message) {
-    boolean isPlain = error instanceof RequirementException || error instanceof ResponseDetails;
+    boolean isPlain =
+        error instanceof RequirementException
+            || error instanceof UsageException
+            || error instanceof ResponseDetails;
     return message.isEmpty() || !isPlain
         ? nameOf(error) + (message.isEmpty() ? "" : ": " + message)
         : message;

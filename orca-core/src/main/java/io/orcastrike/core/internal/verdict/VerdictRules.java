@@ -73,6 +73,9 @@ record VerdictRules(
   List<Notice> reasons() {
     List<Notice> reasons = new ArrayList<>();
     end.ending().ifPresent(ending -> reasons.add(ending.notice()));
+    if (verdict() == Verdict.USAGE) {
+      return reasons; // the thresholds say nothing about the target
+    }
     reasons.addAll(notCompleted());
     if (mostFailed && !invalid.isEmpty()) {
       reasons.add(
