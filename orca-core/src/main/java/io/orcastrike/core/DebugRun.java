@@ -1,6 +1,8 @@
 package io.orcastrike.core;
 
+import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
+import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.debug.StandaloneIteration;
@@ -18,6 +20,8 @@ import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.PlanDigest;
 import io.orcastrike.core.internal.recorder.CountedErrors;
 import io.orcastrike.core.internal.recorder.ErrorReader;
+import io.orcastrike.core.internal.recorder.UnsentSteps;
+import io.orcastrike.core.internal.verdict.RecordedNames;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.RunReport;
@@ -206,13 +210,38 @@ public record DebugRun(
       DroneTestContext test, WriteRecorder writes, List<String> warnings)
       throws InterruptedException {
     List<ScenarioResult> results = new ArrayList<>();
+    List<String> unsent = new ArrayList<>();
     for (Schedule schedule : test.plan().schedules()) {
       for (int place = 0; place < schedule.workload().scenarios().size(); place++) {
-        StandaloneIteration first = StandaloneIteration.first(schedule, place, writes);
-        results.add(runOnce(test, schedule, first, warnings));
+        StandaloneIteration iteration = StandaloneIteration.first(schedule, place, writes);
+        results.add(runOnce(test, schedule, iteration, warnings));
+        unsent.addAll(iteration.unsent().names(test.mask()));
       }
     }
+    if (!unsent.isEmpty()) {
+      warnings.add(UnsentSteps.describe(unsent));
+    }
+    missingNames(test.plan().plan(), results)
+        .forEach(text -> warnings.add(test.mask().apply(text)));
     return results;
+  }
+
+  /** Warns of scenarios without a step, and of thresholds on names that were not recorded. */
+  private static List<String> missingNames(Plan plan, List<ScenarioResult> results) {
+    RecordedNames names = new RecordedNames();
+    results.forEach(result -> names.add(result.scenario(), result.events()));
+    List<String> warnings = new ArrayList<>();
+    results.stream()
+        .filter(result -> result.failure().isEmpty())
+        .map(ScenarioResult::scenario)
+        .distinct()
+        .forEach(scenario -> names.withoutSteps(scenario).ifPresent(warnings::add));
+    for (Threshold threshold : plan.thresholds()) {
+      names
+          .missing(threshold.metric())
+          .ifPresent(text -> warnings.add("threshold %s: %s".formatted(threshold, text)));
+    }
+    return warnings;
   }
 
   private static ScenarioResult runOnce(

@@ -17,6 +17,7 @@ import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.recorder.ErrorReader;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
+import io.orcastrike.core.internal.recorder.UnsentSteps;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
@@ -40,6 +41,7 @@ public final class StandaloneIteration implements AutoCloseable {
   private final Scenario scenario;
   private final User user;
   private final IterationRun iteration;
+  private final UnsentSteps unsent;
 
   /** Creates the iteration of a workload that has this number, as the given user runs it. */
   public StandaloneIteration(Schedule schedule, long number, long user, WriteRecorder writes) {
@@ -49,6 +51,7 @@ public final class StandaloneIteration implements AutoCloseable {
     WorkloadRun workload =
         new WorkloadRun(schedule, new Partition(0, 1), clock, Lease.endless(clock), now, recorder);
     this.scenario = schedule.scenario(schedule.scenarioOf(number));
+    this.unsent = recorder.unsent();
     this.user = new User(user);
     this.iteration = new IterationRun(workload, number, this.user, now, log);
   }
@@ -88,6 +91,11 @@ public final class StandaloneIteration implements AutoCloseable {
   /** Returns what has happened up to now, in order. A step comes before its checks and counts. */
   public List<IterationEvent> events() {
     return log.events();
+  }
+
+  /** Returns the steps that the body built but never sent, once it has run. */
+  public UnsentSteps unsent() {
+    return unsent;
   }
 
   /** Runs the scenario's body and its end actions, and throws the first failure. */

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -225,6 +226,11 @@ public final class MetricsAggregator {
   public Distribution distribution(String name) {
     DistributionBuilder recorded = values.get(name);
     return recorded == null ? Distribution.EMPTY : recorded.build();
+  }
+
+  /** Returns the names of the custom distributions. */
+  public Set<String> distributionNames() {
+    return Collections.unmodifiableSet(values.keySet());
   }
 
   Map<String, Distribution> distributions() {

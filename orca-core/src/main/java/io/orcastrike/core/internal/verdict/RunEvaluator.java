@@ -159,12 +159,15 @@ public final class RunEvaluator {
     if (end.isRegular() && invalid.isEmpty()) {
       warnings.addAll(Warnings.interrupted(run));
     }
+    if (end.isRegular() && end.complete()) {
+      warnings.addAll(Warnings.withoutSteps(run));
+    }
+    FailureCount.of(run).forEach(count -> count.warning().ifPresent(warnings::add));
     // The warnings so far belong beside the verdict.
     List<Notice> reasons = new ArrayList<>(rules.reasons());
     reasons.addAll(warnings);
     poolWait.ifPresent(reasons::addFirst);
     poolWait.ifPresent(warnings::addFirst);
-    FailureCount.of(run).forEach(count -> count.warning().ifPresent(warnings::add));
     Warnings.oneDroneFails(run).ifPresent(warnings::add);
     if (end.isRegular() && end.complete()) {
       warnings.addAll(Warnings.neverRan(run));

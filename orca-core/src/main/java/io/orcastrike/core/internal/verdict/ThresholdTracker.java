@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.Second;
@@ -222,8 +223,8 @@ final class ThresholdTracker implements ThresholdEvaluator {
     Sample judged = tolerates() && reader.read(rest(whole), 0).isEmpty() ? whole : rest(whole);
     Optional<MetricReading> read = reader.read(judged, 0);
     if (read.isEmpty()) {
-      return result(
-          State.NO_DATA, OptionalDouble.empty(), run, "nothing was measured for this metric");
+      String why = unknownName(run).orElse("nothing was measured for this metric");
+      return result(State.NO_DATA, OptionalDouble.empty(), run, why);
     }
     State state = state(read.get());
     double observed = observed(state, read.get());
@@ -234,7 +235,14 @@ final class ThresholdTracker implements ThresholdEvaluator {
           run,
           "missing data could change the result");
     }
-    return result(state, OptionalDouble.of(observed), run, explain(state, observed, whole, run));
+    String why = unknownName(run).orElseGet(() -> explain(state, observed, whole, run));
+    return result(state, OptionalDouble.of(observed), run, why);
+  }
+
+  /** Says so if the threshold names a step, check or custom metric that was not recorded. */
+  private Optional<String> unknownName(Measurements run) {
+    Metric metric = threshold.metric();
+    return metric.subject().flatMap(name -> RecordedNames.of(run.whole()).missing(metric));
   }
 
   private State state(MetricReading whole) {

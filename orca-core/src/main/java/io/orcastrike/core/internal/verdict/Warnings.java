@@ -4,6 +4,7 @@ import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Workload;
 import io.orcastrike.api.client.Phase;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Notice;
@@ -92,6 +93,20 @@ final class Warnings {
       }
     }
     return warnings;
+  }
+
+  /** Returns a warning for each scenario that succeeded without ever recording a step. */
+  static List<Notice> withoutSteps(Measurements run) {
+    RecordedNames names = RecordedNames.of(run.whole());
+    return run.whole().counts().stream()
+        .map(SeriesCount::key)
+        .filter(key -> key.isIteration() && key.outcome() == IterationOutcome.SUCCEEDED)
+        .map(SeriesKey::scenario)
+        .distinct()
+        .sorted()
+        .flatMap(scenario -> names.withoutSteps(scenario).stream())
+        .map(text -> Notice.of(Kind.TEST, text))
+        .toList();
   }
 
   /** Returns a warning if one drone has nearly all the errors. */

@@ -1,0 +1,115 @@
+package io.orcastrike.core.internal.verdict;
+
+import static java.util.stream.Collectors.joining;
+
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Selector;
+import io.orcastrike.core.internal.metrics.MetricsAggregator;
+import io.orcastrike.result.IterationEvent;
+import io.orcastrike.result.SeriesKey;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The names that a test has recorded. They explain a threshold on a name that it has not.
+ *
+ * <p>Used by one thread at a time.
+ */
+public final class RecordedNames {
+  private static final int MAX_SHOWN = 20;
+
+  private final Map<String, Set<String>> stepsByScenario = new HashMap<>();
+  private final Set<String> checks = new HashSet<>();
+  private final Set<String> counters = new HashSet<>();
+  private final Set<String> distributions = new HashSet<>();
+
+  /** Returns the names of a run. */
+  static RecordedNames of(MetricsAggregator run) {
+    RecordedNames names = new RecordedNames();
+    run.counts().forEach(each -> names.addStep(each.key().scenario(), each.key().step()));
+    run.checks().forEach(check -> names.checks.add(check.name()));
+    names.counters.addAll(run.counters().keySet());
+    names.distributions.addAll(run.distributionNames());
+    return names;
+  }
+
+  /** Adds the names of a single iteration. */
+  public void add(String scenario, List<IterationEvent> events) {
+    for (IterationEvent event : events) {
+      switch (event) {
+        case IterationEvent.Step step -> addStep(scenario, step.name());
+        case IterationEvent.Check check -> checks.add(check.name());
+        case IterationEvent.Count count -> counters.add(count.name());
+        case IterationEvent.Value value -> distributions.add(value.name());
+        default -> {}
+      }
+    }
+  }
+
+  private void addStep(String scenario, String step) {
+    if (!step.isEmpty() && !step.equals(SeriesKey.WAITING)) {
+      stepsByScenario.computeIfAbsent(scenario, first -> new HashSet<>()).add(step);
+    }
+  }
+
+  /** Returns a warning if a scenario has recorded no step. */
+  public Optional<String> withoutSteps(String scenario) {
+    return stepsByScenario.containsKey(scenario)
+        ? Optional.empty()
+        : Optional.of(
+            "scenario \"%s\" recorded no step; send a request, or wrap the work in step(...)"
+                .formatted(scenario));
+  }
+
+  /** Says so if the name that a metric refers to was not recorded, and lists those that were. */
+  public Optional<String> missing(Metric metric) {
+    return switch (metric) {
+      case Metric.Latency latency -> missing(latency.of());
+      case Metric.ErrorRate rate -> missing(rate.of());
+      case Metric.Throughput throughput -> missing(throughput.of());
+      case Metric.CheckRate rate -> missing("check", rate.check(), checks);
+      case Metric.Distribution values -> missing("distribution", values.name(), distributions);
+      // A counter of errors is best never counted, so only another name suggests a typo.
+      case Metric.Counter counter when !counters.isEmpty() ->
+          missing("counter", counter.name(), counters);
+      default -> Optional.empty();
+    };
+  }
+
+  private Optional<String> missing(Selector of) {
+    List<String> steps =
+        stepsByScenario.entrySet().stream()
+            .filter(each -> of.covers(each.getKey()))
+            .flatMap(each -> each.getValue().stream())
+            .toList();
+    return of.step().flatMap(step -> missing("step", step, steps));
+  }
+
+  private static Optional<String> missing(String kind, String name, Collection<String> recorded) {
+    if (recorded.contains(name)) {
+      return Optional.empty();
+    }
+    // Phases would crowd out the steps, unless one was asked for.
+    List<String> others =
+        recorded.stream()
+            .filter(other -> SeriesKey.isPart(name) || !SeriesKey.isPart(other))
+            .distinct()
+            .sorted()
+            .toList();
+    String listed =
+        others.stream().limit(MAX_SHOWN).map(other -> '"' + other + '"').collect(joining(", "));
+    return Optional.of(
+        "%s \"%s\" was not recorded (%ss: %s%s)"
+            .formatted(
+                kind,
+                name,
+                kind,
+                others.isEmpty() ? "none" : listed,
+                others.size() > MAX_SHOWN ? " and more" : ""));
+  }
+}
