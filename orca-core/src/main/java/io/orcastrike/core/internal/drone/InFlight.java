@@ -110,6 +110,11 @@ final class InFlight {
     return running().findAny().isEmpty();
   }
 
+  /** Tells whether the calling thread is that of a running iteration. Searches all of them. */
+  boolean ownsCurrentThread() {
+    return running().anyMatch(IterationRun::isOwnThread);
+  }
+
   /** Returns when the longest-running iteration was due, or now. */
   long oldestDue(long now) {
     return Math.min(now, running().mapToLong(IterationRun::due).min().orElse(now));

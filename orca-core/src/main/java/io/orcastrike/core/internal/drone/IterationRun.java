@@ -13,8 +13,6 @@ import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.core.internal.drone.IterationTimer.Times;
-import io.orcastrike.core.internal.ledger.Resends;
-import io.orcastrike.core.internal.ledger.WriteRecorder;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.recorder.CountedErrors;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
@@ -25,7 +23,6 @@ import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
@@ -64,7 +61,7 @@ public final class IterationRun implements Iteration, ClientIteration {
   private volatile @Nullable Polling polling;
 
   /** Null until the first write, so that other iterations do not pay for it. */
-  private volatile @Nullable Resends resends;
+  private volatile @Nullable IterationWrites writes;
 
   private @Nullable RandomGenerator random;
 
@@ -279,6 +276,9 @@ public final class IterationRun implements Iteration, ClientIteration {
   public <T extends @Nullable Object> T step(String name, Callable<T> action) throws Exception {
     checkName("step", name);
     user.requireCurrent(this, name);
+    if (ended.get() && !isOwnThread() && workload.inFlight().ownsCurrentThread()) {
+      throw User.keptIteration(name);
+    }
     long pausedBefore = timer.pausedNanos();
     long begin = workload.clock().nanos();
     StepRecorder.Mark mark = trail.begin(name, begin);
@@ -419,40 +419,24 @@ public final class IterationRun implements Iteration, ClientIteration {
   @Override
   public <T extends @Nullable Object> T writeAndGet(Ledger ledger, WriteFunction<T> action)
       throws Exception {
-    WriteRecorder.Log log = workload.log(ledger);
-    if (ended.get()) {
-      throw new IllegalStateException(
-          "cannot write to ledger \"%s\": the iteration has ended".formatted(ledger.name()));
-    }
-    Resends requests = resends();
-    long counter = log.attempt(workload.second(workload.clock().nanos()));
-    String id = log.id(counter);
-    requests.begin(id);
-    boolean isAcknowledged = false;
-    try {
-      T result = action.write(id);
-      isAcknowledged = !ended.get(); // an action that was cut off may have swallowed the interrupt
-      return result;
-    } finally {
-      log.end(counter, isAcknowledged, requests.end(id));
-      if (listener != null) {
-        listener.happened(new IterationEvent.Write(ledger.name(), id, isAcknowledged));
-      }
-    }
+    return writes().write(ledger, action);
   }
 
   @Override
   public void sent(boolean isSafe, int times, Predicate<String> mayContain) {
-    Resends requests = resends;
-    if (requests != null) {
-      requests.sent(isSafe, times, mayContain);
+    IterationWrites begun = writes;
+    if (begun != null) {
+      begun.resends().sent(isSafe, times, mayContain);
     }
   }
 
-  private synchronized Resends resends() {
-    Resends requests = Objects.requireNonNullElseGet(resends, Resends::new);
-    resends = requests;
-    return requests;
+  private synchronized IterationWrites writes() {
+    IterationWrites begun = writes;
+    if (begun == null) {
+      begun = new IterationWrites(workload, ended::get, listener);
+      writes = begun;
+    }
+    return begun;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.UsageException;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -66,10 +67,15 @@ public final class User {
   void requireCurrent(IterationRun iteration, String step) {
     IterationRun current = running;
     if (current != null && current.number() != iteration.number() && current.isOwnThread()) {
-      throw new IllegalStateException(
-          "step \"%s\" belongs to an iteration that has ended; do not keep an Iteration, or an object that holds one such as HttpUser, in user state"
-              .formatted(step));
+      throw keptIteration(step);
     }
+  }
+
+  /** Returns the error for a step that one iteration makes in the name of an earlier one. */
+  static UsageException keptIteration(String step) {
+    return new UsageException(
+        "step \"%s\" belongs to an iteration that has ended; do not keep an Iteration, or an object that holds one such as HttpUser, in a field or in user state"
+            .formatted(step));
   }
 
   /** Returns the user's state for a key, creating it if absent. */

@@ -22,6 +22,7 @@ import java.util.Set;
  */
 public final class RecordedNames {
   private static final int MAX_SHOWN = 20;
+  private static final String NO_UNIT = "; for the scenario's time, give the limit in ms or s";
 
   private final Map<String, Set<String>> stepsByScenario = new HashMap<>();
   private final Set<String> checks = new HashSet<>();
@@ -73,7 +74,9 @@ public final class RecordedNames {
       case Metric.ErrorRate rate -> missing(rate.of());
       case Metric.Throughput throughput -> missing(throughput.of());
       case Metric.CheckRate rate -> missing("check", rate.check(), checks);
-      case Metric.Distribution values -> missing("distribution", values.name(), distributions);
+      case Metric.Distribution values ->
+          missing("distribution", values.name(), distributions)
+              .map(text -> stepsByScenario.containsKey(values.name()) ? text + NO_UNIT : text);
       // A counter of errors is best never counted, so only another name suggests a typo.
       case Metric.Counter counter when !counters.isEmpty() ->
           missing("counter", counter.name(), counters);

@@ -2,6 +2,7 @@ package io.orcastrike.http.internal.encoding;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.api.UsageException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,6 +27,7 @@ public final class PathTemplate {
    * Reads a template.
    *
    * @throws IllegalArgumentException if it cannot be a path
+   * @throws UsageException if it has a variable in the syntax of Gatling, k6 or JMeter
    */
   public static PathTemplate of(String text) {
     if (!text.startsWith("/")) {
@@ -37,6 +39,12 @@ public final class PathTemplate {
       int close = text.indexOf('}', open);
       if (close < 0) {
         throw invalid("has an unclosed {", text);
+      }
+      char before = text.charAt(open - 1);
+      if (before == '$' || before == '#') {
+        throw new UsageException(
+            "%s{...} in a path is not replaced by a variable; write {name} and pass its value, as in get(\"/items/{id}\", id), or write %s for the character itself"
+                .formatted(before, before == '$' ? "%24" : "%23"));
       }
       literals.add(literal(text, from, open));
       from = close + 1;

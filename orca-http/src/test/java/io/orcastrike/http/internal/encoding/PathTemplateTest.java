@@ -3,9 +3,20 @@ package io.orcastrike.http.internal.encoding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.api.UsageException;
 import org.junit.jupiter.api.Test;
 
 class PathTemplateTest {
+  @Test
+  void rejectsVariablesOfOtherTools() {
+    for (String path : new String[] {"/items/${id}", "/items?id=#{id}"}) {
+      assertThatThrownBy(() -> PathTemplate.of(path))
+          .isInstanceOf(UsageException.class)
+          .hasMessageContaining("write {name} and pass its value");
+    }
+    assertThat(PathTemplate.of("/$metadata/%24{id}").with(7)).isEqualTo("/$metadata/%247");
+  }
+
   @Test
   void substitutesPlaceholders() {
     assertThat(PathTemplate.of("/catalog").with()).isEqualTo("/catalog");
