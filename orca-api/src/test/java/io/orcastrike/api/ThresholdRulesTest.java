@@ -94,7 +94,9 @@ class ThresholdRulesTest {
         arguments(
             slowdown().below(2).holdingFor(ofSeconds(5)),
             "slowdown applies to the whole run; remove over, holdingFor and abort"),
-        arguments(errorRate().atMost(1.5), "limit of a ratio must be <= 1, was 1.5"),
+        arguments(
+            errorRate().atMost(1.5),
+            "limit of a ratio must be <= 1, was 1.5; write atMost(0.015) for 1.5%"),
         arguments(checkRate("c").atLeast(-0.1), "limit of a ratio must be >= 0, was -0.1"),
         arguments(p95().step(" ").below(TIME), "step name must not be blank, was \" \""),
         arguments(checkRate("").above(0.5), "check name must not be blank, was \"\""),

@@ -49,7 +49,12 @@ class LedgerRunTest {
   private static Plan.Builder plan(Scenario.Body body) {
     return Plan.named("shop")
         .load("buyers", iterations(60).users(6))
-        .scenario("buy", body)
+        .scenario(
+            "buy",
+            it -> {
+              Script.step(it);
+              body.run(it);
+            })
         .threshold(errorRate().atMost(1));
   }
 

@@ -58,7 +58,9 @@ class LocalRunSinksTest {
   }
 
   private static Script load() {
-    return new Script().load(iterations(10).users(1), it -> it.pause(Duration.ofMillis(20)));
+    return new Script()
+        .load(
+            iterations(10).users(1), it -> it.step("wait", () -> it.pause(Duration.ofMillis(20))));
   }
 
   @Test

@@ -123,7 +123,8 @@ class LocalRunTest {
   void passesParametersToEveryDrone() throws Exception {
     Script script =
         new Script()
-            .plan(parameters -> Script.plan(iterations(parameters.integer("total", 1)), it -> {}))
+            .plan(
+                parameters -> Script.plan(iterations(parameters.integer("total", 1)), Script::step))
             .prepare(context -> context.result("colour", context.parameters().text("colour")));
     RunReport report =
         script.run().parameter("total", "5").parameter("colour", "blue").drones(2).start().await();

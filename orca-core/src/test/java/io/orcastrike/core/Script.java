@@ -19,7 +19,8 @@ import java.util.function.Function;
 /** A load test put together from what one of our tests needs; notes the calls that it gets. */
 public final class Script {
   public final Queue<String> calls = new ConcurrentLinkedQueue<>();
-  private Function<Parameters, Plan> plan = parameters -> plan(iterations(12).users(3), it -> {});
+  private Function<Parameters, Plan> plan =
+      parameters -> plan(iterations(12).users(3), Script::step);
   private SetUp setUp = parameters -> Map.of();
   private Action<DroneContext> prepare = context -> {};
   private Action<Map<String, String>> tearDown = values -> {};
@@ -113,6 +114,11 @@ public final class Script {
       calls.add("cleanup");
       cleanup.call(drone);
     }
+  }
+
+  /** A body that only records a step, without which a run has a warning. */
+  public static void step(Iteration iteration) {
+    iteration.timed("step", Duration.ZERO);
   }
 
   /** A body that waits until it is interrupted. */

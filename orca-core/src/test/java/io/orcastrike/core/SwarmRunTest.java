@@ -4,6 +4,7 @@ import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.Rate.perSecond;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.config.LossPolicy.Kind;
@@ -75,6 +76,21 @@ class SwarmRunTest {
       drone.await();
     }
     transport.close();
+  }
+
+  @Test
+  void endsRunAsUsageErrorWhenFeederIsUndeclared() throws Exception {
+    Feeder<Integer> rows = Feeder.of("rows", List.of(1));
+    Plan plan =
+        Script.plan(arrivalRate(perSecond(30)).hold(Duration.ofHours(1)), it -> it.row(rows));
+    ClassPathLoader mistaken = new ClassPathLoader(() -> parameters -> plan);
+    drones.add(Orca.drone(mistaken, swarm).name("a").start());
+    drones.add(Orca.drone(mistaken, swarm).name("b").start());
+
+    RunReport report = Orca.test(mistaken, mistaken.name()).on(swarm).drones(2).start().await();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.USAGE);
+    assertThat(report.losses()).isEmpty();
   }
 
   @Test

@@ -38,7 +38,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class RecordSinkRunTest {
   private final Script script =
-      new Script().load(iterations(10).users(1), it -> it.pause(Duration.ofMillis(20)));
+      new Script()
+          .load(
+              iterations(10).users(1),
+              it -> it.step("wait", () -> it.pause(Duration.ofMillis(20))));
   private final List<NotedRecordSink> sinks = new ArrayList<>();
   @TempDir Path folder;
 
@@ -189,7 +192,9 @@ class RecordSinkRunTest {
         new ClassPathLoader(
             () ->
                 parameters ->
-                    Script.plan(iterations(10).users(1), it -> it.pause(Duration.ofMillis(20))));
+                    Script.plan(
+                        iterations(10).users(1),
+                        it -> it.step("wait", () -> it.pause(Duration.ofMillis(20)))));
     try (InProcessTransport transport = new InProcessTransport()) {
       Swarm swarm = Swarm.on(transport).timing(ProtocolTiming.SWARM.scaled(0.1));
       RunReport first;

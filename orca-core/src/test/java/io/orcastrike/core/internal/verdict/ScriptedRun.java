@@ -1,5 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
+import static io.orcastrike.result.IterationOutcome.SUCCEEDED;
+
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
@@ -10,6 +12,8 @@ import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.SteeredTime;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Totals;
@@ -18,8 +22,10 @@ import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.TotalsBuilder;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -30,6 +36,7 @@ final class ScriptedRun {
   private SteeredTime time = SteeredTime.UNSTEERED;
   private boolean isPaused;
   private int nextSecond;
+  private final Set<String> haveStep = new HashSet<>();
 
   /** Creates a run with the drones "d1", "d2" and so on. */
   ScriptedRun(Plan plan, int drones, Duration maxLag) {
@@ -63,6 +70,13 @@ final class ScriptedRun {
   }
 
   ScriptedRun add(int drone, Slices snapshot) {
+    for (SeriesStats series : snapshot.build().series()) {
+      SeriesKey key = series.key();
+      // A scenario without steps has a warning. A step of the warm-up changes no figure.
+      if (key.isIteration() && key.outcome() == SUCCEEDED && haveStep.add(key.scenario())) {
+        snapshot.series(key.withStep("first").with(SUCCEEDED, true), 1, 1);
+      }
+    }
     results.aggregation().add(drone, snapshot.build(), true);
     return this;
   }

@@ -1,0 +1,220 @@
+package io.orcastrike.core;
+
+import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.LoadProfile.iterations;
+import static io.orcastrike.api.Metric.checkRate;
+import static io.orcastrike.api.Metric.counter;
+import static io.orcastrike.api.Metric.p95;
+import static io.orcastrike.api.Rate.perSecond;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.orcastrike.api.Feeder;
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Row;
+import io.orcastrike.api.Scenario;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.client.BuiltCall;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Validity;
+import io.orcastrike.result.Verdict;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The mistakes of a new user, none of which may pass silently. */
+@Timeout(60)
+class MistakesTest {
+  private static final Duration LONG = Duration.ofHours(1);
+  private static final String REMEDY =
+      "; end each call with a method that sends it, such as post(...)";
+
+  private static Orca.Builder few(Scenario.Body body) {
+    return new Script().load(iterations(12).users(3), body).run();
+  }
+
+  private static Orca.Builder endless(Scenario.Body body) {
+    return new Script().load(arrivalRate(perSecond(10)).hold(LONG), body).run();
+  }
+
+  private static Optional<Throwable> failureOf(Scenario.Body body) throws Exception {
+    return DebugRun.of(few(body)).results().getFirst().failure();
+  }
+
+  @Test
+  void failsIterationThatSendsNoneOfItsCalls() throws Exception {
+    Scenario.Body body = it -> it.step("around", () -> it.forClient().built("order"));
+    RunReport report = few(body).start().await();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(report.totals().failed()).isEqualTo(12);
+    assertThat(report.errors().getFirst().samples().getFirst()).contains("step \"order\"");
+    assertThat(failureOf(body).orElseThrow().getStackTrace()).isEmpty();
+  }
+
+  @Test
+  void warnsOnceOfOtherUnsentCallsOfAllDrones() throws Exception {
+    Orca.Builder run =
+        few(
+            it -> {
+              it.forClient().built("");
+              BuiltCall sent = it.forClient().built("sent");
+              it.forClient().built("order");
+              sent.sent();
+              sent.sent();
+              Script.step(it);
+            });
+    RunReport report = run.drones(2).start().await();
+
+    String text = "built but never sent: a call without a step name, step \"order\"" + REMEDY;
+    assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(report.reasons())
+        .isEqualTo(report.warnings())
+        .containsExactly(Notice.of(Notice.Kind.TEST, text));
+    assertThat(DebugRun.of(run).warnings()).containsExactly(text);
+  }
+
+  @Test
+  void ignoresCallThatAnExceptionLeftUnsent() throws Exception {
+    DebugRun run =
+        DebugRun.of(
+            few(
+                it -> {
+                  it.forClient().built("order");
+                  throw new IOException("no token");
+                }));
+
+    assertThat(run.results().getFirst().failure()).containsInstanceOf(IOException.class);
+    assertThat(run.warnings()).isEmpty();
+  }
+
+  @Test
+  void acceptsManyCallsThatAreBuiltFirstAndSentLater() throws Exception {
+    Scenario.Body body =
+        it -> {
+          IntStream.range(0, 2_000)
+              .mapToObj(i -> it.forClient().built("call " + i))
+              .toList()
+              .forEach(BuiltCall::sent);
+          Script.step(it);
+        };
+
+    assertThat(failureOf(body)).isEmpty();
+    assertThat(DebugRun.of(few(body)).warnings()).isEmpty();
+  }
+
+  @Test
+  void warnsBesideTheVerdictOfNoStepAndOfMostlyFailedCheck() throws Exception {
+    Orca.Builder run = few(it -> it.check("has items", it.number() < 5));
+    RunReport report = run.start().await();
+
+    String noStep =
+        "scenario \"scenario\" recorded no step; send a request, or wrap the work in step(...)";
+    assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(report.reasons())
+        .isEqualTo(report.warnings())
+        .containsExactly(
+            Notice.of(Notice.Kind.TEST, noStep),
+            Notice.of(
+                Notice.Kind.TARGET, "check \"has items\" of \"scenario\" failed 7 of 12 times"));
+    assertThat(DebugRun.of(run).warnings()).containsExactly(noStep);
+  }
+
+  @Test
+  void namesWhatWasRecordedForThresholdOnAnotherName() throws Exception {
+    Plan plan =
+        Plan.named("shop")
+            .load("visitors", iterations(4))
+            .scenario(
+                "browse",
+                it -> {
+                  it.timed("catalog", Duration.ZERO);
+                  it.timed("catalog > connect", Duration.ZERO);
+                  it.check("ok", true);
+                  it.count("errors", 1);
+                })
+            .scenario("buy", it -> it.timed("pay", Duration.ZERO))
+            .threshold(p95("browse").step("pay").below(LONG))
+            .threshold(p95().step("catalogue").below(LONG))
+            .threshold(checkRate("catalog").above(0.9))
+            .threshold(counter("error").below(1))
+            .threshold(Threshold.parse("p95(buy) < 800"))
+            .threshold(p95().step("catalog > connect").below(LONG))
+            .build();
+    Orca.Builder run = new Script().plan(parameters -> plan).run();
+    List<String> texts =
+        List.of(
+            "step \"pay\" was not recorded (steps: \"catalog\")",
+            "step \"catalogue\" was not recorded (steps: \"catalog\", \"pay\")",
+            "check \"catalog\" was not recorded (checks: \"ok\")",
+            "counter \"error\" was not recorded (counters: \"errors\")",
+            "distribution \"buy\" was not recorded (distributions: none); for the scenario's time,"
+                + " give the limit in ms or s");
+
+    assertThat(run.start().await().thresholds())
+        .map(ThresholdResult::explanation)
+        .containsSequence(texts);
+    assertThat(DebugRun.of(run).warnings())
+        .zipSatisfy(texts, (warning, text) -> assertThat(warning).endsWith(text));
+  }
+
+  @Test
+  void endsRunOfSeveralDronesWhenFeederIsUndeclaredEvenIfThatIsCaught() throws Exception {
+    Feeder<Integer> rows = Feeder.of("rows", List.of(1));
+    RunReport report = endless(it -> catchThrowable(() -> it.row(rows))).drones(2).start().await();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.USAGE);
+    assertThat(Validity.of(report)).isEqualTo(Validity.PARTIAL);
+    assertThat(report.totals().balanced()).isTrue();
+    assertThat(report.reasons())
+        .singleElement()
+        .asString()
+        .endsWith("scenario \"scenario\" must declare feeder \"rows\" with feed(...)");
+  }
+
+  @Test
+  void blamesNoThresholdForUnknownField() throws Exception {
+    Row row = new Row(Map.of("name", "ann"));
+    RunReport report = few(it -> it.step("log in", () -> row.text("Name"))).start().await();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.USAGE);
+    assertThat(report.reasons()).map(Notice::kind).containsExactly(Notice.Kind.TEST);
+  }
+
+  @Test
+  void endsRunWhenIterationIsKeptInField() throws Exception {
+    AtomicReference<Iteration> field = new AtomicReference<>();
+    RunReport report =
+        endless(
+                it -> {
+                  field.compareAndSet(null, it);
+                  field.get().step("catalog", () -> {});
+                })
+            .start()
+            .await();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.USAGE);
+    assertThat(report.reasons()).singleElement().asString().contains("in a field");
+  }
+
+  @Test
+  void rejectsPassedAsVerdictOfStopAndAbort() throws Exception {
+    Run run = endless(Script::step).start();
+    try (run) {
+      assertThatIllegalArgumentException().isThrownBy(() -> run.stop(Verdict.PASSED, "enough"));
+      assertThatIllegalArgumentException().isThrownBy(() -> run.abort(Verdict.PASSED, "enough"));
+    }
+
+    assertThat(run.await().verdict()).isEqualTo(Verdict.INTERRUPTED);
+  }
+}
