@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Timeout;
 class MistakesTest {
   private static final Duration LONG = Duration.ofHours(1);
   private static final String REMEDY =
-      "; end each call with a method that sends it, such as post(...)";
+      "; end each call with a method that sends it, such as post or await";
 
   private static Orca.Builder few(Scenario.Body body) {
     return new Script().load(iterations(12).users(3), body).run();

@@ -4,7 +4,12 @@ import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.NotPermittedException;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Scenario;
+import io.orcastrike.core.DebugRun;
+import io.orcastrike.core.Orca;
 import io.orcastrike.http.HttpStatusException;
 import io.orcastrike.testkit.FreePort;
 import java.nio.ByteBuffer;
@@ -49,6 +54,26 @@ class WebSocketTest {
           .anyMatch(text -> text.contains("Upgrade: websocket") && text.contains("101"))
           .anyMatch(text -> text.startsWith("sent to") && text.endsWith("three"))
           .anyMatch(text -> text.startsWith("received from") && text.endsWith("a2"));
+    }
+  }
+
+  @Test
+  void warnsOfStepThatAwaitsNothing() throws Exception {
+    try (Client client = new Client(server.url())) {
+      Scenario.Body body =
+          it -> {
+            try (WebSocket chat = client.sockets.open(client.http.user(it), "/chat")) {
+              chat.step("early").await("welcome"::equals);
+              chat.step("reply").after(() -> chat.send("hello"));
+            }
+          };
+      Plan plan =
+          Plan.named("chat").load("one", LoadProfile.iterations(1)).scenario("talk", body).build();
+
+      assertThat(DebugRun.of(Orca.test(() -> parameters -> plan)).warnings())
+          .singleElement()
+          .asString()
+          .startsWith("built but never sent: step \"reply\";");
     }
   }
 

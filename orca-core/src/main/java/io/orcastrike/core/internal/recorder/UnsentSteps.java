@@ -41,7 +41,7 @@ public final class UnsentSteps {
 
   /** Says that the calls of some steps were not sent, and what to do. */
   public static String describe(Collection<String> steps) {
-    return "built but never sent: %s; end each call with a method that sends it, such as post(...)"
+    return "built but never sent: %s; end each call with a method that sends it, such as post or await"
         .formatted(
             steps.stream()
                 .distinct()

@@ -72,9 +72,9 @@ final class ScriptedRun {
   ScriptedRun add(int drone, Slices snapshot) {
     for (SeriesStats series : snapshot.build().series()) {
       SeriesKey key = series.key();
-      // A scenario without steps has a warning. A step of the warm-up changes no figure.
+      // A scenario without steps has a warning. A sub-step in the warm-up changes no figure.
       if (key.isIteration() && key.outcome() == SUCCEEDED && haveStep.add(key.scenario())) {
-        snapshot.series(key.withStep("first").with(SUCCEEDED, true), 1, 1);
+        snapshot.series(key.withStep("first > part").with(SUCCEEDED, true), 1, 1);
       }
     }
     results.aggregation().add(drone, snapshot.build(), true);
