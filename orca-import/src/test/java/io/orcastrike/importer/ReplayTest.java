@@ -182,7 +182,7 @@ class ReplayTest {
             200 | $JSON | {"jsonrpc":"2.0","id":1,"result":1$N}
             POST /cards
             200 | $HTML | <li id=card-2$N>milk</li>
-            GET /Items(1$N)?ids=1$N,2$N&q=%C3%A4+in%20(2$N)&row_2$N=x
+            GET /Items(1$N)/card$2$N?ids=1$N,2$N&q=%C3%A4+in%20(2$N)&row_2$N=x
             200 | ETag: "$N"
             PUT /a | If-Match: "$N" | $JSON | {"at":{"1$N":2},"params":[2$N],"filter":"n in (1$N)"}
             200 | $JSON | {"deleted":1}

@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A path with placeholders, such as {@code /items/{item}?sort={order}}.
+ * A path with placeholders, such as {@code /items/{item}?sort={order}}. A placeholder that follows
+ * a dollar sign must have no name, so that it is not taken for a variable.
  *
  * <p>Immutable.
  */
@@ -41,10 +42,10 @@ public final class PathTemplate {
         throw invalid("has an unclosed {", text);
       }
       char before = text.charAt(open - 1);
-      if (before == '$' || before == '#') {
+      if (before == '#' || (before == '$' && close > open + 1)) {
         throw new UsageException(
-            "%s{...} in a path is not replaced by a variable; write {name} and pass its value, as in get(\"/items/{id}\", id), or write %s for the character itself"
-                .formatted(before, before == '$' ? "%24" : "%23"));
+            "%s{...} in a path is not replaced by a variable; write {name} and pass its value, as in get(\"/items/{id}\", id), or write %s{} for that character and then a value"
+                .formatted(before, before == '$' ? "$" : "%23"));
       }
       literals.add(literal(text, from, open));
       from = close + 1;

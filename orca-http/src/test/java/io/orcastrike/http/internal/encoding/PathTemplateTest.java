@@ -14,7 +14,7 @@ class PathTemplateTest {
           .isInstanceOf(UsageException.class)
           .hasMessageContaining("write {name} and pass its value");
     }
-    assertThat(PathTemplate.of("/$metadata/%24{id}").with(7)).isEqualTo("/$metadata/%247");
+    assertThat(PathTemplate.of("/$metadata/${}").with(7)).isEqualTo("/$metadata/$7");
   }
 
   @Test

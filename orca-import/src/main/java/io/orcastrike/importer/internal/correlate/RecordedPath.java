@@ -78,7 +78,9 @@ public record RecordedPath(String path, List<Expression> arguments) {
       Optional<Expression> value = isPart ? values.token(span.field()) : Optional.empty();
       if (value.isPresent()) {
         arguments.add(value.get());
-        segment.append(piece, from, span.from()).append(PLACEHOLDER);
+        // The client rejects ${id}, as the variable of another tool.
+        boolean followsDollar = piece.startsWith("$", span.from() - 1);
+        segment.append(piece, from, span.from()).append(followsDollar ? "{}" : PLACEHOLDER);
         from = span.to();
       }
     }
