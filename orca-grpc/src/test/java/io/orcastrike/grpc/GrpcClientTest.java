@@ -31,8 +31,12 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.StreamObserver;
+import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.NotPermittedException;
+import io.orcastrike.api.Plan;
 import io.orcastrike.api.Target;
+import io.orcastrike.core.DebugRun;
+import io.orcastrike.core.Orca;
 import io.orcastrike.testkit.FakeDrone;
 import io.orcastrike.testkit.FakeIteration;
 import io.orcastrike.testkit.FreePort;
@@ -76,6 +80,22 @@ class GrpcClientTest {
     }
     assertThat(Set.copyOf(server.peers)).hasSize(3);
     assertThat(it.steps()).hasSize(6).containsOnly("t.Echo/One");
+  }
+
+  @Test
+  void failsIterationThatNeverStartsItsCall() throws Exception {
+    GrpcClient client = open(builder());
+    Plan plan =
+        Plan.named("echo")
+            .load("once", LoadProfile.iterations(1))
+            .scenario(
+                "forget",
+                each -> client.channel(each).newCall(EchoServer.UNARY, CallOptions.DEFAULT))
+            .build();
+    DebugRun run = DebugRun.of(Orca.test(() -> parameters -> plan));
+
+    assertThat(run.results().getFirst().failure().orElseThrow())
+        .hasMessageStartingWith("built but never sent: step \"t.Echo/One\";");
   }
 
   @Test
