@@ -124,7 +124,7 @@ final class HeaderSection {
           "The drones did not generate the planned load, or may have distorted the result.";
       case INCONCLUSIVE -> "Missing data could change the verdict.";
       case INTERNAL_ERROR -> "Orca had an internal error.";
-      case USAGE -> "The command, the plan or a parameter was invalid.";
+      case USAGE -> "The command, a parameter or the test has a mistake.";
       case NO_QUORUM -> "Too few drones were ready, or a server was unreachable.";
       case NOT_PREPARED -> "The test could not be prepared.";
       case NOT_COMPLETED -> "The run ended early.";
