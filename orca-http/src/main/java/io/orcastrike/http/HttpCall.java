@@ -3,6 +3,7 @@ package io.orcastrike.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.http.internal.encoding.FormEncoding;
 import io.orcastrike.http.internal.encoding.HeaderField;
@@ -213,8 +214,15 @@ public final class HttpCall {
   /**
    * Accepts these statuses, which would otherwise fail the step: of 400 or above, or of a redirect
    * that {@link HttpBuilder#restrictTo} forbids to follow.
+   *
+   * @throws UsageException if all are below 300, and so accepted anyway
    */
   public HttpCall status(int... alsoAccepted) {
+    if (alsoAccepted.length > 0 && Arrays.stream(alsoAccepted).allMatch(each -> each < 300)) {
+      throw new UsageException(
+          "status(%s) has no effect, as it only accepts more statuses; to demand one, write require(HttpCheck.status(%1$s))"
+              .formatted(alsoAccepted[0]));
+    }
     accepted = alsoAccepted.clone();
     return this;
   }

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orcastrike.api.UsageException;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -181,6 +182,13 @@ class HttpCallTest {
     assertThat(it.steps()).contains("gone > first byte", "gone > body");
     assertThat(user.step("known").status(404, 410).get("/gone").status()).isEqualTo(410);
     assertThat(it.failedSteps()).containsExactly("gone");
+  }
+
+  @Test
+  void rejectsStatusThatIsMeantAsAnAssertion() {
+    assertThatThrownBy(() -> user.request().status(201))
+        .isInstanceOf(UsageException.class)
+        .hasMessageEndingWith("write require(HttpCheck.status(201))");
   }
 
   @Test
