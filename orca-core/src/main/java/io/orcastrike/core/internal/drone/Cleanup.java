@@ -4,6 +4,7 @@ import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.bundle.OpenResources;
 import io.orcastrike.core.internal.bundle.TestCodeRunner;
+import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,9 +75,10 @@ public final class Cleanup {
   }
 
   private void awaitUsers(List<String> warnings) throws InterruptedException {
-    long deadline = System.nanoTime() + limit.toNanos();
+    Clock clock = Clock.system(); // like every limit on the test's code, whatever the run's clock
+    long deadline = clock.nanos() + limit.toNanos();
     for (InFlight workload : users) {
-      workload.awaitLeaving(deadline);
+      workload.awaitLeaving(clock, deadline);
     }
     long failed = users.stream().mapToLong(InFlight::failedToClose).sum();
     users.stream()

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.drone;
 
+import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -54,12 +55,12 @@ final class InFlight {
   /**
    * Waits until all users have left, except those that are stuck in an abandoned iteration.
    *
-   * @param deadline by {@link System#nanoTime}
+   * @param deadline by that clock
    */
-  void awaitLeaving(long deadline) throws InterruptedException {
+  void awaitLeaving(Clock clock, long deadline) throws InterruptedException {
     while (users.stream().anyMatch(user -> !abandoned || user.running() == null)
-        && System.nanoTime() - deadline < 0) {
-      Thread.sleep(POLL_INTERVAL);
+        && clock.nanos() - deadline < 0) {
+      clock.sleepUntil(clock.nanos() + POLL_INTERVAL.toNanos());
     }
   }
 
