@@ -123,7 +123,10 @@ class SecretsTest {
         assertThat(outputs.get(name)).as(name).contains("GET /orders?api_key=***");
       }
       assertThat(outputs.get("lead.out")).contains("--metrics " + server.url() + "/metrics ");
-      assertThat(outputs.get("drone.err")).contains("failed to close state");
+      assertThat(outputs.get("drone.err")).contains(" DEBUG ");
+      assertThat(outputs.get("out/result.json"))
+          .containsPattern("closing the state of .* failed: IllegalStateException: with \\*{3}")
+          .contains("closing a resource of Planted failed: IllegalStateException: with ***");
     }
   }
 
