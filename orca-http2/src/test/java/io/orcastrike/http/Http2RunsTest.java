@@ -76,12 +76,14 @@ public class Http2RunsTest {
   @Test
   void hasItsEventLoopsWatchedAndEndsThem() throws Exception {
     List<Executor> loops = new ArrayList<>();
-    DroneContext drone = spy(DroneContext.class, new FakeDrone(), "watchEventLoop", loops);
+    FakeDrone fake = new FakeDrone();
+    DroneContext drone = spy(DroneContext.class, fake, "watchEventLoop", loops);
     try (Http http = Http.to("http://127.0.0.1:1").http2().sharedConnections(1).open(drone)) {
       Thread loop = CompletableFuture.supplyAsync(Thread::currentThread, loops.getFirst()).get();
       assertThat(threads()).contains(loop);
     }
     assertThat(threads()).isEmpty();
+    fake.close(); // closing again is harmless
   }
 
   @Test
