@@ -77,6 +77,6 @@ complete() {
       "$(result "$run" ".drones[] | select(.name == \"$drone\") | .totals.succeeded")"
   done
   say "$run: $(result "$run" '"\(.verdict), \(.totals.started) visits by \(.drones | length) drones, the same at the target, " +
-    "begun within \([.drones[].startSkewMicros] | max - min | . / 10 | round / 100) ms of each other, by clocks known to " +
+    "begun within \([.drones[].startSkewMicros | numbers] | max - min | . / 10 | round / 100) ms of each other, by clocks known to " +
     "\([.drones[].startSkewBoundMicros] | max | . / 10 | round / 100) ms"')"
 }

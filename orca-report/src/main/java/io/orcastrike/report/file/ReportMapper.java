@@ -157,7 +157,8 @@ final class ReportMapper {
   }
 
   /**
-   * Writes summary statistics and the encoded histogram. Times in the histogram are microseconds.
+   * Writes summary statistics, which are null without values, and the encoded histogram. Times in
+   * the histogram are microseconds.
    */
   private static final class DistributionSerializer extends StdSerializer<Distribution>
       implements ContextualSerializer {
@@ -190,17 +191,26 @@ final class ReportMapper {
       json.writeStartObject();
       if (hasFigures) {
         json.writeNumberField("count", values.count());
-        json.writeNumberField("mean", values.mean() / unit);
-        json.writeNumberField("min", values.min() / unit);
-        json.writeNumberField("p50", values.percentile(50) / unit);
-        json.writeNumberField("p90", values.percentile(90) / unit);
-        json.writeNumberField("p95", values.percentile(95) / unit);
-        json.writeNumberField("p99", values.percentile(99) / unit);
-        json.writeNumberField("p999", values.percentile(99.9) / unit);
-        json.writeNumberField("max", values.max() / unit);
+        figure(json, "mean", values, values.mean());
+        figure(json, "min", values, values.min());
+        figure(json, "p50", values, values.percentile(50));
+        figure(json, "p90", values, values.percentile(90));
+        figure(json, "p95", values, values.percentile(95));
+        figure(json, "p99", values, values.percentile(99));
+        figure(json, "p999", values, values.percentile(99.9));
+        figure(json, "max", values, values.max());
       }
       json.writeBinaryField("histogram", values.encoded());
       json.writeEndObject();
+    }
+
+    private void figure(JsonGenerator json, String name, Distribution values, double figure)
+        throws IOException {
+      if (values.isEmpty()) {
+        json.writeNullField(name);
+      } else {
+        json.writeNumberField(name, figure / unit);
+      }
     }
   }
 

@@ -44,6 +44,7 @@ public final class ResultJson implements ResultSink {
     ObjectNode document = ReportMapper.document(SCHEMA);
     document.put("exitCode", report.verdict().exitCode());
     document.setAll((ObjectNode) ReportMapper.tree(report));
+    MissingNumbers.toNull(document);
     return ReportMapper.text(document);
   }
 
@@ -75,6 +76,7 @@ public final class ResultJson implements ResultSink {
               file));
     }
     JsonNode document = document(bytes, file);
+    MissingNumbers.toZero(document);
     try {
       return ReportMapper.JSON.treeToValue(document, RunReport.class);
     } catch (JsonMappingException e) {

@@ -2,11 +2,14 @@ package io.orcastrike.report.file;
 
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
 import io.orcastrike.result.RunReport;
@@ -15,7 +18,11 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Totals;
+import io.orcastrike.result.internal.DroneHealthData;
+import io.orcastrike.result.internal.DroneResultData;
 import io.orcastrike.result.internal.ErrorGroupData;
+import io.orcastrike.result.internal.LedgerResultDataBuilder;
+import io.orcastrike.result.internal.RatesData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.SeriesStatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
@@ -96,6 +103,34 @@ final class Reports {
                     HOSTILE)))
         .deliveries(List.of(new Delivery("elsewhere", false, HOSTILE)))
         .warnings(List.of(Notice.of(Kind.TEST, "nothing to worry about")))
+        .build();
+  }
+
+  /** A run whose drone was lost at once, and whose ledger could not be read. */
+  static RunReport unmeasured() {
+    DroneResult lost =
+        DroneResultData.toBuilder(full().drones().getFirst())
+            .state(DroneResult.State.INCOMPLETE)
+            .lag(Distribution.EMPTY)
+            .health(DroneHealthData.UNKNOWN)
+            .startSkewMicros(0)
+            .startSkewBoundMicros(0)
+            .build();
+    LedgerResult unread =
+        LedgerResultDataBuilder.builder()
+            .name("orders")
+            .prefix("run-")
+            .lost(AffectedWrites.NONE)
+            .duplicated(AffectedWrites.NONE)
+            .unexpected(AffectedWrites.NONE)
+            .recovered(AffectedWrites.NONE)
+            .failure("connection refused")
+            .gap("")
+            .build();
+    return RunReportData.toBuilder(full())
+        .rates(RatesData.NONE)
+        .drones(List.of(lost))
+        .ledgers(List.of(unread))
         .build();
   }
 

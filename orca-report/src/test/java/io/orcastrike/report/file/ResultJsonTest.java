@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.LedgerResultData;
+import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RunReportData;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +17,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +38,12 @@ class ResultJsonTest {
   @Test
   void roundTripsReport() throws IOException {
     List<RunReport> reports =
-        new ArrayList<>(List.of(RandomReports.neverBegan(), RandomReports.big(), Reports.full()));
+        new ArrayList<>(
+            List.of(
+                RandomReports.neverBegan(),
+                RandomReports.big(),
+                Reports.full(),
+                Reports.unmeasured()));
     for (int seed = 0; seed < 12; seed++) {
       reports.add(RandomReports.of(seed));
     }
@@ -91,6 +100,42 @@ class ResultJsonTest {
     assertThat(series.at("/serviceMs/max").asDouble()).isBetween(5.0, 5.01);
     assertThat(series.get("pausedMicros").asLong()).isEqualTo(1_500);
     assertThat(document().get("elapsedSeconds").isNumber()).isTrue();
+  }
+
+  @Test
+  void writesMissingNumbersAsNull() throws IOException {
+    JsonNode json = ReportMapper.JSON.readTree(ResultJson.text(Reports.unmeasured()));
+
+    assertThat(json.at("/series/1/responseMs/count").asText()).isEqualTo("0");
+    assertThat(List.of("mean", "min", "p50", "p90", "p95", "p99", "p999", "max"))
+        .allMatch(figure -> json.at("/series/1/responseMs/" + figure).isNull())
+        .allMatch(figure -> json.at("/series/1/serviceMs/" + figure).asDouble() > 0);
+    assertThat(
+            List.of(
+                "/rates/throughput",
+                "/ledgers/0/found",
+                "/ledgers/0/lost",
+                "/drones/0/lagMs/p99",
+                "/drones/0/startSkewMicros",
+                "/drones/0/health/cpuShare"))
+        .allMatch(path -> json.at(path).isNull());
+  }
+
+  @Test
+  void keepsMeasuredZeros() throws IOException {
+    RunReport missing = Reports.unmeasured();
+    RunReport report =
+        RunReportData.toBuilder(missing)
+            .rates(new RatesData(10, Map.of(), 0, 0, 0))
+            .ledgers(
+                List.of(LedgerResultData.toBuilder(missing.ledgers().get(0)).failure("").build()))
+            .distributions(Map.of("queue", Reports.millis(0)))
+            .build();
+
+    JsonNode json = ReportMapper.JSON.readTree(ResultJson.text(report));
+
+    assertThat(List.of("/rates/throughput", "/ledgers/0/lost/count", "/distributions/queue/max"))
+        .allMatch(path -> json.at(path).isNumber() && json.at(path).asDouble() == 0);
   }
 
   @Test

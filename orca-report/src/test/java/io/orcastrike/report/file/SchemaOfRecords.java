@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
  */
 final class SchemaOfRecords {
   private static final List<String> FIGURES =
-      List.of("count", "mean", "min", "p50", "p90", "p95", "p99", "p999", "max");
+      List.of("mean", "min", "p50", "p90", "p95", "p99", "p999", "max");
 
   private final ObjectNode definitions = ReportMapper.JSON.createObjectNode();
 
@@ -126,8 +126,9 @@ final class SchemaOfRecords {
     ObjectNode node = definitions.putObject(name).put("type", "object");
     ObjectNode properties = node.putObject("properties");
     if (!ofPoint) {
+      properties.putObject("count").put("type", "integer");
       for (String figure : FIGURES) {
-        properties.putObject(figure).put("type", figure.equals("count") ? "integer" : "number");
+        properties.putObject(figure).putArray("type").add("number").add("null");
       }
     }
     properties
@@ -148,11 +149,20 @@ final class SchemaOfRecords {
             .introspect(ReportMapper.JSON.constructType(record))
             .findProperties()) {
       ObjectNode type = type(property.getPrimaryType(), record == TimeSeries.Point.class);
+      if (MissingNumbers.includes(declared, property.getName())) {
+        type = orNull(type);
+      }
       String means = meaning(declared, property.getInternalName());
       properties.set(property.getName(), means.isEmpty() ? type : type.put("description", means));
     }
     require(node, properties);
     return node;
+  }
+
+  private static ObjectNode orNull(ObjectNode type) {
+    ObjectNode either = ReportMapper.JSON.createObjectNode();
+    either.putArray("anyOf").add(type).addObject().put("type", "null");
+    return either;
   }
 
   private static void require(ObjectNode node, ObjectNode properties) {

@@ -14,7 +14,9 @@ import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -54,8 +56,12 @@ class SchemaTest {
             "What a load test came to",
             RunReport.class,
             Map.of("exitCode", int.class)));
+    List<RunReport> reports = new ArrayList<>(List.of(Reports.unmeasured()));
     for (int seed = 0; seed < 20; seed++) {
-      String text = ResultJson.text(RandomReports.of(seed));
+      reports.add(RandomReports.of(seed));
+    }
+    for (RunReport report : reports) {
+      String text = ResultJson.text(report);
       assertThat(schema("result.schema.json").validate(ReportMapper.JSON.readTree(text))).isEmpty();
     }
   }
