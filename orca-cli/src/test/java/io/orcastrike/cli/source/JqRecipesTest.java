@@ -1,0 +1,90 @@
+package io.orcastrike.cli.source;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.result.Distribution;
+import io.orcastrike.result.DistributionBuilder;
+import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.SeriesStats;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.SeriesStatsData;
+import io.orcastrike.testkit.SampleReports;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the recipes in a new project's AGENTS.md with the real jq. */
+@Tag("machine")
+@Timeout(30)
+class JqRecipesTest {
+  private static final List<String> RECIPES =
+      ProjectTemplate.files("shop-load", "1", false, Optional.empty())
+          .getOrDefault("AGENTS.md", "")
+          .lines()
+          .filter(line -> line.startsWith("jq "))
+          .toList();
+
+  @TempDir Path folder;
+
+  @Test
+  void showsTheVerdict() throws Exception {
+    assertThat(jq(0, SampleReports.failed(), 0).get("verdict").asText()).isEqualTo("FAILED");
+  }
+
+  @Test
+  void listsTheTimesOfSteps() throws Exception {
+    JsonNode step = jq(1, passed(step(millis(120))), 0);
+
+    assertThat(step.get("step").asText()).isEqualTo("pay");
+    assertThat(step.get("p95").asDouble()).isCloseTo(120, within(0.2));
+  }
+
+  @Test
+  void passesOnlyIfStepsWereMeasuredAndFast() throws Exception {
+    jq(2, passed(step(millis(120))), 0);
+    jq(2, passed(step(millis(120)), step(millis(600))), 1);
+    jq(2, passed(step(Distribution.EMPTY)), 1);
+    jq(2, passed(), 1);
+    jq(2, SampleReports.neverBegan(), 1);
+  }
+
+  private JsonNode jq(int recipe, RunReport report, int exitCode) throws Exception {
+    Path run = Files.createDirectories(folder.resolve("orca-out/run"));
+    ResultJson.write(run.resolve(ResultJson.NAME), report);
+    Process jq =
+        new ProcessBuilder("sh", "-c", RECIPES.get(recipe))
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(jq.getInputStream().readAllBytes(), UTF_8);
+    assertThat(jq.waitFor()).as(output).isEqualTo(exitCode);
+    return new ObjectMapper().readTree(output);
+  }
+
+  private static RunReport passed(SeriesStats... series) {
+    return RunReportData.toBuilder(SampleReports.passed()).series(List.of(series)).build();
+  }
+
+  private static SeriesStats step(Distribution times) {
+    SeriesKey key = new SeriesKey("buyers", "buy", "pay", IterationOutcome.SUCCEEDED, false);
+    return new SeriesStatsData(key, Distribution.EMPTY, times, 0);
+  }
+
+  private static Distribution millis(long time) {
+    DistributionBuilder values = new DistributionBuilder();
+    values.record(time * 1_000);
+    return values.build();
+  }
+}
