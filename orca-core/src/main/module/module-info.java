@@ -50,7 +50,9 @@ module io.orcastrike.core {
   opens io.orcastrike.core.internal.protocol to
       com.fasterxml.jackson.databind;
   opens io.orcastrike.result to
-      com.fasterxml.jackson.databind;
+      com.fasterxml.jackson.databind,
+      tools.jackson.databind;
   opens io.orcastrike.result.internal to
-      com.fasterxml.jackson.databind;
+      com.fasterxml.jackson.databind,
+      tools.jackson.databind;
 }

@@ -246,7 +246,9 @@ class ArchitectureTest {
 
   @Test
   void librariesAreUsedInFewClasses() {
-    onlyUserOf("com.fasterxml..", Module.CORE.classes(), "Codec|JsonRows");
+    // Distribution has an annotation only, for the mappers of applications.
+    onlyUserOf("com.fasterxml..", Module.CORE.classes(), "Codec|JsonRows|Distribution");
+    onlyUserOf("com.fasterxml.jackson.(core|databind)..", Module.CORE.classes(), "Codec|JsonRows");
     onlyUserOf("org.HdrHistogram..", Module.CORE.classes(), "Distribution(Builder|Codec)?");
     onlyUserOf(
         "com.fasterxml..",

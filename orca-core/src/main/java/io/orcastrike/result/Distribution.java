@@ -2,9 +2,12 @@ package io.orcastrike.result;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  * A distribution of non-negative integers, such as microseconds, with three significant digits. All
  * latencies use this type. Adding two distributions is exact: the result is identical to recording
  * all values in one.
+ *
+ * <p>Jackson 2 and 3 write it as an object with {@code count}, {@code mean}, {@code min}, {@code
+ * p50}, {@code p90}, {@code p95}, {@code p99}, {@code p999} and {@code max}, in the unit of its
+ * values. Without values, all but the count are null.
  *
  * <p>Immutable.
  */
@@ -198,6 +205,26 @@ public final class Distribution {
       return Math.max(MIN_BYTES, decodedBytes);
     }
     return Math.max(MIN_BYTES, histogram().getEstimatedFootprintInBytes());
+  }
+
+  /** Returns what an application's JSON mapper writes. Orca's own mappers keep all values. */
+  @JsonValue
+  Map<String, @Nullable Number> figures() {
+    Distribution values = packed == null ? this : new Distribution(histogram());
+    Map<String, @Nullable Number> figures = new LinkedHashMap<>();
+    figures.put("count", count);
+    figures.put("mean", values.mean());
+    figures.put("min", values.min());
+    figures.put("p50", values.percentile(50));
+    figures.put("p90", values.percentile(90));
+    figures.put("p95", values.percentile(95));
+    figures.put("p99", values.percentile(99));
+    figures.put("p999", values.percentile(99.9));
+    figures.put("max", values.max());
+    if (isEmpty()) {
+      figures.replaceAll((name, figure) -> name.equals("count") ? figure : null);
+    }
+    return figures;
   }
 
   /** Returns the values if they are kept as a list, which must not be changed. */

@@ -9,6 +9,10 @@ import java.util.TreeMap;
 /**
  * The final result of a run.
  *
+ * <p>Spring Boot's default mapper, with Jackson 2 or 3, writes it as JSON with the names and units
+ * of this interface, so latencies are in microseconds. That JSON cannot be read back; {@code
+ * ResultJson} in orca-report writes and reads the stable format of {@code result.json}.
+ *
  * <p>Immutable.
  */
 public interface RunReport {

@@ -1,0 +1,77 @@
+package io.orcastrike.report.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.testkit.SampleReports;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
+
+/** What a Spring controller answers if it returns a result, with either version of Jackson. */
+class DefaultMappersTest {
+  /** As Spring Boot 3 configures it. */
+  private static final ObjectMapper JACKSON_2 =
+      new ObjectMapper()
+          .registerModules(new Jdk8Module(), new JavaTimeModule())
+          .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+          .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS);
+
+  /** Returns the JSON, on which both versions must agree. */
+  private static JsonNode json(Object result) throws IOException {
+    JsonNode json = JACKSON_2.readTree(JACKSON_2.writeValueAsString(result));
+    assertThat(JACKSON_2.readTree(new JsonMapper().writeValueAsString(result))).isEqualTo(json);
+    return json;
+  }
+
+  @Test
+  void writesLatenciesAsMicroseconds() throws IOException {
+    JsonNode series = json(Reports.full()).get("series");
+
+    assertThat(series.at("/0/response/count").asLong()).isEqualTo(3);
+    assertThat(series.at("/0/response/p50").asDouble()).isCloseTo(7_000, within(10.0));
+    assertThat(series.at("/0/response/max").asDouble()).isCloseTo(9_000, within(10.0));
+    assertThat(series.at("/1/response/p95").isNull()).as("a step's response time").isTrue();
+    assertThat(series.at("/1/service/p95").asDouble()).isCloseTo(3_000, within(10.0));
+  }
+
+  @Test
+  void writesTimesAndOptionalValuesPlainly() throws IOException {
+    RunReport report = Reports.full();
+    JsonNode json = json(report);
+
+    assertThat(json.get("verdict").asText()).isEqualTo("FAILED");
+    assertThat(Duration.parse(json.get("elapsed").asText())).isEqualTo(report.elapsed());
+    assertThat(Instant.parse(json.at("/info/startedAt").asText()))
+        .isEqualTo(report.info().startedAt());
+    assertThat(json.at("/thresholds/0/observed").asDouble()).isEqualTo(9);
+    assertThat(json.at("/thresholds/0/firstBreach").asLong()).isEqualTo(3);
+    assertThat(json.at("/thresholds/2/observed").isNull()).isTrue();
+  }
+
+  @Test
+  void writesEveryPartOfReportsAndProgress() throws IOException {
+    for (Object result :
+        List.of(
+            RandomReports.of(1),
+            RandomReports.of(2),
+            Reports.unmeasured(),
+            SampleReports.neverBegan(),
+            SampleReports.progress(SampleReports.failed(), 2))) {
+      JsonNode json = json(result);
+
+      assertThat(json.findValues("empty")).isEmpty();
+      assertThat(json.findValues("present")).isEmpty();
+      assertThat(json.findValues("service")).allMatch(times -> times.has("p99"));
+    }
+  }
+}
