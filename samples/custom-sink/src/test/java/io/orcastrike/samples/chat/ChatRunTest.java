@@ -24,7 +24,7 @@ class ChatRunTest {
                     parameters ->
                         Plan.named("tiny")
                             .load("load", iterations(5).users(1))
-                            .scenario("scenario", it -> {})
+                            .scenario("scenario", it -> it.step("step", () -> {}))
                             .build())
             .maxLag(Duration.ofSeconds(1)) // a machine that builds is busy
             .sink(new ChatWebhook(chat.webhook())));
