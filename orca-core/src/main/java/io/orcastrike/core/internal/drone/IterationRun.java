@@ -259,8 +259,9 @@ public final class IterationRun implements Iteration, ClientIteration {
   @SuppressWarnings("unchecked") // a feeder's rows are of its type
   public <T> T row(Feeder<T> feeder) {
     if (!scenario.feeders().contains(feeder)) {
-      String text = "scenario \"%s\" must declare %s with feed(...)";
-      UsageException mistake = new UsageException(text.formatted(scenario.name(), feeder));
+      UsageException mistake =
+          new UsageException(
+              "scenario \"%s\" must declare %s with feed(...)".formatted(scenario.name(), feeder));
       recordError("", mistake, ""); // the body may catch it
       throw mistake;
     }
