@@ -16,6 +16,10 @@
   <name>Orca BOM</name>
   <description>The versions of Orca's libraries, to import: these and no others</description>
 
+  <properties>
+    <cyclonedx.skip>true</cyclonedx.skip>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <dependency>
@@ -121,29 +125,29 @@
     </dependencies>
   </dependencyManagement>
 
-  <profiles>
-    <!-- Published without the parent, so its other versions do not leak to users. -->
-    <profile>
-      <id>publish</id>
-      <activation>
-        <property>
-          <name>publish</name>
-        </property>
-      </activation>
-      <properties>
-        <cyclonedx.skip>true</cyclonedx.skip>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>flatten-maven-plugin</artifactId>
-            <configuration>
-              <flattenMode>bom</flattenMode>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
+  <build>
+    <plugins>
+      <!-- Removes the parent, whose versions of other libraries would override those of the importer. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <configuration>
+          <flattenMode>bom</flattenMode>
+          <pomElements>
+            <dependencies>remove</dependencies>
+            <properties>remove</properties>
+          </pomElements>
+        </configuration>
+        <executions>
+          <execution>
+            <id>flatten</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

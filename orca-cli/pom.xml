@@ -296,6 +296,22 @@
               <outputDirectory>${project.build.directory}/lib/repository</outputDirectory>
             </configuration>
           </execution>
+          <execution>
+            <id>add-sources</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeGroupIds>io.orcastrike</includeGroupIds>
+              <includeTypes>jar</includeTypes>
+              <excludeClassifiers>tests</excludeClassifiers>
+              <classifier>sources</classifier>
+              <failOnMissingClassifierArtifact>true</failOnMissingClassifierArtifact>
+              <useRepositoryLayout>true</useRepositoryLayout>
+              <outputDirectory>${project.build.directory}/lib/repository</outputDirectory>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <!-- Lists each library with the licence that its POM names. -->

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What is published stands in orca-bom, and nothing else does. */
@@ -40,6 +41,30 @@ class BomTest {
       assertThat(Path.of("..", module, "pom.xml"))
           .content()
           .contains("<maven.deploy.skip>true</maven.deploy.skip>");
+    }
+  }
+
+  @Test
+  void managesOnlyOrcaInTheFolderOfNewProjects() throws IOException {
+    assertThat(inFolder("orca-bom", ".pom"))
+        .singleElement()
+        .satisfies(
+            pom ->
+                assertThat(all("<groupId>(.*)</groupId>", Files.readString(pom)))
+                    .containsOnly("io.orcastrike"),
+            pom -> assertThat(pom).content().doesNotContain("<parent>"));
+  }
+
+  @Test
+  void hasSourcesInTheFolderOfNewProjects() throws IOException {
+    assertThat(inFolder("orca-api", "-sources.jar")).hasSize(1);
+    assertThat(inFolder("orca-http", "-sources.jar")).hasSize(1);
+  }
+
+  private static List<Path> inFolder(String artifact, String ending) throws IOException {
+    Path folder = Installation.root().resolve("orca-cli/target/lib/repository/io/orcastrike");
+    try (Stream<Path> files = Files.walk(folder.resolve(artifact))) {
+      return files.filter(file -> file.toString().endsWith(ending)).toList();
     }
   }
 
