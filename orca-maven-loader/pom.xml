@@ -65,6 +65,30 @@
 
   <build>
     <plugins>
+      <!-- For HostBom. -->
+      <plugin>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>bom</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <resources>
+                <resource>
+                  <directory>../orca-bom</directory>
+                  <includes>
+                    <include>pom.xml</include>
+                  </includes>
+                </resource>
+              </resources>
+              <outputDirectory>${project.build.outputDirectory}/io/orcastrike/maven/bom</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- For the tests of other modules. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>

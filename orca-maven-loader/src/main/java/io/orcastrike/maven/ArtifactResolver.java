@@ -56,6 +56,7 @@ final class ArtifactResolver {
       String wanted,
       MavenLoaderSettings options,
       Repositories repositories,
+      HostBom bom,
       DownloadProgress progress) {
     this.wanted = wanted;
     this.options = options;
@@ -63,6 +64,7 @@ final class ArtifactResolver {
     this.progress = progress;
     this.system = repositories.system();
     this.session = new DefaultRepositorySystemSession(repositories.session());
+    session.setWorkspaceReader(bom);
     session.setDependencySelector(
         new AndDependencySelector(
             session.getDependencySelector(), new ExclusionDependencySelector(OF_THE_HOST)));

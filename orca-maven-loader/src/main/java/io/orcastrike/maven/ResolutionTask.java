@@ -26,8 +26,10 @@ final class ResolutionTask {
       throws TestNotFoundException {
     String wanted = ArtifactResolver.text(all);
     DownloadProgress progress = new DownloadProgress(wanted, options);
-    try (Repositories repositories = Repositories.open(options, progress)) {
-      ArtifactResolver resolver = new ArtifactResolver(wanted, options, repositories, progress);
+    try (Repositories repositories = Repositories.open(options, progress);
+        HostBom bom = new HostBom()) {
+      ArtifactResolver resolver =
+          new ArtifactResolver(wanted, options, repositories, bom, progress);
       FutureTask<T> task = new FutureTask<>(() -> query.execute(resolver));
       Thread.ofPlatform().daemon().name("orca-maven").start(task);
       try {

@@ -102,9 +102,17 @@ public record Artifact(
         group, artifact, version, packaging, sources, all, managed, more, manifestClassPath);
   }
 
+  public Artifact importing(String bom) {
+    return managing(bom, "<type>pom</type><scope>import</scope>");
+  }
+
   public Artifact managing(String coordinates) {
+    return managing(coordinates, "");
+  }
+
+  private Artifact managing(String coordinates, String elements) {
     List<String> all = new ArrayList<>(managed);
-    all.add(dependency(coordinates, ""));
+    all.add(dependency(coordinates, elements));
     return new Artifact(
         group, artifact, version, packaging, sources, dependencies, all, more, manifestClassPath);
   }
@@ -135,12 +143,13 @@ public record Artifact(
 
   private static String dependency(String coordinates, String elements) {
     String[] parts = coordinates.split(":");
+    String version = parts.length > 2 ? "<version>" + parts[2] + "</version>" : "";
     return """
         <dependency>
-          <groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version>%s
+          <groupId>%s</groupId><artifactId>%s</artifactId>%s%s
         </dependency>
     """
-        .formatted(parts[0], parts[1], parts[2], elements);
+        .formatted(parts[0], parts[1], version, elements);
   }
 
   String pom() {

@@ -21,6 +21,8 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MavenLoaderTest {
   @TempDir Path folder;
@@ -110,6 +112,22 @@ class MavenLoaderTest {
     assertThat(loader().build().find("com.acme:shop:1.2").lock())
         .extracting(LockedFile::name)
         .containsExactly("com.acme:shop:1.2", "org.lib:a:1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"9.9", "9.9-SNAPSHOT"})
+  void suppliesOrcaBomInTheImportedVersion(String version) throws Exception {
+    repository
+        .deploy(
+            shop()
+                .importing("io.orcastrike:orca-bom:" + version)
+                .needing("io.orcastrike:orca-api")
+                .needing("io.orcastrike:orca-probes"))
+        .deploy(Artifact.of("io.orcastrike:orca-probes:" + version));
+
+    assertThat(loader().snapshots(true).build().find("com.acme:shop:1.2").lock())
+        .extracting(LockedFile::name)
+        .containsExactly("com.acme:shop:1.2", "io.orcastrike:orca-probes:" + version);
   }
 
   @Test
