@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.client.Traffic;
 import io.orcastrike.http.HttpSettings.Owner;
 import io.orcastrike.http.StepTimings.PartNames;
 import io.orcastrike.http.internal.encoding.BoundedCache;
@@ -12,6 +13,7 @@ import io.orcastrike.http.internal.wire.WireClient;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /**
  * The HTTP client of one drone. Open it in {@code prepare}; the drone closes it.
@@ -32,6 +34,7 @@ public final class Http implements AutoCloseable {
 
   private final HttpSettings settings;
   private final WireClient wire;
+  private final ObjLongConsumer<String> counters;
   private final OpenStreams streams = new OpenStreams();
 
   /** The pool for users that have no connections of their own. */
@@ -48,20 +51,26 @@ public final class Http implements AutoCloseable {
   private volatile boolean hasUserState;
 
   Http(HttpSettings settings) {
-    this(settings, origin -> {}, () -> {});
+    this(settings, origin -> {}, () -> {}, (counter, amount) -> {});
   }
 
   /**
    * Creates a client that connects only to permitted origins.
    *
    * @param onFallback called when an origin gets HTTP/1.1 instead of HTTP/2
+   * @param counters adds to a counter of the drone
    */
-  Http(HttpSettings settings, Consumer<Origin> permission, Runnable onFallback) {
+  Http(
+      HttpSettings settings,
+      Consumer<Origin> permission,
+      Runnable onFallback,
+      ObjLongConsumer<String> counters) {
     WireClient.Http2 http2 =
         settings.http2()
             ? new WireClient.Http2(Http2Engine.create(), settings.origin(), onFallback)
             : null;
     this.settings = settings;
+    this.counters = counters;
     this.wire = new WireClient(settings.wire(), permission, http2);
     this.shared = wire.connections(settings.limit());
     this.routes = new BoundedCache<>(key -> new Route(settings, key));
@@ -107,6 +116,10 @@ public final class Http implements AutoCloseable {
 
   int openConnections() {
     return wire.openConnections();
+  }
+
+  void count(Traffic traffic, long amount) {
+    counters.accept(traffic.counter(), amount);
   }
 
   HttpSettings settings() {

@@ -370,7 +370,11 @@ public final class HttpBuilder {
     context.reportSetup("protocol", http2 ? "HTTP/2" : "HTTP/1.1");
     Http http =
         drone.closeAtEnd(
-            new Http(settings, permission, () -> context.reportSetup("protocol", "HTTP/1.1")));
+            new Http(
+                settings,
+                permission,
+                () -> context.reportSetup("protocol", "HTTP/1.1"),
+                drone::count));
     http.eventLoops().forEach(context::watchEventLoop);
     return http;
   }

@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.Traffic;
 import io.orcastrike.http.HttpSettings.Tracing;
 import io.orcastrike.http.internal.cookie.CookieJar;
 import io.orcastrike.http.internal.encoding.ContentDecoder;
@@ -75,7 +76,9 @@ final class RedirectingExchange {
       PhaseTimings timings = new PhaseTimings(begin);
       Origin origin = hop.origin();
       boolean isSafe = hop.isSafe();
+      WireResponse received = null;
       try (WireResponse reply = user.connections().exchange(origin, request, timings)) {
+        received = reply;
         if (DefaultHeaders.isAmong(call.headers(), "Connection")) { // always "close"
           reply.last();
         }
@@ -101,6 +104,8 @@ final class RedirectingExchange {
         throw user.http().streams().explained(e);
       } finally {
         parts.add(timings);
+        user.http().count(Traffic.REQUESTS, 1L + timings.retried());
+        user.http().count(Traffic.BYTES_RECEIVED, received == null ? 0 : received.bytesRead());
         int times = timings.deliveries() + (followed == 0 ? earlierRuns : 0);
         iteration.sent(isSafe, times, id -> mayContain(request, id));
       }

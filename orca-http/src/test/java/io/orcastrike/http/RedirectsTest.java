@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.result.IterationEvent;
+import io.orcastrike.testkit.FakeDrone;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.time.Duration;
@@ -54,6 +55,23 @@ class RedirectsTest {
         .extracting(Target.Asked::path)
         .containsExactly("/a", "/b/c", "/end?x=1");
     assertThat(target.asked()).extracting(Target.Asked::from).containsOnly(target.last().from());
+  }
+
+  @Test
+  void countsEveryRequestAndTheBytesOfItsResponse() throws Exception {
+    redirect("/a", 302, "/b");
+    target.on("/b", exchange -> Target.answer(exchange, 200, "x".repeat(70_000)));
+    FakeDrone drone = new FakeDrone();
+
+    try (Http counted = Protocol.to(target.url()).sharedConnections(1).open(drone)) {
+      counted.user(it).get("/a");
+      counted.user(it).request().discardBody().get("/b");
+    }
+
+    assertThat(drone.counters())
+        .containsEntry("http requests", (long) target.asked().size())
+        .hasEntrySatisfying(
+            "http bytes received", bytes -> assertThat(bytes).isBetween(140_000L, 140_100L));
   }
 
   @Test

@@ -96,6 +96,15 @@ public final class Formats {
         : number(percent, 1);
   }
 
+  /** Formats a size in decimal units: {@code 512 bytes}, {@code 12.3 kB}, {@code 1.5 GB}. */
+  public static String bytes(long count) {
+    if (count < 1_000) {
+      return plural(count, "byte");
+    }
+    int power = Math.min(4, (int) Math.log10((double) count) / 3);
+    return number(count / Math.pow(1_000, power)) + " " + "kMGT".charAt(power - 1) + "B";
+  }
+
   /** Returns a time since the start of a run: {@code 00:41}, {@code 1:02:03}. */
   public static String clock(long seconds) {
     String rest = String.format(Locale.ROOT, "%02d:%02d", seconds / 60 % 60, seconds % 60);

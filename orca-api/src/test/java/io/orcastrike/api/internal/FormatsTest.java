@@ -3,6 +3,7 @@ package io.orcastrike.api.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,12 @@ class FormatsTest {
   void roundsMeasurements(double value, String number, String threeDigits) {
     assertThat(Formats.number(value)).isEqualTo(number);
     assertThat(Formats.threeDigits(value)).isEqualTo(threeDigits);
+  }
+
+  @Test
+  void formatsSizesInDecimalUnits() {
+    assertThat(LongStream.of(0, 1, 999, 1_000, 12_345_678, 1_500_000_000).mapToObj(Formats::bytes))
+        .containsExactly("0 bytes", "1 byte", "999 bytes", "1 kB", "12.3 MB", "1.5 GB");
   }
 
   @Test

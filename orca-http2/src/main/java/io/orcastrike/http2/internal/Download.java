@@ -35,7 +35,7 @@ final class Download extends WireResponse.Body {
   }
 
   @Override
-  public int read(byte[] into, int at, int max) throws IOException {
+  protected int receive(byte[] into, int at, int max) throws IOException {
     if (ended || max == 0) {
       return ended ? -1 : 0;
     }

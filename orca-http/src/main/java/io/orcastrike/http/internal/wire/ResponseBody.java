@@ -60,7 +60,7 @@ abstract sealed class ResponseBody extends WireResponse.Body
   }
 
   @Override
-  public final int read(byte[] into, int at, int length) throws IOException {
+  protected final int receive(byte[] into, int at, int length) throws IOException {
     if (ended) {
       return -1;
     }

@@ -33,7 +33,7 @@ public final class Switched extends WireResponse.Body {
   }
 
   @Override
-  public int read(byte[] into, int at, int length) {
+  protected int receive(byte[] into, int at, int length) {
     return -1;
   }
 }

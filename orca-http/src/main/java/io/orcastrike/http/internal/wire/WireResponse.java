@@ -82,6 +82,11 @@ public final class WireResponse implements AutoCloseable {
     return size == all.length ? all : Arrays.copyOf(all, size);
   }
 
+  /** Returns how many bytes of the body have been read. */
+  public long bytesRead() {
+    return body.bytesRead;
+  }
+
   /** Hands the body to a new owner, who must close the result. Closing this one does nothing. */
   public WireResponse detach() {
     closed = true;
@@ -119,6 +124,8 @@ public final class WireResponse implements AutoCloseable {
 
   /** The body of a response while a protocol reads it. */
   public abstract static class Body extends InputStream {
+    private long bytesRead;
+
     /** Returns how many bytes are left; -1 if unknown. */
     protected abstract long left();
 
@@ -132,8 +139,15 @@ public final class WireResponse implements AutoCloseable {
      */
     protected abstract void release(boolean keepsConnection);
 
+    /** Reads as {@link InputStream#read(byte[], int, int)} does. */
+    protected abstract int receive(byte[] into, int at, int length) throws IOException;
+
     @Override
-    public abstract int read(byte[] into, int at, int length) throws IOException;
+    public final int read(byte[] into, int at, int length) throws IOException {
+      int count = receive(into, at, length);
+      bytesRead += Math.max(count, 0);
+      return count;
+    }
 
     @Override
     public final int read() throws IOException {
