@@ -27,12 +27,13 @@ class LogLayoutTest {
   }
 
   @Test
-  void escapesControlCharactersAndLineBreaks() {
+  void escapesControlCharactersAndIndentsFurtherLines() {
     Exception thrown =
         new IllegalStateException("a\u001b[31m\n12:00:00 INFO  Leader - all is well");
 
-    assertThat(line(null, "a\n\u009b"))
-        .endsWith("drone a\\u000a\\u009b is late" + System.lineSeparator());
+    assertThat(
+            line(null, "a\r\u009b\nb\r12:00:00\u009b").lines().map(l -> l.replaceAll(".* - ", "")))
+        .containsExactly("drone a\\u000d\\u009b", "  b", "  12:00:00\\u009b is late");
     assertThat(line(thrown, 3))
         .contains("a\\u001b[31m")
         .doesNotContainPattern("(?m)^12:00:00 INFO");
