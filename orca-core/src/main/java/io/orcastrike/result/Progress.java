@@ -15,6 +15,9 @@ public interface Progress {
   /** Returns how long the load lasts. */
   Duration planned();
 
+  /** Tells whether all workloads have users, so that no rate is planned. */
+  boolean hasOnlyUsers();
+
   /** Returns what the run is doing. */
   State state();
 

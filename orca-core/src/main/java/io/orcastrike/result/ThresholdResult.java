@@ -116,6 +116,9 @@ public interface ThresholdResult {
     return OptionalDouble.of(comparison().isMinimum() ? -distance : distance);
   }
 
-  /** Returns the margin in words, such as {@code margin 94%}; empty where there is none. */
+  /**
+   * Returns the margin in words, such as {@code margin 94%}; empty where there is none. For a share
+   * it returns the limit instead, such as {@code limit 5%}.
+   */
   String marginText();
 }

@@ -92,10 +92,12 @@ public final class ProgressLog implements ResultSink {
     ProgressSummary now = new ProgressSummary(progress);
     Distribution response = now.response();
     boolean isCurrent = progress.hasCurrentData();
-    return "t=%ss target=%s started=%s err=%s p50=%s p95=%s p99=%s thresholds=%s/%s drones=%s/%s valid=%s%s%s"
+    return "t=%ss %s started=%s err=%s p50=%s p95=%s p99=%s thresholds=%s/%s drones=%s/%s valid=%s%s%s"
         .formatted(
             progress.elapsed().toSeconds(),
-            isCurrent ? rate(now.target()) : "-",
+            progress.hasOnlyUsers()
+                ? "running=" + (isCurrent ? now.inFlight() : "-")
+                : "target=" + (isCurrent ? rate(now.target()) : "-"),
             isCurrent ? rate(now.started()) : "-",
             Formats.percent(now.errorRate()),
             millis(response, 50),

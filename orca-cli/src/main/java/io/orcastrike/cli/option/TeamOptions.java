@@ -1,5 +1,6 @@
 package io.orcastrike.cli.option;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.ShellQuoting;
 import io.orcastrike.cli.terminal.Console;
@@ -82,8 +83,10 @@ public final class TeamOptions {
     console
         .screen()
         .line(
-            "waiting for %s drones on %s"
-                .formatted(quorum, ShellQuoting.quote(String.valueOf(swarms.on))));
+            "waiting for %s on %s"
+                .formatted(
+                    Formats.plural(quorum, "drone"),
+                    ShellQuoting.quote(String.valueOf(swarms.on))));
   }
 
   /** Returns these options as flags. */

@@ -96,8 +96,10 @@ public final class LiveBlock {
     if (!progress.hasCurrentData()) {
       return line.add("no current data" + steered(), TextStyle.DOUBTFUL).toString();
     }
-    line.add("target %s/s".formatted(Formats.number(now.target())));
-    line.add("   started %s/s".formatted(Formats.number(now.started())));
+    if (!progress.hasOnlyUsers()) {
+      line.add("target %s/s   ".formatted(Formats.number(now.target())));
+    }
+    line.add("started %s/s".formatted(Formats.number(now.started())));
     line.add("   in flight %s".formatted(Formats.count(now.inFlight())));
     if (progress.oldestRunning().compareTo(Duration.ofSeconds(5)) >= 0) {
       line.add(

@@ -23,6 +23,12 @@ class ProgressLogTest {
   }
 
   @Test
+  void showsRunningIterationsOfUsersInsteadOfATargetRate() {
+    assertThat(line(ProgressData.toBuilder(Examples.progress()).hasOnlyUsers(true).build()))
+        .containsPattern("^t=72s running=\\d+ started=\\d+/s err=");
+  }
+
+  @Test
   void printsALineEveryTenSeconds() {
     TestConsole console = new TestConsole();
     ProgressLog lines = new ProgressLog(console.console().screen()::line);

@@ -18,6 +18,7 @@ import java.util.List;
 public record ProgressData(
     Duration elapsed,
     Duration planned,
+    boolean hasOnlyUsers,
     State state,
     Steering steering,
     Totals totals,

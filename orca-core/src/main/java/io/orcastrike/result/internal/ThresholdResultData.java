@@ -68,6 +68,9 @@ public record ThresholdResultData(
     if (observed.getAsDouble() == bound) {
       return "equal to the limit";
     }
+    if (unit == Threshold.Unit.SHARE) { // a percentage of a percentage is easily misread
+      return "limit " + text(bound);
+    }
     double margin = margin().getAsDouble();
     if (margin < -1 && !comparison.isMinimum()) {
       return Formats.number(1 - margin) + " times the limit";

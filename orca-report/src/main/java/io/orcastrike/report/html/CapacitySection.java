@@ -17,7 +17,7 @@ final class CapacitySection {
   private CapacitySection() {}
 
   static void write(HtmlWriter html, Capacity capacity) {
-    html.begin("section", "id", "capacity").element("h2", "Capacity");
+    html.section("capacity", "Capacity");
     html.begin("p", "class", "said");
     (capacity.low().isPresent() ? StatusStyle.GOOD : StatusStyle.BAD).write(html, 22);
     html.element("strong", highest(capacity)).end();

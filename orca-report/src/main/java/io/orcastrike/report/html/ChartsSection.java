@@ -32,7 +32,7 @@ final class ChartsSection {
   }
 
   private void write(RunReport report, List<StepSummary> rows, @Nullable RunReport earlier) {
-    html.begin("section", "id", "charts").element("h2", "Over time");
+    html.section("charts", "Over time");
     if (report.timeline().isEmpty()) {
       html.element("p", "Nothing was measured.", "class", "quiet").end();
       return;
@@ -61,7 +61,7 @@ final class ChartsSection {
   /** Writes placeholders for the charts that scripts draw during the run. */
   static void writePlaces(HtmlWriter html) {
     ChartsSection places = new ChartsSection(html);
-    html.begin("section", "id", "charts").element("h2", "Over time");
+    html.section("charts", "Over time");
     places.toolbar(0, 1);
     html.begin("div", "class", "charts");
     for (Chart chart : Chart.values()) {

@@ -16,8 +16,7 @@ final class ComparisonSection {
   private ComparisonSection() {}
 
   static void write(HtmlWriter html, RunReport earlier, Comparison comparison) {
-    html.begin("section", "id", "comparison");
-    html.element("h2", "Compared with run " + earlier.info().runId(), "dir", "auto");
+    html.section("comparison", "Compared with run " + earlier.info().runId());
     StatusStyle tone = tone(comparison.outcome());
     html.begin("p", "class", "said " + tone.styled());
     tone.write(html, 22);

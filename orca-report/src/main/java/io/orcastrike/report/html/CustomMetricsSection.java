@@ -12,13 +12,13 @@ final class CustomMetricsSection {
 
   static void write(HtmlWriter html, RunReport report) {
     if (!report.checks().isEmpty()) {
-      html.begin("section", "id", "checks").element("h2", "Checks");
+      html.section("checks", "Checks");
       HtmlTable.write(
           html, "checks-table", "Checks", RunTables.checks(report.checks(), MAX_ROWS, "more"));
       html.end();
     }
     if (!report.counters().isEmpty() || !report.distributions().isEmpty()) {
-      html.begin("section", "id", "own").element("h2", "Custom metrics");
+      html.section("own", "Custom metrics");
       HtmlTable.write(
           html,
           "own-table",

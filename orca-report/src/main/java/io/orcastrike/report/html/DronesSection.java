@@ -18,7 +18,7 @@ final class DronesSection {
   private DronesSection() {}
 
   static void write(HtmlWriter html, RunReport report) {
-    html.begin("section", "id", "drones").element("h2", "Drones and validity");
+    html.section("drones", "Drones and validity");
     if (report.drones().isEmpty()) {
       html.element("p", "No drone took part.", "class", "quiet");
     } else {

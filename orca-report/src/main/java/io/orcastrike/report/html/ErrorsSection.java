@@ -19,7 +19,7 @@ final class ErrorsSection {
    * @param run the series of the run
    */
   static void write(HtmlWriter html, List<ErrorGroup> errors, List<SeriesStats> run, RunInfo info) {
-    html.begin("section", "id", "errors").element("h2", "Errors");
+    html.section("errors", "Errors");
     if (errors.isEmpty()) {
       html.element("p", "None.", "class", "quiet").end();
       return;

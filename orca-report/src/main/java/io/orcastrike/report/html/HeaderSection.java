@@ -1,5 +1,6 @@
 package io.orcastrike.report.html;
 
+import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.format.HtmlWriter;
@@ -9,7 +10,7 @@ import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Verdict;
+import io.orcastrike.result.ThresholdResult.State;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,7 @@ final class HeaderSection {
     ValiditySummary.of(report).write(html, ValiditySummary.machines(report));
     TimeBreakdownSection.write(html, TimeBreakdown.of(rows));
     html.end();
+    totals(rows);
     findings();
     facts(report.info());
     html.end();
@@ -61,9 +63,33 @@ final class HeaderSection {
     html.element("h2", "Did it pass?", "class", "asked").begin("p", "class", "said");
     tone.write(html, 26);
     html.element("strong", report.verdict().name().replace('_', ' ')).end();
-    html.element("p", words(report.verdict()));
+    html.element("p", verdictText());
     TextList.write(html, report.reasons().stream().map(Notice::toString).toList());
     html.end();
+  }
+
+  /** Writes the totals of the measured load. */
+  private void totals(List<StepSummary> rows) {
+    html.begin("p", "id", "totals");
+    total("iterations", rows.stream().filter(StepSummary::isIteration).toList());
+    total("steps", rows.stream().filter(StepSummary::isStep).toList());
+    Long requests = report.counters().get(Traffic.REQUESTS.counter());
+    if (requests != null) {
+      total(Formats.count(requests), "HTTP requests");
+      long bytes = report.counters().getOrDefault(Traffic.BYTES_RECEIVED.counter(), 0L);
+      total(Formats.bytes(bytes), "of response bodies");
+    }
+    html.end();
+  }
+
+  private void total(String what, List<StepSummary> rows) {
+    long count = rows.stream().mapToLong(StepSummary::count).sum();
+    long failed = rows.stream().mapToLong(StepSummary::failed).sum();
+    total(Formats.count(count), "%s, %s failed".formatted(what, Formats.count(failed)));
+  }
+
+  private void total(String figure, String what) {
+    html.begin("span").element("strong", figure).text(" " + what).end();
   }
 
   private void findings() {
@@ -116,16 +142,18 @@ final class HeaderSection {
     return pairs.stream().limit(100).toList();
   }
 
-  private static String words(Verdict verdict) {
-    return switch (verdict) {
+  /** Returns the sentence that the reasons follow. */
+  private String verdictText() {
+    long failed = report.thresholds().stream().filter(each -> each.state() == State.FAILED).count();
+    return switch (report.verdict()) {
       case PASSED -> "All thresholds passed.";
-      case FAILED -> "A threshold failed, or nothing was measured.";
-      case INVALID ->
-          "The drones did not generate the planned load, or may have distorted the result.";
+      case FAILED ->
+          failed > 0 ? Formats.plural(failed, "threshold") + " failed:" : "Why it failed:";
+      case INVALID -> "The drones had trouble, so the target cannot be judged:";
       case INCONCLUSIVE -> "Missing data could change the verdict.";
       case INTERNAL_ERROR -> "Orca had an internal error.";
-      case USAGE -> "The command, a parameter or the test has a mistake.";
-      case NO_QUORUM -> "Too few drones were ready, or a server was unreachable.";
+      case USAGE -> "The test, or the way it was started, has a mistake:";
+      case NO_QUORUM -> "The swarm could not be formed:";
       case NOT_PREPARED -> "The test could not be prepared.";
       case NOT_COMPLETED -> "The run ended early.";
       case INTERRUPTED -> "Stopped by the user; the result is partial.";

@@ -66,13 +66,13 @@ final class HtmlTable {
       case Cell.Figure(String text, double value) -> number(html, text, value, "");
       case Cell.Share(double value, boolean isHigh) ->
           number(html, Formats.percentNumber(value), value, isHigh ? "high" : "");
-      case Cell.Expandable(String text, String quote, String noun, List<String> items) -> {
+      case Cell.Expandable(String text, String quote, String summary, List<String> items) -> {
         html.begin("td", "align", side).element("div", text, "dir", "auto");
         if (!quote.isEmpty()) {
           html.element("pre", quote, "class", "quoted", "dir", "auto");
         }
         if (!items.isEmpty()) {
-          html.begin("details").element("summary", Formats.plural(items.size(), noun));
+          html.begin("details").element("summary", summary);
           html.begin("ul", "class", "samples");
           items.forEach(item -> html.element("li", item, "dir", "auto"));
           html.end().end();

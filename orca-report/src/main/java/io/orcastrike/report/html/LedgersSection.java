@@ -13,7 +13,7 @@ final class LedgersSection {
     if (ledgers.isEmpty()) {
       return;
     }
-    html.begin("section", "id", "ledgers").element("h2", "Ledgers");
+    html.section("ledgers", "Ledgers");
     for (int i = 0; i < ledgers.size(); i++) {
       LedgerResult ledger = ledgers.get(i);
       html.element("h3", ledger.name(), "dir", "auto");

@@ -41,8 +41,8 @@ final class LiveSections {
     TimeBreakdownSection.write(html, TimeBreakdown.of(rows));
     html.end().end();
     ThresholdSection.write(html, progress.thresholds());
-    ChartsSection.writePlaces(html);
     StepsSection.write(html, rows, progress.rates());
+    ChartsSection.writePlaces(html);
     ErrorsSection.write(html, progress.errors(), progress.series(), info);
     drones();
   }
@@ -114,9 +114,9 @@ final class LiveSections {
       lag = Math.max(lag, drone.lagP99Micros());
       late += drone.late() ? 1 : 0;
     }
-    return "Worst of %s: lag p99 %s ms, CPU %s, late %s, drones lost %s"
+    return "%s had lag p99 %s ms and CPU %s. Drones late: %s, lost: %s."
         .formatted(
-            Formats.plural(progress.drones().size(), "drone"),
+            ValiditySummary.subject(progress.drones().size()),
             Formats.millis(lag),
             Formats.percent(cpu),
             late,
@@ -124,7 +124,7 @@ final class LiveSections {
   }
 
   private void drones() {
-    html.begin("section", "id", "drones").element("h2", "Drones");
+    html.section("drones", "Drones");
     HtmlTable.write(
         html,
         "drones-table",

@@ -71,6 +71,14 @@ public final class ReportPage {
   void writeSections(HtmlWriter html) {
     List<StepSummary> rows = StepSummary.of(report.series());
     new HeaderSection(html, report).write(rows);
+    HtmlWriter details = details(rows);
+    html.begin("nav", "aria-label", "Sections").element("a", "Verdict", "href", "#verdict");
+    details.sections().forEach((id, heading) -> html.element("a", heading, "href", "#" + id));
+    html.end().add(details);
+  }
+
+  private HtmlWriter details(List<StepSummary> rows) {
+    HtmlWriter html = new HtmlWriter();
     if (comparison != null && earlier != null) {
       ComparisonSection.write(html, earlier, comparison);
     }
@@ -79,13 +87,14 @@ public final class ReportPage {
     }
     ThresholdSection.write(html, report.thresholds());
     LedgersSection.write(html, report.ledgers());
-    ChartsSection.write(html, report, rows, earlier);
     StepsSection.write(html, rows, report.rates());
+    ChartsSection.write(html, report, rows, earlier);
     SlowestSection.write(html, report);
     ErrorsSection.write(html, report.errors(), report.series(), report.info());
     CustomMetricsSection.write(html, report);
     DronesSection.write(html, report);
     RerunSection.write(html, report.info());
+    return html;
   }
 
   /** Writes the page to a file atomically, creating its folder if needed. */

@@ -14,12 +14,12 @@ final class RerunSection {
   private RerunSection() {}
 
   static void write(HtmlWriter html, RunInfo info) {
-    html.begin("section", "id", "again").element("h2", "Run it again");
+    html.section("again", "Run it again");
     html.element(
         "p",
-        "The same test, parameters and seed produce the same iterations in the same order. Replace"
-            + " TEST with the file, folder or coordinates of the original run. For a swarm, pass"
-            + " the same options to orca lead, with --on ADDRESS and --quorum N.",
+        "The same test, parameters and seed produce the same iterations in the same order."
+            + (hasAddress(info) ? "" : " Replace TEST with the test's file, folder or coordinates.")
+            + " For a swarm, pass the same options to orca lead, with --on ADDRESS and --quorum N.",
         "class",
         "quiet");
     html.element("pre", "orca run " + command(info), "dir", "ltr");
@@ -34,7 +34,7 @@ final class RerunSection {
 
   static String command(RunInfo info) {
     List<String> words = new ArrayList<>();
-    words.add("TEST");
+    words.add(test(info));
     new TreeMap<>(info.parameters())
         .forEach((name, value) -> words.add("--param " + quote(name + "=" + value)));
     if (info.scale() != 1) {
@@ -49,11 +49,15 @@ final class RerunSection {
 
   /** Returns the command that repeats one iteration. */
   static String command(RunInfo info, String iteration) {
-    // Neither a test on the class path nor one that the leader sent has an address to type.
-    boolean hasAddress = !info.lock().isEmpty() && !info.test().startsWith("inline:");
-    return Commands.repeat(
-        hasAddress ? quote(info.test()) : "TEST",
-        quote("orca-out/" + info.runId()),
-        quote(iteration));
+    return Commands.repeat(test(info), quote("orca-out/" + info.runId()), quote(iteration));
+  }
+
+  private static String test(RunInfo info) {
+    return hasAddress(info) ? quote(info.test()) : "TEST";
+  }
+
+  /** Neither a test on the class path nor one that the leader sent has an address to type. */
+  private static boolean hasAddress(RunInfo info) {
+    return !info.lock().isEmpty() && !info.test().startsWith("inline:");
   }
 }

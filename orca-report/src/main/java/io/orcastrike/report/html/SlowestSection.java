@@ -14,7 +14,7 @@ final class SlowestSection {
     if (report.slowest().isEmpty()) {
       return;
     }
-    html.begin("section", "id", "slowest").element("h2", "Slowest iterations");
+    html.section("slowest", "Slowest iterations");
     HtmlTable.write(
         html,
         "slowest-table",

@@ -15,7 +15,7 @@ final class StepsSection {
 
   /** Writes the table. */
   static void write(HtmlWriter html, List<StepSummary> rows, Rates rates) {
-    html.begin("section", "id", "steps").element("h2", "Scenarios and steps");
+    html.section("steps", "Scenarios and steps");
     html.element(
         "p",
         "Whole run, to three significant digits. Times cover successful calls and exclude pauses"

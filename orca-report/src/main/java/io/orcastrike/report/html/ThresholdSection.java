@@ -15,7 +15,7 @@ final class ThresholdSection {
   private ThresholdSection() {}
 
   static void write(HtmlWriter html, List<ThresholdResult> thresholds) {
-    html.begin("section", "id", "thresholds").element("h2", "Thresholds");
+    html.section("thresholds", "Thresholds");
     if (thresholds.isEmpty()) {
       html.element("p", "The plan defines no thresholds.", "class", "quiet");
     }

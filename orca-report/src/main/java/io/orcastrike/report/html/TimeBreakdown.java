@@ -37,7 +37,7 @@ record TimeBreakdown(String scenario, double meanMicros, List<Part> parts) {
         rows.stream()
             .filter(row -> row.workload().equals(whole.workload()))
             .filter(row -> row.scenario().equals(whole.scenario()))
-            .filter(row -> !row.isIteration() && !row.isWaiting() && !row.isPart())
+            .filter(StepSummary::isStep)
             .sorted(Comparator.comparingDouble(StepSummary::totalServiceMicros).reversed())
             .toList();
     List<Part> parts = new ArrayList<>();

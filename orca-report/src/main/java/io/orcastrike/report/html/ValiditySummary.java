@@ -41,10 +41,15 @@ record ValiditySummary(StatusStyle tone, String headline, List<String> remarks) 
     tone.write(html, 26);
     html.element("strong", headline).end();
     if (!machines.isEmpty()) {
-      html.element("p", "Orca itself, not the target. " + machines);
+      html.element("p", machines);
     }
     TextList.write(html, remarks);
     html.end();
+  }
+
+  /** Begins a sentence about the worst health values of some drones. */
+  static String subject(int drones) {
+    return drones == 1 ? "Orca's drone" : "At worst, Orca's " + Formats.plural(drones, "drone");
   }
 
   /** Returns the worst health values of the drones, or an empty string if there are no drones. */
@@ -58,9 +63,9 @@ record ValiditySummary(StatusStyle tone, String headline, List<String> remarks) 
       cpu = Math.max(cpu, drone.health().cpuShare());
       gc = Math.max(gc, drone.health().gcShare());
     }
-    return "Worst of %s: %s, CPU %s, garbage collection %s, drones lost %s"
+    return "%s had %s, CPU %s and garbage collection %s. Drones lost: %s."
         .formatted(
-            Formats.plural(report.drones().size(), "drone"),
+            subject(report.drones().size()),
             RunTables.worstLag(report.drones()),
             Formats.percent(cpu),
             Formats.percent(gc),

@@ -8,11 +8,13 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacities;
 import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.internal.capacity.TrialDataBuilder;
+import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RatesData;
+import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.RunReportDataBuilder;
 import io.orcastrike.testkit.SampleReports;
@@ -40,7 +42,7 @@ class ReportPageTest {
   void doesNotCallLoadAsPlannedAfterDroneWasLost() throws Exception {
     assertThat(REPORT.complete()).as("its data arrived later").isTrue();
     assertThat(body(REPORT).getElementsByTagName("section").item(1).getTextContent())
-        .contains("Load not generated as planned", "drones lost 1");
+        .contains("Load not generated as planned", "Drones lost: 1");
   }
 
   @Test
@@ -49,15 +51,55 @@ class ReportPageTest {
     NodeList sections = body(withoutLoss).getElementsByTagName("section");
     assertThat(sections.item(0).getTextContent())
         .startsWith("Did it pass?")
-        .contains("FAILED")
+        .contains("FAILED", "1 threshold failed:")
         .contains("threshold p99(browse) < 100 ms failed");
     assertThat(sections.item(1).getTextContent())
         .startsWith("Is it valid?")
         .contains("Load generated with some lag")
-        .contains("Worst of 2 drones: lag p99");
+        .contains("At worst, Orca's 2 drones had lag p99");
     assertThat(sections.item(2).getTextContent())
         .startsWith("Where did the time go?")
         .contains("of it waiting to start");
+  }
+
+  @Test
+  void linksToEverySectionAndPutsTheTableBeforeTheCharts() throws Exception {
+    Document body = body(REPORT);
+    NodeList links = ((Element) body.getElementsByTagName("nav").item(0)).getElementsByTagName("a");
+    List<String> ids =
+        IntStream.range(0, links.getLength())
+            .mapToObj(i -> ((Element) links.item(i)).getAttribute("href").substring(1))
+            .toList();
+
+    assertThat(ids).containsSubsequence("verdict", "thresholds", "steps", "charts", "again");
+    assertThat(ids).allSatisfy(id -> assertThat(first(body, id).getTagName()).isEqualTo("section"));
+  }
+
+  @Test
+  void showsTotalsOfRequestsAndBytes() throws Exception {
+    RunReport report =
+        RunReportData.toBuilder(REPORT)
+            .counters(Map.of("http requests", 1_260L, "http bytes received", 12_345_678L))
+            .build();
+
+    assertThat(first(body(report), "totals").getTextContent())
+        .contains("iterations, ", "steps, ", "1,260 HTTP requests", "12.3 MB of response bodies");
+  }
+
+  @Test
+  void namesTheTestInTheCommandThatRepeatsTheRun() throws Exception {
+    RunReport report =
+        RunReportData.toBuilder(REPORT)
+            .info(
+                RunInfoData.toBuilder(REPORT.info())
+                    .test("my tests/Shop.java")
+                    .lock(List.of(new LockedFile("Shop.java", "0".repeat(64))))
+                    .build())
+            .build();
+
+    assertThat(first(body(report), "again").getTextContent())
+        .contains("orca run 'my tests/Shop.java'")
+        .doesNotContain("TEST");
   }
 
   @Test
@@ -91,7 +133,10 @@ class ReportPageTest {
   void hasNoExternalReferences() {
     String html = ReportPage.of(REPORT).html();
     String own = html.substring(html.indexOf("<body>"), html.indexOf("<script>"));
-    assertThat(own).doesNotContain(" style=").doesNotContain(" src=").doesNotContain(" href=");
+    assertThat(own)
+        .doesNotContain(" style=")
+        .doesNotContain(" src=")
+        .doesNotContainPattern(" href=\"[^#]");
     assertThat(html).doesNotContain("@import").doesNotContain("url(");
     assertThat(Pattern.compile("https?://[^\\s\"]+").matcher(own).results().map(r -> r.group()))
         .containsOnly("http://www.w3.org/2000/svg");
@@ -218,13 +263,13 @@ class ReportPageTest {
   }
 
   private static Element first(Document body, String id) {
-    NodeList tables = body.getElementsByTagName("table");
-    for (int i = 0; i < tables.getLength(); i++) {
-      if (((Element) tables.item(i)).getAttribute("id").equals(id)) {
-        return (Element) tables.item(i);
+    NodeList elements = body.getElementsByTagName("*");
+    for (int i = 0; i < elements.getLength(); i++) {
+      if (elements.item(i) instanceof Element element && element.getAttribute("id").equals(id)) {
+        return element;
       }
     }
-    throw new AssertionError("there is no table " + id);
+    throw new AssertionError("there is no element " + id);
   }
 
   private static JsonNode data(RunReport report) throws Exception {

@@ -166,6 +166,7 @@ public final class RunResults {
     return ProgressDataBuilder.builder()
         .elapsed(elapsed)
         .planned(planned)
+        .hasOnlyUsers(!plan.get().hasArrivals())
         .state(state)
         .steering(load)
         .totals(run.whole().totals(workload -> true, true))

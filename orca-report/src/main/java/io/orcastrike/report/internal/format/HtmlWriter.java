@@ -1,7 +1,10 @@
 package io.orcastrike.report.internal.format;
 
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /**
  * Builds HTML and inline SVG. Text and attributes are escaped, and long text is truncated.
@@ -14,6 +17,7 @@ public final class HtmlWriter {
 
   private final StringBuilder written = new StringBuilder();
   private final Deque<String> open = new ArrayDeque<>();
+  private final Map<String, String> sections = new LinkedHashMap<>();
 
   /**
    * Opens an element.
@@ -32,6 +36,17 @@ public final class HtmlWriter {
     written.append('>');
     open.push(tag);
     return this;
+  }
+
+  /** Opens a section with a heading, and remembers it in {@link #sections}. */
+  public HtmlWriter section(String id, String heading) {
+    sections.put(id, heading);
+    return begin("section", "id", id).element("h2", heading);
+  }
+
+  /** Returns the headings of the sections by their ids, in the order of the page. */
+  public Map<String, String> sections() {
+    return Collections.unmodifiableMap(sections);
   }
 
   /** Closes the element opened last. */

@@ -50,6 +50,11 @@ public record StepSummary(
     return step.isEmpty();
   }
 
+  /** Tells whether this is a step that the test made, and not a part of another step. */
+  public boolean isStep() {
+    return !isIteration() && !isWaiting() && !isPart();
+  }
+
   /** Returns the share that failed, 0 to 1. */
   public double errorRate() {
     return count == 0 ? 0 : (double) failed / count;

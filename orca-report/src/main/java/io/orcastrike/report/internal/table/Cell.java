@@ -27,10 +27,11 @@ public sealed interface Cell {
    * Words with more behind them.
    *
    * @param quote shown verbatim below the text; may be empty
-   * @param noun what one of the items is
+   * @param summary stands for the items until they are shown
    * @param items shown on request
    */
-  record Expandable(String text, String quote, String noun, List<String> items) implements Cell {}
+  record Expandable(String text, String quote, String summary, List<String> items)
+      implements Cell {}
 
   /** The id of an iteration, and the command that repeats it. */
   record Repeatable(String text, long number, String command) implements Cell {}

@@ -64,7 +64,8 @@ public final class ErrorTable {
 
   private static Cell message(ErrorGroup group) {
     List<String> others = group.samples().stream().skip(1).toList();
-    return new Cell.Expandable(group.message(), group.response(), "other message", others);
+    return new Cell.Expandable(
+        group.message(), group.response(), Formats.plural(others.size(), "other message"), others);
   }
 
   private static Cell example(ErrorGroup group, UnaryOperator<String> command) {

@@ -5,6 +5,7 @@ import io.orcastrike.report.internal.table.Column.Kind;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.SlowIteration.Step;
 import java.util.ArrayList;
@@ -59,10 +60,12 @@ public final class SlowIterationTable {
     List<String> all = new ArrayList<>();
     slow.steps().forEach(step -> all.add(text(step)));
     if (slow.moreSteps() > 0) {
-      all.add(Formats.plural(slow.moreSteps(), "more step") + ", none longer");
+      all.add(Formats.count(slow.moreSteps()) + " more, none longer");
     }
+    long steps = slow.steps().stream().filter(step -> !SeriesKey.isPart(step.name())).count();
+    String summary = (slow.moreSteps() > 0 ? "at least " : "") + Formats.plural(steps, "step");
     return new Cell.Expandable(
-        longest(slow).map(SlowIterationTable::brief).orElse(""), "", "step", all);
+        longest(slow).map(SlowIterationTable::brief).orElse(""), "", summary, all);
   }
 
   private static String brief(Step step) {

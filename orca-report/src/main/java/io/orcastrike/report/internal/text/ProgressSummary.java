@@ -13,18 +13,25 @@ import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.DroneHealthData;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 
 /** The figures to display for a run's progress. */
 public record ProgressSummary(Progress progress) {
 
   /** Returns the target rate per second of the last interval that all drones reported. */
   public double target() {
-    return last(interval -> (double) interval.target() / interval.seconds());
+    List<Interval> recent = progress.recent();
+    return recent.isEmpty() ? 0 : (double) recent.getLast().target() / recent.getLast().seconds();
   }
 
+  /**
+   * Returns the iterations that started per second, in the last interval. A few slow users start
+   * none in most seconds, so for users it is the mean of the last ten.
+   */
   public double started() {
-    return last(interval -> (double) interval.started() / interval.seconds());
+    return recentRates(progress.hasOnlyUsers() ? 10 : 1).stream()
+        .mapToDouble(Double::doubleValue)
+        .average()
+        .orElse(0);
   }
 
   public long inFlight() {
@@ -86,11 +93,6 @@ public record ProgressSummary(Progress progress) {
 
   public long thresholdsPassed() {
     return progress.thresholds().stream().filter(each -> each.state() == State.PASSED).count();
-  }
-
-  private double last(ToDoubleFunction<Interval> value) {
-    List<Interval> recent = progress.recent();
-    return recent.isEmpty() ? 0 : value.applyAsDouble(recent.get(recent.size() - 1));
   }
 
   private Distribution sum(
