@@ -1055,6 +1055,7 @@
                   <include>io.orcastrike.core</include>
                   <include>io.orcastrike.core.config</include>
                   <include>io.orcastrike.core.loader</include>
+                  <include>io.orcastrike.core.plugin</include>
                   <include>io.orcastrike.core.transport</include>
                   <include>io.orcastrike.elasticsearch</include>
                   <include>io.orcastrike.elasticsearch.kibana</include>

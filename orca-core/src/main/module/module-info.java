@@ -16,6 +16,7 @@ module io.orcastrike.core {
   exports io.orcastrike.core;
   exports io.orcastrike.core.config;
   exports io.orcastrike.core.loader;
+  exports io.orcastrike.core.plugin;
   exports io.orcastrike.core.transport;
   exports io.orcastrike.result;
   exports io.orcastrike.spi;
@@ -35,6 +36,9 @@ module io.orcastrike.core {
       io.orcastrike.report, io.orcastrike.testkit;
   exports io.orcastrike.result.internal to
       io.orcastrike.report, io.orcastrike.testkit;
+
+  uses io.orcastrike.spi.SinkProvider;
+  uses io.orcastrike.spi.TransportProvider;
 
   // The codec, and what writes results, read records by reflection.
   opens io.orcastrike.core.config to

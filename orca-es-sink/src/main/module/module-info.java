@@ -15,4 +15,7 @@ module io.orcastrike.elasticsearch {
 
   exports io.orcastrike.elasticsearch;
   exports io.orcastrike.elasticsearch.kibana;
+
+  provides io.orcastrike.spi.SinkProvider with
+      io.orcastrike.elasticsearch.ElasticsearchSinkProvider;
 }

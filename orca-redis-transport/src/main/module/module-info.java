@@ -12,4 +12,7 @@ module io.orcastrike.redis {
   requires static org.jspecify;
 
   exports io.orcastrike.redis;
+
+  provides io.orcastrike.spi.TransportProvider with
+      io.orcastrike.redis.RedisTransportProvider;
 }

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -154,18 +155,23 @@ final class Cli {
 
   private int handleUsageError(ParameterException exception, String[] arguments) {
     CommandSpec command = exception.getCommandLine().getCommandSpec();
-    error("orca: " + withoutCredentials(plain(exception), arguments));
+    error("orca: " + withoutCredentials(exception, arguments));
     console.screen().line("  try: " + command.qualifiedName() + " --help");
     return Verdict.USAGE.exitCode();
   }
 
   /** Masks the addresses among the arguments that picocli quotes. */
-  private static String withoutCredentials(String message, String[] arguments) {
-    String masked = message;
+  private static String withoutCredentials(ParameterException exception, String[] arguments) {
+    // An unmatched argument may be meant for --sink, and have a secret in its path.
+    UnaryOperator<String> mask =
+        exception instanceof UnmatchedArgumentException
+            ? Addresses::serverOnly
+            : Addresses::rejected;
+    String masked = plain(exception);
     for (String argument : arguments) {
       String value = argument.replaceFirst("^--?[\\w-]+=", "");
       if (ADDRESS.matcher(value).find()) {
-        masked = masked.replace(value, Addresses.rejected(value));
+        masked = masked.replace(value, mask.apply(value));
       }
     }
     return masked;

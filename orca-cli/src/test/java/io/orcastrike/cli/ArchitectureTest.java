@@ -268,9 +268,11 @@ class ArchitectureTest {
           grpc | GrpcBuilder GrpcChannel GrpcClient
           importer | TestFromRecording
           elasticsearch | ElasticsearchSink Builder ElasticsearchSetup Result ElasticsearchAddress \
-          TrustedCertificates
+          TrustedCertificates ElasticsearchSinkProvider
+          core.plugin | Plugins Endpoint
           elasticsearch.kibana | DashboardFiles KibanaInstaller Installed
-          redis | RedisTransport RedisAddress RedisAcl Role RedisProbe RefusedException ServerClock
+          redis | RedisTransport RedisAddress RedisAcl Role RedisProbe ServerClock \
+          RedisTransportProvider
           maven | MavenLoader Builder Coordinates
           micrometer | MicrometerSink
           nativetls | BoringSsl
@@ -352,8 +354,8 @@ class ArchitectureTest {
       names = {"CLI", "MAVEN_PLUGIN", "JUNIT", "TESTKIT"})
   void librariesDoNotPrintExitReadEnvironmentOrLoadServices(Module module) {
     noClasses()
-        // These find the optional modules, and the drivers on a test's own class path.
-        .that(named("TlsEngines|Http2Engine|JdbcDrivers").negate())
+        // These find the optional modules, plug-ins, and the drivers on a test's own class path.
+        .that(named("TlsEngines|Http2Engine|Plugins|JdbcDrivers").negate())
         .should()
         .accessField(System.class, "out")
         .orShould()

@@ -35,7 +35,7 @@ public class ElasticsearchUsageTest {
 
   @Test
   void rejectsInvalidSinkAddress() {
-    refused("--sink must start with elasticsearch:, was \"kafka:x\"", run("kafka:x"));
+    refused("no sink for the address kafka:***; known schemes: elasticsearch", run("kafka:x"));
     refused("Elasticsearch address must be http://", run("elasticsearch:ftp://es"));
     refused("Elasticsearch address must be http://", run("elasticsearch:"));
     refused("--es-namespace: namespace must be", run("elasticsearch:" + nobody(), "A B"));

@@ -28,7 +28,7 @@ class SwarmJobTest {
       swarm.killRedis();
       SwarmProcess alone = swarm.start("drone", "--on", on, "--run-within", "1s");
       assertThat(alone.awaitEnd()).as(alone.err()).isZero();
-      assertThat(alone.err()).contains("cannot connect to Redis within 1s");
+      assertThat(alone.err()).contains("cannot connect to " + on + " within 1s");
     }
   }
 

@@ -72,7 +72,7 @@ class SwarmRefusalTest {
       String on = "redis://" + swarm.redis().hostAndPort();
       swarm.killRedis();
       SwarmProcess drone = swarm.start("drone", "--on", on, "--time-scale", "" + PATIENT);
-      drone.awaitText("waiting for Redis: ");
+      drone.awaitText("waiting for " + on + ": ");
       swarm.redis().restart();
       drone.awaitText("waiting for runs");
     }

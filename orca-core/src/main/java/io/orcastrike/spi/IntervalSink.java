@@ -13,6 +13,14 @@ import io.orcastrike.result.RecordedInterval;
 public interface IntervalSink extends ResultSink {
 
   /**
+   * Returns a view of any sink that {@link #isRequired}. A sink that takes no intervals has nothing
+   * to check, and its delivery is complete once {@link #ended} has returned.
+   */
+  static IntervalSink required(ResultSink sink) {
+    return new RequiredSink(sink);
+  }
+
+  /**
    * Checks before a run whether results can be delivered. A failure causes a warning, or prevents
    * the run if the sink {@link #isRequired}.
    *

@@ -52,6 +52,14 @@ public interface Transport extends AutoCloseable {
    */
   Subscription subscribe(String... channels) throws IOException;
 
+  /**
+   * Tells whether the transport is connected, as far as it knows; for health checks. It does not
+   * block. Returns true by default.
+   */
+  default boolean isConnected() {
+    return true;
+  }
+
   /** Ends all subscriptions and releases resources. Later calls are refused. */
   @Override
   void close();

@@ -1,4 +1,4 @@
-/** Extension interfaces: transports, result sinks and test loaders. */
+/** Extension interfaces: transports, result sinks, their providers, and test loaders. */
 @NullMarked
 package io.orcastrike.spi;
 

@@ -1,6 +1,8 @@
 package io.orcastrike.elasticsearch;
 
 import io.orcastrike.api.internal.Addresses;
+import io.orcastrike.elasticsearch.internal.Credentials;
+import io.orcastrike.spi.PluginSettings;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
@@ -93,6 +95,22 @@ public final class ElasticsearchAddress {
   /** Trusts the certificates in a PEM file, and no others. */
   public ElasticsearchAddress trusting(Path certificates) {
     return new ElasticsearchAddress(nodes, cloudId, authorization, Optional.of(certificates));
+  }
+
+  /**
+   * Returns a copy with the settings {@code es-api-key}, or else {@code es-user} and {@code
+   * es-password}, and {@code es-certificates}, where they are present. Key and password are
+   * secrets.
+   *
+   * @throws IllegalArgumentException if a file cannot be read, or a user has no password
+   */
+  public ElasticsearchAddress with(PluginSettings settings) {
+    ElasticsearchAddress server = settings.file("es-certificates").map(this::trusting).orElse(this);
+    return switch (Credentials.of(settings)) {
+      case Credentials.ApiKey(String key) -> server.apiKey(key);
+      case Credentials.Login(String user, String password) -> server.user(user, password);
+      case Credentials.None() -> server;
+    };
   }
 
   List<URI> nodes() {

@@ -1,6 +1,7 @@
 package io.orcastrike.redis;
 
 import io.orcastrike.api.internal.Addresses;
+import io.orcastrike.spi.PluginSettings;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ public final class RedisAddress {
           + " redis-sentinel://host:port,…#master-name or redis-cluster://host:port,…; rediss for"
           + " TLS";
   private static final int DNS_PORT = 53;
+  private static final String PASSWORD = "redis-password";
 
   private final RedisTopology place;
   private final boolean tls;
@@ -114,6 +116,20 @@ public final class RedisAddress {
   /** Returns a copy that trusts the certificates in a PEM file instead of the JVM's own. */
   public RedisAddress trusting(Path certificates) {
     return with(user, password, certificates);
+  }
+
+  /**
+   * Returns a copy with the settings {@code redis-user}, {@code redis-password} (a secret, read
+   * again for each connection) and {@code trust-certificates}, where they are present.
+   *
+   * @throws IllegalArgumentException if a file cannot be read
+   */
+  public RedisAddress with(PluginSettings settings) {
+    RedisAddress address = settings.file("trust-certificates").map(this::trusting).orElse(this);
+    return settings.secret(PASSWORD).isEmpty()
+        ? address
+        : address.as(
+            settings.text("redis-user").orElse(""), () -> settings.secret(PASSWORD).orElseThrow());
   }
 
   private RedisAddress with(

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElseGet;
 import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisException;
 import io.orcastrike.core.internal.net.ConnectionError;
+import io.orcastrike.spi.RefusedException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;

@@ -95,6 +95,7 @@ public final class RedisTransport implements Transport {
   /**
    * Tells whether the transport is connected. A silently dead connection takes seconds to detect.
    */
+  @Override
   public boolean isConnected() {
     return upkeep.isConnected();
   }

@@ -25,6 +25,13 @@ public final class Addresses {
 
   private static final Pattern LOGIN_IN_TEXT = Pattern.compile("(?<=://)[^/\\s]*@");
 
+  private static final Pattern SERVER =
+      Pattern.compile(
+          "(?s)((?:[\\w+.-]+:){1,2}//)([^/?#;]*@)?"
+              + "((?:(?:\\[[\\w:.%]*+]|[\\w.-]++)(?::\\d++)?,?)++)([/?#;][^@]*|)");
+
+  private static final Pattern SCHEME = Pattern.compile("[\\w+.-]+:(?:(?:[\\w+.-]+:)?//)?");
+
   private Addresses() {}
 
   /** Returns an address or a path with a masked login, and without query and fragment. */
@@ -38,6 +45,23 @@ public final class Addresses {
    */
   public static String rejected(String address) {
     return hide(address, true);
+  }
+
+  /**
+   * Returns only the scheme, hosts and ports of an address whose form is unknown, and whose path
+   * may therefore be a secret: {@code chat:https://hooks.example/***}.
+   */
+  public static String serverOnly(String address) {
+    Matcher parts = SERVER.matcher(address);
+    if (!parts.matches()) {
+      Matcher scheme = SCHEME.matcher(address);
+      return (scheme.lookingAt() ? scheme.group() : "") + MASK;
+    }
+    String rest = parts.group(4);
+    return parts.group(1)
+        + (parts.group(2) == null ? "" : MASK + "@")
+        + parts.group(3)
+        + (rest.length() <= 1 ? rest : rest.charAt(0) + MASK);
   }
 
   /** Masks the login of every URL in a text. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.cli.doctor.CheckList;
 import io.orcastrike.cli.doctor.Diagnosis;
+import io.orcastrike.cli.option.AddressArgument;
 import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.option.MavenOptions;
@@ -16,8 +17,13 @@ import io.orcastrike.cli.source.AllowedSources;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.cli.terminal.DiagnosisText;
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.plugin.Endpoint;
+import io.orcastrike.redis.RedisAddress;
+import io.orcastrike.redis.RedisTransportProvider;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.spi.IntervalSink;
+import io.orcastrike.spi.PluginSettings;
+import io.orcastrike.spi.ResultSink;
+import io.orcastrike.spi.Transport;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -105,10 +111,10 @@ public final class DoctorCommand implements Callable<Integer> {
     return (trouble ? Verdict.NO_QUORUM : Verdict.PASSED).exitCode();
   }
 
-  private CheckList checks() throws CliException {
+  private CheckList checks() throws CliException, InterruptedException {
     CheckList checks = new CheckList().machine();
     if (swarms.on != null) {
-      checks.redis(new SwarmConnector(console, swarms).address(), role.onRedis(), namespace());
+      addTransport(checks, swarms.on);
     }
     AllowedSources.of(allowed, console.directory()).paths().forEach(checks::allowed);
     maven.loader(console); // rejects invalid repositories
@@ -117,11 +123,28 @@ public final class DoctorCommand implements Callable<Integer> {
     if (key != null) {
       checks.key(console.directory().resolve(key), true);
     }
-    List<IntervalSink> made = sinks.sinks(console, run -> console.directory().resolve(run));
+    List<ResultSink> made = sinks.sinks(console, run -> console.directory().resolve(run));
     for (int i = 0; i < made.size(); i++) {
-      checks.sink(sinks.addresses.get(i), made.get(i));
+      checks.sink(sinks.addresses.get(i).toString(), made.get(i));
     }
     return checks;
+  }
+
+  /** Adds a connection test or, for Redis, checks of the server itself. */
+  private void addTransport(CheckList checks, AddressArgument address)
+      throws CliException, InterruptedException {
+    Endpoint<Transport> endpoint = swarms.endpoint(console, sinks.plugins);
+    PluginSettings settings = swarms.settings(console);
+    String namespace = namespace();
+    if (!new RedisTransportProvider().schemes().contains(address.reveal().split(":", 2)[0])) {
+      checks.transport(endpoint, settings);
+      return;
+    }
+    try {
+      checks.redis(RedisAddress.of(address.reveal()).with(settings), role.onRedis(), namespace);
+    } catch (IllegalArgumentException e) {
+      throw address.rejected("--on", e);
+    }
   }
 
   private String namespace() throws CliException {

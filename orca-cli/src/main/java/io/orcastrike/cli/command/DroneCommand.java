@@ -5,6 +5,7 @@ import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.LimitOptions;
 import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.option.MavenOptions;
+import io.orcastrike.cli.option.PluginOptions;
 import io.orcastrike.cli.option.SwarmOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.HeartbeatFile;
@@ -127,6 +128,7 @@ public final class DroneCommand implements Callable<Integer> {
 
   @Mixin private LimitOptions limiting = new LimitOptions();
   @Mixin private SwarmOptions swarms = new SwarmOptions();
+  @Mixin private PluginOptions plugins = new PluginOptions();
   @Mixin private MavenOptions maven = new MavenOptions();
   @Mixin private CommonOptions common = new CommonOptions();
 
@@ -137,7 +139,7 @@ public final class DroneCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CliException, InterruptedException {
     LogbackSetup.ofService(common.verbose);
-    SwarmConnector found = new SwarmConnector(console, swarms);
+    SwarmConnector found = new SwarmConnector(console, swarms, plugins);
     DroneLimits limits = limiting.limits();
     AllowedSources places = AllowedSources.of(allowed, console.directory());
     LivenessMonitor heartbeat = new LivenessMonitor(Clock.system());

@@ -129,7 +129,7 @@ public final class FindCommand implements Callable<Integer> {
   }
 
   private int onSwarm() throws CliException, InterruptedException {
-    SwarmConnector found = new SwarmConnector(console, swarms);
+    SwarmConnector found = new SwarmConnector(console, swarms, output.sinks.plugins);
     try (Transport transport = found.connectToLead(team.key)) {
       Swarm swarm = found.swarm(transport);
       SwarmTestArgument led = SwarmTestArgument.of(test, console, maven);
@@ -229,6 +229,9 @@ public final class FindCommand implements Callable<Integer> {
         output.sinks.sinks(console, finder::trialFolder).forEach(run::sink);
       } catch (CliException e) {
         throw new OptionException(e);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new OptionException(new CliException(Verdict.NOT_COMPLETED, "interrupted", e));
       }
       if (!output.quiet && console.screenCapabilities().terminal()) {
         run.sink(LiveTerminal.open(console.screen(), console.screenCapabilities()));

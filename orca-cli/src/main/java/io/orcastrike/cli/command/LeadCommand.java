@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "lead",
     mixinStandardHelpOptions = true,
-    header = "Leads a load test on a swarm of drones connected through Redis.",
+    header = "Leads a load test on a swarm of drones, connected through Redis or a plug-in.",
     customSynopsis = {
       "",
       "  orca lead com.acme:shop-test:1.2 --on redis://redis:6379 --quorum 3",
@@ -111,7 +111,7 @@ public final class LeadCommand implements Callable<Integer> {
     }
     load.addFrom(configuration);
     LogbackSetup.verbose(common.verbose);
-    SwarmConnector found = new SwarmConnector(console, swarms);
+    SwarmConnector found = new SwarmConnector(console, swarms, output.sinks.plugins);
     try (Transport transport = found.connectToLead(team.key)) {
       Swarm swarm = found.swarm(transport);
       SwarmTestArgument led =

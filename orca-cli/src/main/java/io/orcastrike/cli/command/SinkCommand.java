@@ -12,6 +12,7 @@ import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.IntervalSink;
+import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,8 +70,8 @@ public final class SinkCommand {
             "missing required option --sink", "--sink elasticsearch:https://localhost:9200");
       }
       boolean isComplete = true;
-      for (IntervalSink sink : sinks.sinks(console, run -> place)) {
-        Delivery delivery = deliver(place, sink);
+      for (ResultSink sink : sinks.sinks(console, run -> place)) {
+        Delivery delivery = deliver(place, IntervalSink.required(sink));
         console.print("%s: %s%n".formatted(delivery.sink(), delivery.text()));
         isComplete &= delivery.complete();
       }

@@ -8,9 +8,12 @@ import io.orcastrike.cli.doctor.MachineChecks.OpenFilesCheck;
 import io.orcastrike.cli.doctor.MachineChecks.PortsCheck;
 import io.orcastrike.cli.doctor.MachineChecks.ProcessorsCheck;
 import io.orcastrike.cli.doctor.MachineChecks.TemporaryFolderCheck;
+import io.orcastrike.core.plugin.Endpoint;
 import io.orcastrike.redis.RedisAcl;
 import io.orcastrike.redis.RedisAddress;
-import io.orcastrike.spi.IntervalSink;
+import io.orcastrike.spi.PluginSettings;
+import io.orcastrike.spi.ResultSink;
+import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.URI;
@@ -64,6 +67,12 @@ public final class CheckList {
     return this;
   }
 
+  /** Adds a swarm's server of any other kind. */
+  public CheckList transport(Endpoint<Transport> endpoint, PluginSettings settings) {
+    all.add(new TimeLimitedCheck("transport", TIMEOUT, new TransportCheck(endpoint, settings)));
+    return this;
+  }
+
   /** Adds a file or folder from which a drone may run tests. */
   public CheckList allowed(Path path) {
     all.add(new PolicyCheck(path));
@@ -87,7 +96,7 @@ public final class CheckList {
   }
 
   /** Adds a sink, which is closed after its check. */
-  public CheckList sink(String address, IntervalSink sink) {
+  public CheckList sink(String address, ResultSink sink) {
     all.add(new TimeLimitedCheck("sink", TIMEOUT, new SinkCheck(address, sink)));
     return this;
   }

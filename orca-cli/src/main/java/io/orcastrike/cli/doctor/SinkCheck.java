@@ -1,6 +1,7 @@
 package io.orcastrike.cli.doctor;
 
 import io.orcastrike.spi.IntervalSink;
+import io.orcastrike.spi.ResultSink;
 import java.util.List;
 
 /**
@@ -8,12 +9,15 @@ import java.util.List;
  *
  * @param address for display
  */
-record SinkCheck(String address, IntervalSink sink) implements Check {
+record SinkCheck(String address, ResultSink sink) implements Check {
 
   @Override
   public List<Diagnosis> run() throws InterruptedException {
     try (sink) {
-      sink.check();
+      if (!(sink instanceof IntervalSink checkable)) {
+        return List.of(Diagnosis.ok("sink", address + " is loaded; it has no connection test"));
+      }
+      checkable.check();
       return List.of(Diagnosis.ok("sink", address + " is set up and accessible"));
     } catch (InterruptedException e) {
       throw e;
@@ -22,7 +26,7 @@ record SinkCheck(String address, IntervalSink sink) implements Check {
           Diagnosis.trouble(
               "sink",
               String.valueOf(e.getMessage()),
-              "orca es setup; see docs/elasticsearch.md for the required privileges"));
+              "check the address, and the credentials and their privileges"));
     }
   }
 }

@@ -53,7 +53,7 @@ final class Flags {
 
   /** Returns an option's value for display: an address without what may be a credential. */
   static String shown(OptionSpec option, Object value) {
-    return value instanceof String text && option.paramLabel().matches(".*URL|ADDRESS")
+    return value instanceof String text && option.paramLabel().endsWith("URL")
         ? Addresses.shown(text)
         : value.toString();
   }

@@ -1,10 +1,13 @@
 package io.orcastrike.cli.option;
 
-import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
-import io.orcastrike.elasticsearch.ElasticsearchSink;
+import io.orcastrike.core.plugin.Plugins;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.IntervalSink;
+import io.orcastrike.spi.PluginSettings;
+import io.orcastrike.spi.ResultSink;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,15 +17,14 @@ import picocli.CommandLine.Option;
 
 /** Options that say where results go besides the files of the run. */
 public final class SinkOptions {
-  private static final String ELASTICSEARCH = "elasticsearch:";
-
   @Option(
       names = "--sink",
       paramLabel = "ADDRESS",
+      converter = AddressArgument.Converter.class,
       description =
-          "Also send results to elasticsearch:https://host:9200 or"
-              + " elasticsearch:cloud:CLOUD_ID. May be repeated.")
-  public List<String> addresses = new ArrayList<>();
+          "Also send results to elasticsearch:https://host:9200,"
+              + " elasticsearch:cloud:CLOUD_ID or the address of a plug-in. May be repeated.")
+  public List<AddressArgument> addresses = new ArrayList<>();
 
   @Option(
       names = "--sink-required",
@@ -60,44 +62,39 @@ public final class SinkOptions {
 
   @Mixin private ElasticsearchOptions servers = new ElasticsearchOptions();
 
+  @Mixin public PluginOptions plugins = new PluginOptions();
+
   /**
-   * Makes the sinks, for one run.
+   * Makes the sinks for one run, in the order of their addresses.
    *
    * @param folder of a run's files
    */
-  public List<IntervalSink> sinks(Console console, Function<String, Path> folder)
-      throws CliException {
-    List<IntervalSink> sinks = new ArrayList<>();
-    for (String address : addresses) {
-      sinks.add(sink(address, console, folder));
+  public List<ResultSink> sinks(Console console, Function<String, Path> folder)
+      throws CliException, InterruptedException {
+    if (addresses.isEmpty() && !plugins.isSet()) {
+      return List.of();
+    }
+    Plugins loaded = plugins.load(console);
+    PluginSettings settings = PluginOptions.settings(console, this).withRunFolder(folder);
+    List<ResultSink> sinks = new ArrayList<>();
+    for (AddressArgument address : addresses) {
+      try {
+        ResultSink sink = address.lookUp("--sink", loaded::sink).open(settings);
+        sinks.add(required ? IntervalSink.required(sink) : sink);
+      } catch (IllegalArgumentException e) {
+        throw address.rejected("--sink", e);
+      } catch (IOException e) {
+        throw new CliException(
+            Verdict.NO_QUORUM,
+            "cannot create the sink %s: %s".formatted(address, e.getMessage()),
+            e);
+      }
     }
     return sinks;
   }
 
-  private IntervalSink sink(String address, Console console, Function<String, Path> folder)
-      throws CliException {
-    if (!address.startsWith(ELASTICSEARCH)) {
-      throw LoadOptions.slip(
-          "--sink must start with elasticsearch:, was \"%s\""
-              .formatted(Addresses.rejected(address)),
-          "--sink elasticsearch:https://localhost:9200");
-    }
-    String server = address.substring(ELASTICSEARCH.length());
-    try {
-      ElasticsearchSink.Builder sink =
-          ElasticsearchSink.to(servers.server(server, console))
-              .namespace(namespace)
-              .service(service, serviceVersion, environment)
-              .required(required)
-              .folder(folder);
-      return (ownTemplates ? sink.ownTemplates() : sink).build();
-    } catch (IllegalArgumentException e) {
-      throw LoadOptions.slip("--es-namespace: " + e.getMessage(), "--es-namespace staging");
-    }
-  }
-
   /** Returns these options as flags. */
   public String flags() {
-    return addresses.isEmpty() ? "" : Flags.of(this, new SinkOptions());
+    return addresses.isEmpty() && !plugins.isSet() ? "" : Flags.of(this, new SinkOptions());
   }
 }

@@ -1,8 +1,12 @@
 package io.orcastrike.cli.option;
 
+import io.orcastrike.cli.process.CliException;
+import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.config.ProtocolTiming;
 import io.orcastrike.core.config.Swarm;
-import io.orcastrike.redis.RedisAddress;
+import io.orcastrike.core.plugin.Endpoint;
+import io.orcastrike.spi.PluginSettings;
+import io.orcastrike.spi.Transport;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -12,14 +16,14 @@ public final class SwarmOptions {
   @Option(
       names = "--on",
       paramLabel = "ADDRESS",
-      converter = RedisAddressConverter.class,
+      converter = AddressArgument.Converter.class,
       description =
           "The swarm's Redis: redis://host:6379, redis+srv://_redis._tcp.name,"
               + " redis-sentinel://host:26379,…#name or redis-cluster://host:6379,…; rediss for"
               + " TLS. The password comes from ORCA_REDIS_PASSWORD or ORCA_REDIS_PASSWORD_FILE,"
-              + " the user from ORCA_REDIS_USER.")
+              + " the user from ORCA_REDIS_USER. Or the address of a plug-in.")
   @Nullable
-  public RedisAddress on;
+  public AddressArgument on;
 
   @Option(
       names = "--namespace",
@@ -36,6 +40,24 @@ public final class SwarmOptions {
 
   @Option(names = "--time-scale", hidden = true, description = "Scales protocol waits, for tests.")
   double timeScale = 1;
+
+  /** Looks up the provider of the transport. */
+  public Endpoint<Transport> endpoint(Console console, PluginOptions plugins)
+      throws CliException, InterruptedException {
+    return address().lookUp("--on", plugins.load(console)::transport);
+  }
+
+  public AddressArgument address() throws CliException {
+    if (on == null) {
+      throw LoadOptions.slip("missing required option --on", "--on redis://localhost");
+    }
+    return on;
+  }
+
+  /** Returns the settings for the provider of the transport. */
+  public PluginSettings settings(Console console) {
+    return PluginOptions.settings(console, this);
+  }
 
   public ProtocolTiming timing() {
     return timeScale == 1 ? ProtocolTiming.SWARM : ProtocolTiming.SWARM.scaled(timeScale);

@@ -1,6 +1,5 @@
 package io.orcastrike.cli.process;
 
-import io.orcastrike.redis.RedisTransport;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
@@ -29,12 +28,8 @@ public final class LivenessMonitor {
   }
 
   /** Wraps the drone's transport to monitor it. */
-  public Transport of(RedisTransport redis) {
-    return of(redis, redis::isConnected);
-  }
-
-  Transport of(Transport transport, BooleanSupplier connected) {
-    this.connected = connected;
+  public Transport of(Transport transport) {
+    connected = transport::isConnected;
     return new MonitoredTransport(transport);
   }
 
@@ -63,6 +58,11 @@ public final class LivenessMonitor {
       MonitoredSubscription inbox = new MonitoredSubscription(transport.subscribe(channels));
       inboxes.add(inbox);
       return inbox;
+    }
+
+    @Override
+    public boolean isConnected() {
+      return transport.isConnected();
     }
 
     @Override

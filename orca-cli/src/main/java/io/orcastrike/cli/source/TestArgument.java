@@ -1,6 +1,7 @@
 package io.orcastrike.cli.source;
 
 import io.orcastrike.cli.option.MavenOptions;
+import io.orcastrike.cli.process.ClassPathFile;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.loader.JarLoader;
@@ -9,7 +10,6 @@ import io.orcastrike.core.loader.TestFiles;
 import io.orcastrike.maven.Coordinates;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -52,30 +52,11 @@ public final class TestArgument {
     if (file.toString().endsWith(".java")) {
       return new JavaSource(file, maven.loader(console).build()).loader(address.className());
     }
-    if (file.toString().endsWith(".classpath")) {
-      return TestFiles.of(readClassPath(file), address.className())::find;
+    if (ClassPathFile.isOne(file)) {
+      return TestFiles.of(ClassPathFile.read(file), address.className())::find;
     }
     TestAddress jar = new TestAddress(file, address.className());
     return any -> JarLoader.files(jar).find(any);
-  }
-
-  /** Reads the file that a build tool has written: one entry per line, the test's own first. */
-  private static List<Path> readClassPath(Path file) throws CliException {
-    String cause = "it is empty";
-    try {
-      List<Path> entries =
-          Files.readAllLines(file).stream()
-              .filter(line -> !line.isBlank())
-              .map(file::resolveSibling)
-              .toList();
-      if (!entries.isEmpty()) {
-        return entries;
-      }
-    } catch (IOException | InvalidPathException e) {
-      cause = e.toString();
-    }
-    throw CliException.of(
-        "cannot read the class path", file, cause, "one jar or folder per line, in UTF-8");
   }
 
   /** Returns a loader that resolves any test name. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.spi.Transport;
 import io.orcastrike.testkit.ManualClock;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -14,10 +15,32 @@ class LivenessMonitorTest {
   private final LivenessMonitor heartbeat = new LivenessMonitor(clock);
   private final AtomicBoolean connected = new AtomicBoolean(true);
 
+  private record Switched(Transport transport, AtomicBoolean connected) implements Transport {
+    @Override
+    public boolean isConnected() {
+      return connected.get();
+    }
+
+    @Override
+    public void publish(String channel, byte[] message) throws IOException {
+      transport.publish(channel, message);
+    }
+
+    @Override
+    public Subscription subscribe(String... channels) throws IOException {
+      return transport.subscribe(channels);
+    }
+
+    @Override
+    public void close() {
+      transport.close();
+    }
+  }
+
   @Test
   void beatsWhileConnectedAndPolled() throws Exception {
     assertThat(heartbeat.heartbeats()).as("before there is a drone").isFalse();
-    try (Transport transport = heartbeat.of(new InProcessTransport(), connected::get)) {
+    try (Transport transport = heartbeat.of(new Switched(new InProcessTransport(), connected))) {
       assertThat(heartbeat.heartbeats()).as("before it hears anything").isFalse();
       try (Transport.Subscription inbox = transport.subscribe("one")) {
         assertThat(heartbeat.heartbeats()).isTrue();
@@ -37,7 +60,7 @@ class LivenessMonitorTest {
 
   @Test
   void stopsWhenAnySubscriberHangs() throws Exception {
-    try (Transport transport = heartbeat.of(new InProcessTransport(), connected::get);
+    try (Transport transport = heartbeat.of(new Switched(new InProcessTransport(), connected));
         Transport.Subscription turning = transport.subscribe("one");
         Transport.Subscription hanging = transport.subscribe("one")) {
       clock.advance(Duration.ofSeconds(5));
@@ -50,7 +73,7 @@ class LivenessMonitorTest {
 
   @Test
   void forwardsMessages() throws Exception {
-    try (Transport transport = heartbeat.of(new InProcessTransport(), connected::get);
+    try (Transport transport = heartbeat.of(new Switched(new InProcessTransport(), connected));
         Transport.Subscription inbox = transport.subscribe("one")) {
       inbox.add("two");
       transport.publish("two", new byte[] {2});

@@ -46,6 +46,11 @@ public final class SigningTransport implements Transport {
   }
 
   @Override
+  public boolean isConnected() {
+    return transport.isConnected();
+  }
+
+  @Override
   public void close() {
     transport.close();
   }

@@ -40,6 +40,11 @@ public final class VerifyingTransport implements Transport {
   }
 
   @Override
+  public boolean isConnected() {
+    return transport.isConnected();
+  }
+
+  @Override
   public void close() {
     transport.close();
   }

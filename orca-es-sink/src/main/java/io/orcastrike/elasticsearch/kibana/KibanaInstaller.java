@@ -1,11 +1,15 @@
 package io.orcastrike.elasticsearch.kibana;
 
+import io.orcastrike.elasticsearch.TrustedCertificates;
+import io.orcastrike.elasticsearch.internal.Credentials;
+import io.orcastrike.spi.PluginSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
@@ -92,6 +96,26 @@ public final class KibanaInstaller {
           byte[] both = (user + ":" + password.get()).getBytes(StandardCharsets.UTF_8);
           return "Basic " + Base64.getEncoder().encodeToString(both);
         });
+  }
+
+  /**
+   * Returns a copy with the credentials and certificates that {@link
+   * io.orcastrike.elasticsearch.ElasticsearchAddress#with} reads.
+   *
+   * @throws IllegalArgumentException if a file cannot be read, or a user has no password
+   * @throws IOException if the certificates are invalid
+   */
+  public KibanaInstaller with(PluginSettings settings) throws IOException {
+    KibanaInstaller installer =
+        switch (Credentials.of(settings)) {
+          case Credentials.ApiKey(String key) -> withApiKey(() -> key);
+          case Credentials.Login(String user, String password) -> as(user, () -> password);
+          case Credentials.None() -> this;
+        };
+    Optional<Path> certificates = settings.file("es-certificates");
+    return certificates.isEmpty()
+        ? installer
+        : installer.trusting(TrustedCertificates.only(certificates.get()));
   }
 
   private KibanaInstaller authorized(Supplier<String> header) {

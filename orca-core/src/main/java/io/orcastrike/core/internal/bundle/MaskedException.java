@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
  * Stands in for an exception that quotes a secret. It prints as the original does, with its causes
  * and suppressed exceptions, but masked.
  */
-final class MaskedException extends IllegalArgumentException {
+public final class MaskedException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 
   private final boolean differs;
@@ -35,7 +35,7 @@ final class MaskedException extends IllegalArgumentException {
     this.differs = isMasked;
   }
 
-  static MaskedException of(Throwable original, UnaryOperator<String> mask) {
+  public static MaskedException of(Throwable original, UnaryOperator<String> mask) {
     return of(original, mask, Collections.newSetFromMap(new IdentityHashMap<>()));
   }
 
@@ -46,7 +46,7 @@ final class MaskedException extends IllegalArgumentException {
   }
 
   /** Tells whether anything was masked. */
-  boolean differs() {
+  public boolean differs() {
     return differs;
   }
 

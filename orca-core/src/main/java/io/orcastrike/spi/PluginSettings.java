@@ -1,0 +1,119 @@
+package io.orcastrike.spi;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a {@link Provider} is given besides an address. Settings are named like options, and come
+ * from the same variables: {@code chat-channel} is in {@code ORCA_CHAT_CHANNEL}.
+ *
+ * <p>Immutable.
+ */
+public final class PluginSettings {
+  private record Value(String text, String origin) {}
+
+  private final Map<String, String> variables;
+  private final Map<String, Value> given;
+  private final Path directory;
+  private final @Nullable Function<String, Path> runFolder;
+
+  private PluginSettings(
+      Map<String, String> variables,
+      Map<String, Value> given,
+      Path directory,
+      @Nullable Function<String, Path> runFolder) {
+    this.variables = variables;
+    this.given = given;
+    this.directory = directory;
+    this.runFolder = runFolder;
+  }
+
+  /** Returns the settings in environment variables, such as {@link System#getenv()}. */
+  public static PluginSettings of(Map<String, String> variables) {
+    return new PluginSettings(Map.copyOf(variables), Map.of(), Path.of(""), null);
+  }
+
+  /**
+   * Returns a copy in which a value overrides the setting's variable.
+   *
+   * @param origin where the user has set it, such as an option or a property; for error messages
+   */
+  public PluginSettings with(String name, String value, String origin) {
+    Map<String, Value> more = new HashMap<>(given);
+    more.put(name, new Value(value, origin));
+    return new PluginSettings(variables, more, directory, runFolder);
+  }
+
+  /** Returns a copy that resolves relative paths against a folder. */
+  public PluginSettings withDirectory(Path directory) {
+    return new PluginSettings(variables, given, directory, runFolder);
+  }
+
+  /** Returns a copy that tells sinks the folder of a run's files, given the run's id. */
+  public PluginSettings withRunFolder(Function<String, Path> runFolder) {
+    return new PluginSettings(variables, given, directory, runFolder);
+  }
+
+  /** Returns a setting. */
+  public Optional<String> text(String name) {
+    Value value = given.get(name);
+    return Optional.ofNullable(value == null ? variables.get(variable(name)) : value.text());
+  }
+
+  /**
+   * Returns the content of the file in the setting {@code NAME-file}, without a trailing line
+   * break, or else the setting itself. Each call reads the file again, so the secret can change.
+   *
+   * @throws IllegalArgumentException if the file cannot be read
+   */
+  public Optional<String> secret(String name) {
+    String file = text(name + "-file").orElse("");
+    if (file.isEmpty()) {
+      return text(name);
+    }
+    try {
+      return Optional.of(Files.readString(directory.resolve(file)).replaceFirst("\\R$", ""));
+    } catch (IOException e) {
+      throw new IllegalArgumentException(
+          "cannot read the file in %s; check it with ls -l %s"
+              .formatted(origin(name + "-file"), file),
+          e);
+    }
+  }
+
+  /**
+   * Returns the file that a setting names.
+   *
+   * @throws IllegalArgumentException if it cannot be read
+   */
+  public Optional<Path> file(String name) {
+    Optional<Path> file = text(name).map(directory::resolve);
+    if (file.isPresent() && !Files.isReadable(file.get())) {
+      throw new IllegalArgumentException(
+          "%s must be a readable file, was %s".formatted(origin(name), text(name).orElseThrow()));
+    }
+    return file;
+  }
+
+  /** Returns where a setting comes from, for an error message: {@code $ORCA_CHAT_CHANNEL}. */
+  public String origin(String name) {
+    Value value = given.get(name);
+    return value == null ? "$" + variable(name) : value.origin();
+  }
+
+  /** Returns the folder of a run's files as a function of the run's id, if runs have folders. */
+  public Optional<Function<String, Path>> runFolder() {
+    return Optional.ofNullable(runFolder);
+  }
+
+  private static String variable(String name) {
+    return "ORCA_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
+  }
+}

@@ -1,0 +1,29 @@
+package io.orcastrike.spi;
+
+import io.orcastrike.api.internal.Addresses;
+import java.util.Set;
+
+/**
+ * What {@link SinkProvider} and {@link TransportProvider} have in common: they are found by {@link
+ * java.util.ServiceLoader}, and chosen by the scheme of an address. A provider is a public class
+ * with a public constructor without parameters.
+ *
+ * <p>Implementations are safe for use by many threads.
+ */
+public sealed interface Provider permits SinkProvider, TransportProvider {
+
+  /** Returns the schemes that select this provider: an address up to its first colon. */
+  Set<String> schemes();
+
+  /**
+   * Returns an address without its secrets, for messages and for the command that repeats a run.
+   * What it leaves out is also masked in the plug-in's exceptions. By default only scheme, host and
+   * port are kept: {@code chat:https://hooks.example/***}.
+   *
+   * @param address with its scheme
+   * @throws IllegalArgumentException if the address is invalid
+   */
+  default String shown(String address) {
+    return Addresses.serverOnly(address);
+  }
+}

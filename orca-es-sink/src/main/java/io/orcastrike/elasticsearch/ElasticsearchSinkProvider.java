@@ -1,0 +1,53 @@
+package io.orcastrike.elasticsearch;
+
+import io.orcastrike.spi.PluginSettings;
+import io.orcastrike.spi.ResultSink;
+import io.orcastrike.spi.SinkProvider;
+import java.util.Set;
+
+/**
+ * Provides the sink for {@code elasticsearch:} followed by an {@link ElasticsearchAddress}. It
+ * reads the settings of {@link ElasticsearchAddress#with}, and {@code es-namespace}, {@code
+ * es-own-templates}, {@code service}, {@code service-version} and {@code environment}.
+ */
+public final class ElasticsearchSinkProvider implements SinkProvider {
+  private static final String SCHEME = "elasticsearch";
+  private static final String NAMESPACE = "es-namespace";
+
+  /** Called by {@link java.util.ServiceLoader}. */
+  public ElasticsearchSinkProvider() {}
+
+  @Override
+  public Set<String> schemes() {
+    return Set.of(SCHEME);
+  }
+
+  @Override
+  public String shown(String address) {
+    return SCHEME + ":" + server(address);
+  }
+
+  @Override
+  public ResultSink create(String address, PluginSettings settings) {
+    ElasticsearchSink.Builder sink =
+        ElasticsearchSink.to(server(address).with(settings))
+            .service(
+                settings.text("service").orElse(""),
+                settings.text("service-version").orElse(""),
+                settings.text("environment").orElse(""));
+    try {
+      settings.text(NAMESPACE).ifPresent(sink::namespace);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(settings.origin(NAMESPACE) + ": " + e.getMessage(), e);
+    }
+    if (settings.text("es-own-templates").filter(Boolean::parseBoolean).isPresent()) {
+      sink.ownTemplates();
+    }
+    settings.runFolder().ifPresent(sink::folder);
+    return sink.build();
+  }
+
+  private static ElasticsearchAddress server(String address) {
+    return ElasticsearchAddress.at(address.substring(SCHEME.length() + 1));
+  }
+}

@@ -1,0 +1,38 @@
+package io.orcastrike.elasticsearch.internal;
+
+import io.orcastrike.spi.PluginSettings;
+
+/** The credentials for Elasticsearch and Kibana. Their string forms show secrets. */
+public sealed interface Credentials {
+  record ApiKey(String encoded) implements Credentials {}
+
+  record Login(String user, String password) implements Credentials {}
+
+  record None() implements Credentials {}
+
+  /**
+   * Reads them from settings. An empty value counts as absent.
+   *
+   * @throws IllegalArgumentException if a file cannot be read, or a user has no password
+   */
+  static Credentials of(PluginSettings settings) {
+    String key = settings.secret("es-api-key").orElse("");
+    if (!key.isEmpty()) {
+      return new ApiKey(key);
+    }
+    String user = settings.text("es-user").orElse("");
+    if (user.isEmpty()) {
+      return new None();
+    }
+    String password = settings.secret("es-password").orElse("");
+    if (password.isEmpty()) {
+      throw new IllegalArgumentException(
+          "%s is set, but neither %s nor %s is; in a shell: read -rs ORCA_ES_PASSWORD && export ORCA_ES_PASSWORD"
+              .formatted(
+                  settings.origin("es-user"),
+                  settings.origin("es-password"),
+                  settings.origin("es-password-file")));
+    }
+    return new Login(user, password);
+  }
+}
