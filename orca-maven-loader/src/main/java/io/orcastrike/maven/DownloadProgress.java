@@ -2,7 +2,9 @@ package io.orcastrike.maven;
 
 import io.orcastrike.api.internal.Formats;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import org.eclipse.aether.AbstractRepositoryListener;
@@ -67,16 +69,26 @@ final class DownloadProgress {
   String text() {
     lock.lock();
     try {
-      String count =
-          expected == 0
-              ? "%s POMs".formatted(descriptions.size())
-              : files.size() + " of " + expected + " files";
-      String size = Formats.number(Math.round(bytes / 1e5) / 10.0) + " MB";
-      return "%s: %s, %s%s"
-          .formatted(wanted, count, size, from.isEmpty() ? " fetched" : " from " + from);
+      List<String> parts = new ArrayList<>();
+      if (expected > 0) {
+        parts.add(files.size() + " of " + Formats.plural(expected, "file"));
+      } else if (!descriptions.isEmpty()) {
+        parts.add(Formats.plural(descriptions.size(), "POM"));
+      }
+      parts.add(size(bytes) + (from.isEmpty() ? " fetched" : " from " + from));
+      return wanted + ": " + String.join(", ", parts);
     } finally {
       lock.unlock();
     }
+  }
+
+  private static String size(long bytes) {
+    if (bytes < 1_000) {
+      return Formats.plural(bytes, "byte");
+    }
+    return bytes < 1_000_000
+        ? bytes / 1_000 + " kB"
+        : Formats.number(Math.round(bytes / 1e5) / 10.0) + " MB";
   }
 
   /** Tells whether the download was cancelled for exceeding the size limit. */

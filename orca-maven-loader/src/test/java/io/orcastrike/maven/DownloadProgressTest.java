@@ -30,10 +30,9 @@ class DownloadProgressTest {
     loader.find("com.acme:shop:1.2");
 
     // Time stands still: the first line and the last.
-    assertThat(lines)
-        .containsExactly(
-            "com.acme:shop:1.2: 0 POMs, 0 MB from acme",
-            "com.acme:shop:1.2: 2 of 2 files, 0 MB from acme");
+    assertThat(lines).hasSize(2);
+    assertThat(lines.getFirst()).matches("com.acme:shop:1.2: [1-9]\\d* bytes from acme");
+    assertThat(lines.getLast()).matches("com.acme:shop:1.2: 2 of 2 files, [1-9]\\d* kB from acme");
     lines.clear();
     loader.find("com.acme:shop:1.2");
     assertThat(lines).as("nothing had to be fetched").isEmpty();
