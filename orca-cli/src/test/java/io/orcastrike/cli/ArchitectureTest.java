@@ -273,7 +273,7 @@ class ArchitectureTest {
           elasticsearch.kibana | DashboardFiles KibanaInstaller Installed
           redis | RedisTransport RedisAddress RedisAcl Role RedisProbe ServerClock \
           RedisTransportProvider
-          maven | MavenLoader Builder Coordinates
+          maven | MavenLoader Builder Coordinates PublishedBuild
           micrometer | MicrometerSink
           nativetls | BoringSsl
           otlp | OtlpSink Builder

@@ -189,7 +189,7 @@ final class ArtifactResolver {
                 "%s depends on a snapshot, and snapshots are not allowed".formatted(wanted),
                 ClassPath.path(root, each.getArtifact()),
                 "snapshots change with every build, so they must be enabled explicitly",
-                "allow snapshots, here and on every drone, or use a release")
+                "allow snapshots (--snapshots), here and on every drone, or use a release")
             .withSetting(Setting.SNAPSHOTS);
       }
     }

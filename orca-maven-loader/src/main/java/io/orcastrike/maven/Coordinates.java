@@ -1,6 +1,11 @@
 package io.orcastrike.maven;
 
 import io.orcastrike.spi.TestNotFoundException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,7 +29,9 @@ public record Coordinates(
   // A valid repository folder name. Prevents path traversal and log injection.
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.+-]{0,199}");
   private static final Pattern CLASS = Pattern.compile("[\\p{L}_$][\\p{L}\\p{N}_$.]{0,499}");
-  private static final Pattern TIMESTAMP = Pattern.compile("(.*-)?\\d{8}\\.\\d{6}-\\d+");
+  private static final Pattern TIMESTAMP = Pattern.compile("(?:.*-)?(\\d{8}\\.\\d{6})-\\d+");
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuuMMdd.HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
   private static final Pattern RANGE = Pattern.compile("[\\[(].*|.*,.*|.*[])]");
   private static final Pattern MOVING = Pattern.compile("(?i)LATEST|RELEASE");
 
@@ -93,6 +100,18 @@ public record Coordinates(
   /** Tells whether the version is a snapshot, with or without a timestamp. */
   public boolean isSnapshot() {
     return version.endsWith("SNAPSHOT") || TIMESTAMP.matcher(version).matches();
+  }
+
+  /** Returns when a snapshot was deployed, if its version says so. */
+  Optional<Instant> timestamp() {
+    Matcher parts = TIMESTAMP.matcher(version);
+    try {
+      return parts.matches()
+          ? Optional.of(TIME.parse(parts.group(1), Instant::from))
+          : Optional.empty();
+    } catch (DateTimeParseException e) {
+      return Optional.empty(); // digits that are no date
+    }
   }
 
   /** Tells whether a group is, or lies below, another one: com.acme.shop below com.acme. */

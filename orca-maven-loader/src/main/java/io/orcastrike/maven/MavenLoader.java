@@ -12,6 +12,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -49,12 +50,28 @@ public final class MavenLoader implements TestLoader {
   @Override
   public TestBundle find(String test) throws TestNotFoundException {
     Coordinates wanted = Coordinates.parse(test);
-    requireAllowed(wanted);
-    Resolved resolved =
-        ResolutionTask.run(List.of(wanted), options, resolver -> resolver.test(wanted));
+    Resolved resolved = resolve(wanted);
     Coordinates exact = wanted.withVersion(resolved.version());
     return TestFiles.of(resolved.files(), wanted.className())
         .found(exact.toString(), resolved.lock());
+  }
+
+  /**
+   * Fetches a test as {@link #find} does, and tells which build it is.
+   *
+   * @throws TestNotFoundException saying what is wrong or missing
+   */
+  public PublishedBuild findBuild(String test) throws TestNotFoundException {
+    Coordinates wanted = Coordinates.parse(test);
+    Resolved resolved = resolve(wanted);
+    Coordinates exact = wanted.withVersion(resolved.version());
+    long modified = resolved.files().getFirst().toFile().lastModified();
+    return new PublishedBuild(exact, exact.timestamp().orElse(Instant.ofEpochMilli(modified)));
+  }
+
+  private Resolved resolve(Coordinates wanted) throws TestNotFoundException {
+    requireAllowed(wanted);
+    return ResolutionTask.run(List.of(wanted), options, resolver -> resolver.test(wanted));
   }
 
   /**
@@ -93,7 +110,7 @@ public final class MavenLoader implements TestLoader {
               "%s is a snapshot, and snapshots are not allowed".formatted(wanted.withoutClass()),
               "version " + wanted.version(),
               "snapshots change with every build, so they must be enabled explicitly",
-              "allow snapshots, here and on every drone, or use a release")
+              "allow snapshots (--snapshots), here and on every drone, or use a release")
           .withSetting(Setting.SNAPSHOTS);
     }
   }

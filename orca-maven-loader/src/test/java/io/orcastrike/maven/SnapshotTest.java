@@ -44,6 +44,16 @@ class SnapshotTest {
   }
 
   @Test
+  void namesNewestBuildAndItsTime() throws Exception {
+    deploySecond();
+
+    PublishedBuild build = on(leader).findBuild("com.acme:shop:1.0-SNAPSHOT#com.acme.Second");
+
+    assertThat(build.coordinates()).hasToString(SECOND + ":com.acme.Second");
+    assertThat(build.time()).isEqualTo("2026-11-22T11:12:13Z");
+  }
+
+  @Test
   void droneLoadsLeadersBuildDespiteNewerOne() throws Exception {
     TestBundle led = on(leader).find("com.acme:shop:1.0-SNAPSHOT");
     deploySecond();
@@ -124,13 +134,14 @@ class SnapshotTest {
     for (String snapshot : new String[] {"com.acme:shop:1.0-SNAPSHOT", FIRST}) {
       assertThatThrownBy(() -> loader.find(snapshot))
           .isInstanceOf(TestNotFoundException.class)
-          .hasMessageContainingAll(snapshot + " is a snapshot", "try: allow snapshots");
+          .hasMessageContainingAll(
+              snapshot + " is a snapshot", "try: allow snapshots (--snapshots)");
     }
     assertThatThrownBy(() -> loader.find("com.acme:shop:2"))
         .isInstanceOf(TestNotFoundException.class)
         .hasMessageContainingAll(
             "com.acme:shop:2 depends on a snapshot",
             "where: com.acme:shop:2 -> org.lib:a:1-SNAPSHOT",
-            "try: allow snapshots");
+            "try: allow snapshots (--snapshots)");
   }
 }

@@ -13,15 +13,23 @@ import io.orcastrike.cli.option.TeamOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.process.ShellQuoting;
+import io.orcastrike.cli.process.TestErrorExplainer;
+import io.orcastrike.cli.source.BuildAge;
 import io.orcastrike.cli.source.BundleSaver;
 import io.orcastrike.cli.source.SwarmTestArgument;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.maven.Coordinates;
+import io.orcastrike.maven.PublishedBuild;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.spi.TestNotFoundException;
 import io.orcastrike.spi.Transport;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +90,14 @@ public final class LeadCommand implements Callable<Integer> {
               + " container, by /opt/orca/results).")
   private @Nullable Duration fetchWithin;
 
+  @Option(
+      names = "--sources",
+      paramLabel = "PATH",
+      description =
+          "With coordinates: name the build and its age, and warn if this file or folder is newer."
+              + " May be repeated.")
+  private List<Path> sources = new ArrayList<>();
+
   @Mixin private TeamOptions team = new TeamOptions();
   @Mixin private SwarmOptions swarms = new SwarmOptions();
   @Mixin private MavenOptions maven = new MavenOptions();
@@ -114,12 +130,33 @@ public final class LeadCommand implements Callable<Integer> {
     SwarmConnector found = new SwarmConnector(console, swarms, output.sinks.plugins);
     try (Transport transport = found.connectToLead(team.key)) {
       Swarm swarm = found.swarm(transport);
+      if (!sources.isEmpty() && test != null && Coordinates.isCoordinates(test)) {
+        return leadBuild(test, swarm);
+      }
       SwarmTestArgument led =
           lock == null
               ? SwarmTestArgument.of(String.valueOf(test), console, maven)
               : SwarmTestArgument.of(lock, console, maven);
       return lead(led, swarm);
     }
+  }
+
+  /** Leads exactly the build that it names, even if another is deployed meanwhile. */
+  private int leadBuild(String coordinates, Swarm swarm) throws CliException, InterruptedException {
+    PublishedBuild build;
+    try {
+      build = maven.loader(console).build().findBuild(coordinates);
+    } catch (TestNotFoundException e) {
+      throw TestErrorExplainer.of(e);
+    }
+    console.screen().line(BuildAge.describe(build, Instant.now()));
+    Optional<String> outdated =
+        BuildAge.warning(build, sources.stream().map(console.directory()::resolve).toList());
+    outdated.ifPresent(console.screen()::line);
+    int exitCode =
+        lead(SwarmTestArgument.of(build.coordinates().toString(), console, maven), swarm);
+    outdated.ifPresent(console.screen()::line); // again, where the verdict is read
+    return exitCode;
   }
 
   private int lead(SwarmTestArgument led, Swarm swarm) throws CliException, InterruptedException {
