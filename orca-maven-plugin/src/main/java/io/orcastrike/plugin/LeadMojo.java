@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.maven.execution.MavenExecutionRequest;
 import org.apache.maven.model.DistributionManagement;
 import org.apache.maven.model.Repository;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 @Mojo(name = "lead", threadSafe = true)
 @Execute(phase = LifecyclePhase.VALIDATE) // selects the toolchain
 public final class LeadMojo extends LoadMojo {
-  /** The swarm's Redis server, such as {@code redis://redis:6379}. Default: {@code ORCA_ON}. */
+  /** The swarm's transport, such as {@code redis://redis:6379}. Default: {@code ORCA_ON}. */
   @Parameter(property = "orca.on")
   private @Nullable String on;
 
@@ -45,6 +46,8 @@ public final class LeadMojo extends LoadMojo {
             .flag("--offline", request.isOffline())
             .flag("--snapshots", project.getArtifact().isSnapshot());
     repositories().forEach((id, url) -> process.option("--repository", id + "=" + url));
+    Stream.of("src/main", project.getBuild().getSourceDirectory(), "pom.xml")
+        .forEach(source -> process.option("--sources", source));
     return process;
   }
 

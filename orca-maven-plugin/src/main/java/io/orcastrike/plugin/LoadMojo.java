@@ -2,10 +2,18 @@ package io.orcastrike.plugin;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import org.apache.maven.RepositoryUtils;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.plugin.descriptor.PluginDescriptor;
 import org.apache.maven.plugins.annotations.Parameter;
+import org.eclipse.aether.artifact.ArtifactTypeRegistry;
+import org.eclipse.aether.collection.CollectRequest;
+import org.eclipse.aether.graph.Dependency;
 import org.jspecify.annotations.Nullable;
 
 /** A goal that generates load and fails the build unless the run passed. */
@@ -19,16 +27,47 @@ abstract class LoadMojo extends OrcaMojo {
   @Parameter(property = "orca.baseline")
   private @Nullable File baseline;
 
+  /** The address of a sink, such as {@code chat:https://…}. Default: {@code ORCA_SINK}. */
+  @Parameter(property = "orca.sink")
+  private @Nullable String sink;
+
+  @Parameter(defaultValue = "${plugin}", readonly = true)
+  private PluginDescriptor descriptor;
+
   abstract OrcaProcess process() throws MojoExecutionException, IOException;
 
   @Override
   final void run()
       throws MojoExecutionException, MojoFailureException, IOException, InterruptedException {
     ResultFile result = new ResultFile(out.toPath());
-    int exitCode = process().option("--out", out).option("--baseline", baseline).run();
+    OrcaProcess process =
+        process()
+            .option("--out", out)
+            .option("--baseline", baseline)
+            .variable("ORCA_SINK", sink); // may contain a token, so not in the process list
+    addPlugins(process);
+    int exitCode = process.run();
     Optional<String> failure = result.failure(exitCode);
     if (failure.isPresent()) {
       throw new MojoFailureException(failure.get());
     }
+  }
+
+  /** Passes the dependencies in this Maven plugin's declaration as Orca's plug-ins. */
+  private void addPlugins(OrcaProcess process) throws MojoExecutionException, IOException {
+    ArtifactTypeRegistry types = session.getRepositorySession().getArtifactTypeRegistry();
+    List<Dependency> declared =
+        descriptor.getPlugin().getDependencies().stream()
+            .map(dependency -> RepositoryUtils.toDependency(dependency, types))
+            .toList();
+    if (declared.isEmpty()) {
+      return;
+    }
+    Path folder = Files.createDirectories(Path.of(project.getBuild().getDirectory()));
+    Path file = folder.resolve("orca-plugins.classpath");
+    Files.write(file, resolve("the plug-ins", new CollectRequest().setDependencies(declared)));
+    process
+        .option("--plugins", file)
+        .option("--plugins", System.getenv("ORCA_PLUGINS")); // which the option would hide
   }
 }

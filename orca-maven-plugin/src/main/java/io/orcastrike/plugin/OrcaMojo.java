@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.stream.Collectors;
 import javax.inject.Inject;
 import org.apache.maven.artifact.DependencyResolutionRequiredException;
 import org.apache.maven.execution.MavenSession;
@@ -173,17 +172,23 @@ abstract class OrcaMojo extends AbstractMojo {
   private String commandLineClassPath() throws MojoExecutionException {
     Dependency cli =
         new Dependency(new DefaultArtifact("io.orcastrike:orca-cli:" + version), "runtime");
-    CollectRequest request = new CollectRequest(cli, project.getRemotePluginRepositories());
+    return String.join(
+        File.pathSeparator, resolve("Orca's command line", new CollectRequest().setRoot(cli)));
+  }
+
+  /** Returns the files of dependencies and of what they need, from the plugin repositories. */
+  final List<String> resolve(String what, CollectRequest request) throws MojoExecutionException {
+    request.setRepositories(project.getRemotePluginRepositories());
     try {
       return repositorySystem
           .resolveDependencies(session.getRepositorySession(), new DependencyRequest(request, null))
           .getArtifactResults()
           .stream()
           .map(result -> result.getArtifact().getFile().getPath())
-          .collect(Collectors.joining(File.pathSeparator));
+          .toList();
     } catch (DependencyResolutionException e) {
       throw new MojoExecutionException(
-          "Cannot resolve Orca's command line from the plugin repositories: " + e.getMessage(), e);
+          "Cannot resolve %s from the plugin repositories: %s".formatted(what, e.getMessage()), e);
     }
   }
 }
