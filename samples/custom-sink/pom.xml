@@ -28,5 +28,19 @@
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-core</artifactId>
     </dependency>
+    <!-- The tests start the command line, so it must be built first. -->
+    <dependency>
+      <groupId>io.orcastrike</groupId>
+      <artifactId>orca-cli</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 </project>

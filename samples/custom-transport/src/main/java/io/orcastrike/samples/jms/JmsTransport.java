@@ -1,8 +1,10 @@
 package io.orcastrike.samples.jms;
 
+import io.orcastrike.spi.RefusedException;
 import io.orcastrike.spi.Transport;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSSecurityException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -41,12 +43,15 @@ public final class JmsTransport implements Transport {
    * Connects to a broker.
    *
    * @param broker bounds how long connecting and sending may take
+   * @throws RefusedException if it rejects the login
    * @throws IOException if it cannot be reached
    */
   public static JmsTransport connect(ConnectionFactory broker) throws IOException {
     JmsTransport transport = new JmsTransport(broker);
     try {
       transport.link = transport.newLink();
+    } catch (JMSSecurityException e) {
+      throw new RefusedException("the broker rejected the login");
     } catch (JMSException e) {
       throw new IOException("the broker cannot be reached: " + e.getMessage(), e);
     }
@@ -196,6 +201,11 @@ public final class JmsTransport implements Transport {
       }
       return false;
     }
+  }
+
+  @Override
+  public boolean isConnected() {
+    return link != null;
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.activemq.ActiveMQConnectionFactory;
+import org.apache.activemq.broker.BrokerPlugin;
 import org.apache.activemq.broker.BrokerService;
 import org.apache.activemq.broker.region.policy.PolicyEntry;
 import org.apache.activemq.broker.region.policy.PolicyMap;
@@ -19,9 +20,11 @@ import org.apache.activemq.broker.region.policy.PolicyMap;
 final class Broker implements AutoCloseable {
   private final Path folder;
   private final int port;
+  private final BrokerPlugin[] plugins;
   private BrokerService service;
 
-  Broker(Path folder) throws Exception {
+  Broker(Path folder, BrokerPlugin... plugins) throws Exception {
+    this.plugins = plugins;
     this.folder = folder;
     this.port = FreePort.find();
     start();
@@ -37,6 +40,7 @@ final class Broker implements AutoCloseable {
     service.setSchedulerSupport(false);
     service.setDataDirectory(folder.toString());
     service.setDestinationPolicy(policy());
+    service.setPlugins(plugins);
     service.addConnector("tcp://127.0.0.1:" + port);
     service.start();
     service.waitUntilStarted();
@@ -56,6 +60,10 @@ final class Broker implements AutoCloseable {
   void stop() throws Exception {
     service.stop();
     service.waitUntilStopped();
+  }
+
+  String address() {
+    return "jms://127.0.0.1:" + port;
   }
 
   ConnectionFactory factory() {
