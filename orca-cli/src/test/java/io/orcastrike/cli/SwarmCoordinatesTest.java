@@ -52,10 +52,12 @@ class SwarmCoordinatesTest {
     List<SwarmProcess> drones = swarm.drones();
 
     swarm.leads(published.on(leads, PublishedCalls.TEST));
-    SwarmProcess leader = swarm.leadWhole(1, "--param", "length=2s", "--out", "cold");
+    SwarmProcess leader =
+        swarm.leadWhole(1, "--param", "length=2s", "--out", "cold", "--sources", "src");
     SwarmResult cold = SwarmResult.of(leader);
     cold.assertUndisturbed(swarm.target(), drones);
     assertThat(cold.json().at("/info/test").asText()).isEqualTo(PublishedCalls.TEST);
+    assertThat(leader.err()).contains("running %s, built ".formatted(PublishedCalls.TEST));
     assertThat(lock(cold)).isEqualTo(published.lock());
     for (String jar : List.of("calls-1.jar", "speech-1.jar", "words-1.jar")) {
       assertThat(published.requests(jar)).as(jar).isGreaterThanOrEqualTo(4);

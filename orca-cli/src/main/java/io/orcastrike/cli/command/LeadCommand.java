@@ -145,7 +145,7 @@ public final class LeadCommand implements Callable<Integer> {
   private int leadBuild(String coordinates, Swarm swarm) throws CliException, InterruptedException {
     PublishedBuild build;
     try {
-      build = maven.loader(console).build().findBuild(coordinates);
+      build = maven.loader(console).allowAll().build().findBuild(coordinates);
     } catch (TestNotFoundException e) {
       throw TestErrorExplainer.of(e);
     }
