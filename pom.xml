@@ -53,6 +53,7 @@
     <module>orca-otlp</module>
     <module>orca-grpc</module>
     <module>orca-import</module>
+    <module>orca-spring-boot-starter</module>
     <module>orca-maven-plugin</module>
   </modules>
 
@@ -243,6 +244,11 @@
       <dependency>
         <groupId>io.orcastrike</groupId>
         <artifactId>orca-import</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.orcastrike</groupId>
+        <artifactId>orca-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -1076,6 +1082,7 @@
                   <include>io.orcastrike.report.html</include>
                   <include>io.orcastrike.result</include>
                   <include>io.orcastrike.spi</include>
+                  <include>io.orcastrike.spring</include>
                   <include>io.orcastrike.testkit</include>
                 </includes>
                 <excludes>
@@ -1162,6 +1169,8 @@
       <id>machine</id>
       <modules>
         <module>orca-junit/spring-boot</module>
+        <module>orca-spring-boot-starter/boot-3</module>
+        <module>orca-spring-boot-starter/boot-4</module>
       </modules>
       <properties>
         <tests.left.out>long</tests.left.out>
@@ -1173,6 +1182,8 @@
       <id>long</id>
       <modules>
         <module>orca-junit/spring-boot</module>
+        <module>orca-spring-boot-starter/boot-3</module>
+        <module>orca-spring-boot-starter/boot-4</module>
       </modules>
       <properties>
         <tests.left.out></tests.left.out>

@@ -104,6 +104,11 @@
       </dependency>
       <dependency>
         <groupId>io.orcastrike</groupId>
+        <artifactId>orca-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.orcastrike</groupId>
         <artifactId>orca-redis-transport</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -150,6 +150,18 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Likewise, and for ArchitectureTest. -->
+    <dependency>
+      <groupId>io.orcastrike</groupId>
+      <artifactId>orca-spring-boot-starter</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>

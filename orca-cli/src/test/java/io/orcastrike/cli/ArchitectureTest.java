@@ -55,6 +55,7 @@ class ArchitectureTest {
     MICROMETER("micrometer"),
     NATIVE_TLS("nativetls"),
     OTLP("otlp"),
+    SPRING_BOOT_STARTER("spring"),
     TESTKIT("testkit"),
     JUNIT("junit"),
     MAVEN_PLUGIN("plugin"),
@@ -276,6 +277,7 @@ class ArchitectureTest {
           maven | MavenLoader Builder Coordinates PublishedBuild
           micrometer | MicrometerSink
           nativetls | BoringSsl
+          spring | OrcaAutoConfiguration OrcaRuns
           otlp | OtlpSink Builder
           report.html | ReportPage HtmlReportSink LivePage Steering Answer
           cli | Main

@@ -1,0 +1,210 @@
+package io.orcastrike.spring;
+
+import io.orcastrike.core.Orca;
+import io.orcastrike.core.Run;
+import io.orcastrike.core.config.Swarm;
+import io.orcastrike.report.ResultFiles;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.ResultSink;
+import io.orcastrike.spi.TestLoader;
+import io.orcastrike.spi.TestNotFoundException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts an application's runs, and stops them when it shuts down.
+ *
+ * <pre>{@code
+ * Run run = runs.start("com.acme:shop-load:1.2", test -> test.drones(3));
+ * }</pre>
+ *
+ * <p>Every {@link ResultSink} bean receives every run. A prototype bean is created for each run,
+ * which closes it. A singleton is shared, so it must be thread-safe, and no run closes it.
+ *
+ * <p>Safe for use by many threads.
+ */
+public final class OrcaRuns implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(OrcaRuns.class);
+  private static final String SHUTTING_DOWN = "the application is shutting down";
+  private static final Duration AFTER_ABORT = Duration.ofSeconds(5);
+  private static final int MAX_ENDED = 100;
+
+  private final TestLoader loader;
+  private final Optional<Swarm> swarm;
+  private final SinkBeans sinks;
+  private final OrcaProperties properties;
+
+  // Guarded by this, which is never held while waiting.
+  private final List<Run> runs = new ArrayList<>();
+  private int starting;
+  private boolean closed;
+
+  OrcaRuns(TestLoader loader, Optional<Swarm> swarm, SinkBeans sinks, OrcaProperties properties) {
+    this.loader = loader;
+    this.swarm = swarm;
+    this.sinks = sinks;
+    this.properties = properties;
+    if (swarm.isEmpty()) {
+      LOG.info("orca.redis is not set, so this application generates the load of its runs itself");
+    }
+  }
+
+  /**
+   * Starts a test with one drone and its default parameters; see {@link #start(String, Consumer)}.
+   */
+  public Run start(String test) throws TestNotFoundException {
+    return start(test, options -> {});
+  }
+
+  /**
+   * Starts a test on the application's swarm, or in this process if it has none. Returns once the
+   * test is loaded, which may include downloading it. Later problems, such as missing drones or an
+   * outage of Redis, are in the run's report.
+   *
+   * @param test Maven coordinates, or whatever the application's own {@link TestLoader} understands
+   * @param options sets drones, parameters and the like; it must not start the run
+   * @throws TestNotFoundException if there is no such test, or it is not allowed
+   * @throws RejectedExecutionException if {@code orca.max-runs} are active, or the application is
+   *     shutting down
+   * @see Orca.Builder#start()
+   */
+  public Run start(String test, Consumer<Orca.Builder> options) throws TestNotFoundException {
+    Orca.Builder builder = Orca.test(loader, test);
+    swarm.ifPresent(builder::on);
+    options.accept(builder);
+    return start(builder);
+  }
+
+  /**
+   * Starts a run that the caller has configured, such as {@code Orca.test(ShopTest::new)}. This
+   * adds the application's sinks to the builder, which therefore serves one run, but not its swarm.
+   *
+   * @throws TestNotFoundException if there is no such test
+   * @throws RejectedExecutionException if {@code orca.max-runs} are active, or the application is
+   *     shutting down
+   * @see Orca.Builder#start()
+   */
+  public Run start(Orca.Builder builder) throws TestNotFoundException {
+    reserve();
+    Run run;
+    try {
+      run = startWithSinks(builder);
+    } catch (TestNotFoundException | RuntimeException | Error e) {
+      release();
+      throw e;
+    }
+    register(run);
+    return run;
+  }
+
+  private Run startWithSinks(Orca.Builder builder) throws TestNotFoundException {
+    Path folder = properties.folder();
+    if (folder != null) {
+      builder.sink(ResultFiles.under(folder));
+    }
+    List<ResultSink> beans = sinks.forRun();
+    beans.forEach(builder::sink);
+    try {
+      return builder.start();
+    } catch (TestNotFoundException | RuntimeException | Error e) {
+      for (ResultSink unused : beans) {
+        try {
+          unused.close();
+        } catch (Exception closing) {
+          e.addSuppressed(closing);
+        }
+      }
+      throw e;
+    }
+  }
+
+  private synchronized void reserve() {
+    if (closed) {
+      throw new RejectedExecutionException(SHUTTING_DOWN);
+    }
+    if (starting + active().size() >= properties.maxRuns()) {
+      throw new RejectedExecutionException(
+          "limit of %s concurrent runs reached: stop one, wait, or raise orca.max-runs"
+              .formatted(properties.maxRuns()));
+    }
+    starting++;
+  }
+
+  private synchronized void release() {
+    starting--;
+  }
+
+  private synchronized void register(Run run) {
+    release();
+    if (closed) {
+      run.abort(Verdict.INTERRUPTED, SHUTTING_DOWN);
+      throw new RejectedExecutionException(SHUTTING_DOWN);
+    }
+    List<Run> ended = runs.stream().filter(OrcaRuns::hasEnded).toList();
+    runs.removeAll(ended.subList(0, Math.max(0, ended.size() - MAX_ENDED)));
+    runs.add(run);
+  }
+
+  /** Returns the active runs and the latest 100 that have ended, oldest first. */
+  public synchronized List<Run> all() {
+    return List.copyOf(runs);
+  }
+
+  /** Returns the run with this id, if it is among {@link #all()}. */
+  public Optional<Run> find(String id) {
+    return all().stream().filter(run -> run.id().equals(id)).findFirst();
+  }
+
+  private List<Run> active() {
+    return all().stream().filter(run -> !hasEnded(run)).toList();
+  }
+
+  private static boolean hasEnded(Run run) {
+    try {
+      return run.report().isPresent();
+    } catch (IllegalStateException leaderFailed) {
+      return true; // which the run reports to its owner
+    }
+  }
+
+  /**
+   * Stops all runs as {@link Verdict#INTERRUPTED}, and rejects new ones. Waits for their results
+   * for {@code orca.shutdown-timeout}, then aborts them and waits another five seconds. Spring
+   * calls this as soon as the application begins to shut down.
+   */
+  @Override
+  public void close() {
+    synchronized (this) {
+      if (closed) {
+        return;
+      }
+      closed = true;
+    }
+    active().forEach(run -> run.stop(Verdict.INTERRUPTED, SHUTTING_DOWN));
+    awaitAll(properties.shutdownTimeout());
+    active().forEach(run -> run.abort(Verdict.INTERRUPTED, SHUTTING_DOWN));
+    awaitAll(AFTER_ABORT);
+    active().forEach(run -> LOG.warn("run {} did not end in time; its result is lost", run.id()));
+  }
+
+  private void awaitAll(Duration max) {
+    long deadline = System.nanoTime() + max.toNanos();
+    for (Run run : active()) {
+      try {
+        run.await(Duration.ofNanos(deadline - System.nanoTime()));
+      } catch (IllegalStateException e) {
+        LOG.warn("run {} ended without a result", run.id(), e);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return;
+      }
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package io.orcastrike.spring;
+
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.spi.IntervalSink;
+import io.orcastrike.spi.ResultSink;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+
+/**
+ * The application's sinks. A run closes its sinks, which suits a prototype bean. A singleton serves
+ * all runs, and is left for Spring to close.
+ *
+ * <p>Safe for use by many threads.
+ */
+final class SinkBeans implements SmartInitializingSingleton {
+  /** Orca's own sinks, which keep the state of one run. */
+  private static final Pattern BUILT_IN =
+      Pattern.compile("io\\.orcastrike\\.(report|micrometer|otlp)\\.");
+
+  private final ListableBeanFactory beans;
+
+  SinkBeans(ListableBeanFactory beans) {
+    this.beans = beans;
+  }
+
+  /** Reports a sink of the wrong scope at startup, rather than at the first run. */
+  @Override
+  public void afterSingletonsInstantiated() {
+    singletons();
+  }
+
+  /** Returns the sinks for a new run, which the caller must close. */
+  List<ResultSink> forRun() {
+    Collection<ResultSink> singletons = singletons();
+    return beans
+        .getBeanProvider(ResultSink.class)
+        .orderedStream()
+        .map(sink -> singletons.contains(sink) ? new Shared(sink) : sink)
+        .toList();
+  }
+
+  private Collection<ResultSink> singletons() {
+    Map<String, ResultSink> singletons =
+        BeanFactoryUtils.beansOfTypeIncludingAncestors(beans, ResultSink.class, false, true);
+    singletons.forEach(SinkBeans::requireShareable);
+    return singletons.values();
+  }
+
+  private static void requireShareable(String bean, ResultSink sink) {
+    if (sink instanceof IntervalSink || BUILT_IN.matcher(sink.getClass().getName()).lookingAt()) {
+      throw new IllegalStateException(
+          "bean \"%s\" is a singleton, but a %s serves one run; annotate it with @Scope(\"prototype\")"
+              .formatted(bean, sink.getClass().getSimpleName()));
+    }
+  }
+
+  /** Passes on everything but {@code close}. */
+  private record Shared(ResultSink sink) implements ResultSink {
+    @Override
+    public String name() {
+      return sink.name();
+    }
+
+    @Override
+    public void refused(String drone, String reason) throws Exception {
+      sink.refused(drone, reason);
+    }
+
+    @Override
+    public void started(RunInfo info) throws Exception {
+      sink.started(info);
+    }
+
+    @Override
+    public void progressed(Progress progress) throws Exception {
+      sink.progressed(progress);
+    }
+
+    @Override
+    public void ended(RunReport report) throws Exception {
+      sink.ended(report);
+    }
+  }
+}
