@@ -4,110 +4,107 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
+  <!-- Not Orca's parent: Spring Boot chooses the versions, as in your application. -->
   <parent>
-    <groupId>io.orcastrike</groupId>
-    <artifactId>orca-samples</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <groupId>org.springframework.boot</groupId>
+    <artifactId>spring-boot-starter-parent</artifactId>
+    <version>4.1.2</version>
+    <relativePath/>
   </parent>
 
+  <groupId>io.orcastrike</groupId>
   <artifactId>orca-sample-embedded-leader</artifactId>
+  <version>0.1.0-SNAPSHOT</version>
 
   <name>Orca Sample: Embedded Leader</name>
   <description>A Spring Boot application that leads runs</description>
 
   <properties>
-    <module.name>io.orcastrike.sample.embedded</module.name>
-    <spring-boot.version>4.1.2</spring-boot.version>
+    <java.version>21</java.version>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.install.skip>true</maven.install.skip>
+    <maven.test.skip>true</maven.test.skip>
   </properties>
 
-  <dependencyManagement>
-    <dependencies>
-      <!-- Before Spring's BOM, to override its versions. -->
-      <dependency>
-        <groupId>com.fasterxml.jackson</groupId>
-        <artifactId>jackson-bom</artifactId>
-        <version>${jackson.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-bom</artifactId>
-        <version>${netty.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>org.junit</groupId>
-        <artifactId>junit-bom</artifactId>
-        <version>${junit.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>org.springframework.boot</groupId>
-        <artifactId>spring-boot-dependencies</artifactId>
-        <version>${spring-boot.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
-
   <dependencies>
-    <!-- Compile-only elsewhere; Spring reads these annotations at run time. -->
     <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-      <scope>compile</scope>
-      <optional>false</optional>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-web</artifactId>
     </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>
-      <artifactId>orca-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.orcastrike</groupId>
-      <artifactId>orca-report</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.orcastrike</groupId>
-      <artifactId>orca-maven-loader</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.orcastrike</groupId>
-      <artifactId>orca-redis-transport</artifactId>
+      <artifactId>orca-spring-boot-starter</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-sample-echo</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-web</artifactId>
-    </dependency>
   </dependencies>
 
+  <build>
+    <finalName>embedded-leader</finalName>
+    <plugins>
+      <plugin>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-maven-plugin</artifactId>
+      </plugin>
+      <!-- Finds a JDK 21 or newer, whatever Maven itself runs on. -->
+      <plugin>
+        <artifactId>maven-toolchains-plugin</artifactId>
+        <version>3.3.0</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>select-jdk-toolchain</goal>
+            </goals>
+            <configuration>
+              <version>[21,)</version>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
-    <!-- Test fixtures, which do not exist when the launcher builds without tests. -->
+    <!-- The tests, which run after the jar has been built. -->
     <profile>
-      <id>fixtures</id>
-      <activation>
-        <property>
-          <name>!maven.test.skip</name>
-        </property>
-      </activation>
+      <id>machine</id>
+      <properties>
+        <maven.test.skip>false</maven.test.skip>
+      </properties>
       <dependencies>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.orcastrike</groupId>
+          <artifactId>orca-testkit</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.orcastrike</groupId>
+          <artifactId>orca-maven-loader</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>io.orcastrike</groupId>
           <artifactId>orca-redis-transport</artifactId>
+          <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>com.github.codemonstur</groupId>
           <artifactId>embedded-redis</artifactId>
+          <version>1.4.4</version>
           <scope>test</scope>
         </dependency>
         <dependency>
@@ -116,6 +113,25 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+              <environmentVariables>
+                <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+              </environmentVariables>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>integration-test</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

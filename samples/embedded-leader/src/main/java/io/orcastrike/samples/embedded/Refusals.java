@@ -3,6 +3,7 @@ package io.orcastrike.samples.embedded;
 import io.orcastrike.api.InvalidPlanException;
 import io.orcastrike.api.ParameterException;
 import io.orcastrike.spi.TestNotFoundException;
+import java.util.concurrent.RejectedExecutionException;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 import org.springframework.web.bind.annotation.ExceptionHandler;
@@ -22,8 +23,8 @@ final class Refusals {
     return problem(HttpStatus.BAD_REQUEST, e);
   }
 
-  @ExceptionHandler(TooManyRunsException.class)
-  ProblemDetail tooMany(TooManyRunsException e) {
+  @ExceptionHandler(RejectedExecutionException.class)
+  ProblemDetail tooMany(RejectedExecutionException e) {
     return problem(HttpStatus.TOO_MANY_REQUESTS, e);
   }
 

@@ -3,11 +3,18 @@ package io.orcastrike.samples.embedded;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.config.SteeringCommand;
 import io.orcastrike.core.config.SteeringResponse;
+import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.result.Progress;
+import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
+import io.orcastrike.spring.OrcaRuns;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.io.FileSystemResource;
 import org.springframework.core.io.Resource;
 import org.springframework.http.HttpStatus;
@@ -20,6 +27,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
+import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /** Starts runs, shows how they stand, and steers them, over HTTP. */
 @RestController
@@ -27,12 +35,12 @@ import org.springframework.web.server.ResponseStatusException;
 final class RunsController {
   private static final String BY = "http";
 
-  private final Runs runs;
-  private final OrcaProperties settings;
+  private final OrcaRuns runs;
+  private final Path folder;
 
-  RunsController(Runs runs, OrcaProperties settings) {
+  RunsController(OrcaRuns runs, @Value("${orca.folder}") String folder) {
     this.runs = runs;
-    this.settings = settings;
+    this.folder = Path.of(folder);
   }
 
   /** What a run is to do: {@code pause}, {@code resume}, {@code rate 1.5}, as the CLI has it. */
@@ -46,18 +54,46 @@ final class RunsController {
 
   @PostMapping
   ResponseEntity<RunView> start(@RequestBody RunRequest asked) throws TestNotFoundException {
-    Run run = runs.start(asked);
+    Run run =
+        runs.start(
+            asked.test(),
+            test -> test.parameters(asked.parametersOrNone()).drones(asked.dronesOrOne()));
     return ResponseEntity.created(URI.create("/runs/" + run.id())).body(RunView.of(run));
   }
 
   @GetMapping
-  List<RunView> all() {
-    return runs.all().stream().map(RunView::of).toList();
+  List<String> all() {
+    return runs.all().stream().map(Run::id).toList();
   }
 
   @GetMapping("/{id}")
   RunView show(@PathVariable String id) {
     return RunView.of(run(id));
+  }
+
+  @GetMapping(path = "/{id}/result.json", produces = "application/json")
+  ResponseEntity<String> result(@PathVariable String id) {
+    return ResponseEntity.of(runs.find(id).flatMap(Run::report).map(ResultJson::text));
+  }
+
+  /** Sends the totals once a second, and then the verdict. */
+  @GetMapping("/{id}/events")
+  SseEmitter events(@PathVariable String id) {
+    Run run = run(id);
+    SseEmitter events = new SseEmitter();
+    Thread.startVirtualThread(
+        () -> {
+          try {
+            do {
+              events.send(run.progress().map(Progress::totals).orElse(Totals.ZERO));
+            } while (run.await(Duration.ofSeconds(1)).isEmpty());
+            events.send(run.await().verdict());
+            events.complete();
+          } catch (IOException | InterruptedException | IllegalStateException e) {
+            events.completeWithError(e);
+          }
+        });
+    return events;
   }
 
   @PostMapping("/{id}/stop")
@@ -79,7 +115,7 @@ final class RunsController {
   /** Also of runs that an earlier start of this application has made. */
   @GetMapping("/{id:\\d{8}-\\d{6}-[0-9a-f]{4}}/report")
   ResponseEntity<Resource> report(@PathVariable String id) {
-    Path page = settings.folder().resolve(id).resolve("report.html");
+    Path page = folder.resolve(id).resolve("report.html");
     FileSystemResource file = new FileSystemResource(page);
     if (!file.exists()) {
       throw new ResponseStatusException(

@@ -1,18 +1,23 @@
 package io.orcastrike.samples.embedded;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.orcastrike.testkit.FreePort;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
-import org.springframework.boot.builder.SpringApplicationBuilder;
+import java.util.stream.Stream;
+import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** The application on a port of its own, as somebody with curl sees it. */
@@ -21,21 +26,66 @@ final class Application implements AutoCloseable {
 
   private final ObjectMapper json = new ObjectMapper();
   private final HttpClient client = HttpClient.newHttpClient();
-  private final ConfigurableApplicationContext context;
   private final String address;
+  private final Runnable shutDown;
+  private final Runnable end;
 
-  Application(String... settings) {
-    List<String> arguments = new ArrayList<>(List.of(settings));
-    arguments.add("--server.port=0");
-    arguments.add("--server.tomcat.basedir=target/tomcat");
-    context =
-        new SpringApplicationBuilder(EmbeddedLeader.class).run(arguments.toArray(String[]::new));
-    String port = context.getEnvironment().getProperty("local.server.port");
-    address = "http://127.0.0.1:" + Objects.requireNonNull(port);
+  private Application(int port, Runnable shutDown, Runnable end) {
+    this.address = "http://127.0.0.1:" + port;
+    this.shutDown = shutDown;
+    this.end = end;
   }
 
-  <T> T bean(Class<T> type) {
-    return context.getBean(type);
+  /** Starts it in this JVM. */
+  static Application start(String... settings) throws IOException {
+    int port = FreePort.find();
+    ConfigurableApplicationContext context =
+        SpringApplication.run(
+            EmbeddedLeader.class, arguments(port, settings).toArray(String[]::new));
+    return new Application(port, context::close, context::close);
+  }
+
+  /** Starts it with {@code java -jar}. */
+  static Application fromJar(String... settings) throws IOException {
+    int port = FreePort.find();
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    List<String> command =
+        new ArrayList<>(
+            List.of(java, "-XX:TieredStopAtLevel=1", "-jar", "target/embedded-leader.jar"));
+    command.addAll(arguments(port, settings));
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    BufferedReader log = process.inputReader();
+    assertThat(
+            log.lines()
+                .peek(System.out::println)
+                .anyMatch(line -> line.contains("Started EmbeddedLeader")))
+        .as("started")
+        .isTrue();
+    Thread.ofPlatform().daemon().start(() -> log.lines().forEach(System.out::println));
+    ProcessHandle handle = process.toHandle();
+    return new Application(port, handle::destroy, handle::destroyForcibly);
+  }
+
+  private static List<String> arguments(int port, String... settings) {
+    List<String> arguments = new ArrayList<>(List.of(settings));
+    arguments.add("--server.port=" + port);
+    arguments.add("--server.tomcat.basedir=target/tomcat");
+    return arguments;
+  }
+
+  /** Starts a run, and returns its id. */
+  String begin(String request) throws Exception {
+    HttpResponse<String> started = post("/runs", request);
+    assertThat(started.statusCode()).as(started.body()).isEqualTo(201);
+    String id = json(started).get("id").asText();
+    assertThat(started.headers().firstValue("Location")).hasValue("/runs/" + id);
+    return id;
+  }
+
+  /** Opens a response that is still being written. */
+  Stream<String> lines(String path) throws IOException, InterruptedException {
+    HttpRequest request = HttpRequest.newBuilder(URI.create(address + path)).build();
+    return client.send(request, HttpResponse.BodyHandlers.ofLines()).body();
   }
 
   HttpResponse<String> get(String path) throws IOException, InterruptedException {
@@ -58,6 +108,10 @@ final class Application implements AutoCloseable {
     return json.readTree(response.body());
   }
 
+  JsonNode json(Path file) throws IOException {
+    return json.readTree(file.toFile());
+  }
+
   /** Asks for a run, again and again, until it stands as expected. */
   JsonNode await(String id, Predicate<JsonNode> expected) throws Exception {
     long until = System.nanoTime() + PATIENCE.toNanos();
@@ -73,9 +127,14 @@ final class Application implements AutoCloseable {
     }
   }
 
+  /** Begins a graceful shutdown; a process gets SIGTERM. */
+  void shutDown() {
+    shutDown.run();
+  }
+
   @Override
   public void close() {
-    context.close();
+    end.run();
     client.close();
   }
 }

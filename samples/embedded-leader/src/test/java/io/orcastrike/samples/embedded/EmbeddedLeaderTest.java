@@ -6,9 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.SwarmDrone;
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.maven.MavenLoader;
 import io.orcastrike.redis.RedisServer;
 import io.orcastrike.redis.RedisTransport;
 import io.orcastrike.spi.TestLoader;
+import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,19 +29,11 @@ class EmbeddedLeaderTest {
 
   @TempDir Path folder;
 
-  private Application start(String... more) {
+  private Application start(String... more) throws IOException {
     String[] settings = new String[more.length + 1];
     System.arraycopy(more, 0, settings, 0, more.length);
     settings[more.length] = "--orca.folder=" + folder;
-    return new Application(settings);
-  }
-
-  private static String begin(Application application, String request) throws Exception {
-    HttpResponse<String> started = application.post("/runs", request);
-    assertThat(started.statusCode()).as(started.body()).isEqualTo(201);
-    String id = application.json(started).get("id").asText();
-    assertThat(started.headers().firstValue("Location")).hasValue("/runs/" + id);
-    return id;
+    return Application.start(settings);
   }
 
   @Test
@@ -55,42 +49,48 @@ class EmbeddedLeaderTest {
         Application application =
             start("--orca.redis=redis://" + redis.hostAndPort(), "--orca.namespace=sample");
         RedisTransport transport = RedisTransport.connect(redis.address())) {
-      TestLoader tests = application.bean(TestLoader.class);
+      TestLoader tests = new EmbeddedLeader().tests(MavenLoader.builder().build());
       Swarm swarm = Swarm.on(transport).namespace("sample");
       try (SwarmDrone one = Orca.drone(tests, swarm).name("one").start();
           SwarmDrone two = Orca.drone(tests, swarm).name("two").start()) {
         JsonNode ended = drive(application);
 
-        assertThat(ended.get("drones")).extracting(JsonNode::asText).containsExactly("one", "two");
+        assertThat(ended.at("/info/drones"))
+            .extracting(JsonNode::asText)
+            .containsExactly("one", "two");
       }
     }
   }
 
   private JsonNode drive(Application application) throws Exception {
-    String id = begin(application, LONG_RUN);
+    String id = application.begin(LONG_RUN);
     JsonNode running =
-        application.await(id, run -> run.get("totals").get("succeeded").asInt() > 10);
+        application
+            .await(id, run -> run.at("/progress/totals/succeeded").asInt() > 10)
+            .get("progress");
     assertThat(running.get("state").asText()).isEqualTo("RUNNING");
-    assertThat(running.get("plannedSeconds").asDouble()).isEqualTo(600);
+    assertThat(running.get("planned").asText()).isEqualTo("PT10M");
     assertThat(running.get("drones")).hasSize(2);
-    assertThat(running.get("slowest").get(0).get("step").asText()).isEqualTo("say");
+    assertThat(running.get("series").findValuesAsText("step")).contains("say");
 
     HttpResponse<String> steered =
         application.post("/runs/" + id + "/steer", "{\"command\": \"rate 2\"}");
     assertThat(steered.statusCode()).as(steered.body()).isEqualTo(200);
-    application.await(id, run -> run.get("rateFactor").asDouble() == 2);
+    application.await(id, run -> run.at("/progress/steering/factor").asDouble() == 2);
     assertThat(application.post("/runs/" + id + "/steer", "{\"command\": \"resume\"}").statusCode())
         .isEqualTo(409);
     assertThat(application.get("/runs/" + id + "/report").statusCode()).isEqualTo(404);
 
     assertThat(application.post("/runs/" + id + "/stop", "").statusCode()).isEqualTo(202);
-    JsonNode ended = application.await(id, run -> run.get("state").asText().equals("ENDED"));
+    JsonNode ended = application.await(id, run -> run.hasNonNull("report")).get("report");
     assertThat(ended.get("verdict").asText()).isEqualTo("INTERRUPTED");
-    assertThat(ended.get("reasons").get(0).asText()).isEqualTo("stopped by http");
+    assertThat(ended.at("/reasons/0/text").asText()).isEqualTo("stopped by http");
     HttpResponse<String> report = application.get("/runs/" + id + "/report");
     assertThat(report.headers().firstValue("Content-Type").orElseThrow()).contains("text/html");
     assertThat(report.body()).contains(id, "echo");
-    assertThat(application.json(application.get("/runs")).get(0)).isEqualTo(ended);
+    assertThat(application.get("/runs/" + id + "/result.json").body())
+        .isEqualTo(Files.readString(folder.resolve(id).resolve("result.json")));
+    assertThat(application.json(application.get("/runs")).get(0).asText()).isEqualTo(id);
     return ended;
   }
 
@@ -122,9 +122,9 @@ class EmbeddedLeaderTest {
   void limitsConcurrentRunsAndSavesResultsOnShutdown() throws Exception {
     String id;
     try (Application application = start("--orca.max-runs=1")) {
-      id = begin(application, LONG_RUN);
+      id = application.begin(LONG_RUN);
       assertRefused(application, LONG_RUN, 429, "limit of 1 concurrent runs reached");
-      application.await(id, run -> run.get("totals").get("succeeded").asInt() > 0);
+      application.await(id, run -> run.at("/progress/totals/succeeded").asInt() > 0);
     }
 
     assertThat(Files.readString(folder.resolve(id).resolve("result.json")))
