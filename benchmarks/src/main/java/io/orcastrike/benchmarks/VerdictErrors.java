@@ -1,12 +1,15 @@
 package io.orcastrike.benchmarks;
 
 import io.orcastrike.core.internal.verdict.model.Judge;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
 /**
  * Counts wrong verdicts on modelled targets whose truth is known: healthy ones, broken ones, and
- * healthy ones under a disturbed generator. Prints each seed that is wrong.
+ * healthy ones under a disturbed generator; then users whose target does or does not slow down.
+ * Prints each seed that is wrong.
  */
 public final class VerdictErrors {
   private VerdictErrors() {}
@@ -20,16 +23,24 @@ public final class VerdictErrors {
     long seeds = arguments.length > 0 ? Long.parseLong(arguments[0]) : 10_000;
     long first = arguments.length > 1 ? Long.parseLong(arguments[1]) : 0;
     long wrong =
-        LongStream.range(first, first + seeds).parallel().filter(VerdictErrors::isWrong).count();
-    System.out.printf("%,d seeds, %,d wrong%n", seeds, wrong);
+        count("all loads", Judge::check, first, seeds)
+            + count("users, healthy target", Judge::checkHealthyUsers, first, seeds)
+            + count("users, slowed target", Judge::checkSlowedUsers, first, seeds);
     if (wrong > 0) {
       throw new AssertionError("wrong verdicts: " + wrong);
     }
   }
 
-  private static boolean isWrong(long seed) {
-    Optional<String> problem = Judge.check(seed);
-    problem.ifPresent(System.out::println);
-    return problem.isPresent();
+  private static int count(
+      String family, LongFunction<Optional<String>> judge, long first, long seeds) {
+    List<String> problems =
+        LongStream.range(first, first + seeds)
+            .parallel()
+            .mapToObj(judge)
+            .flatMap(Optional::stream)
+            .toList();
+    problems.forEach(System.out::println);
+    System.out.printf("%s: %,d seeds, %,d wrong%n", family, seeds, problems.size());
+    return problems.size();
   }
 }

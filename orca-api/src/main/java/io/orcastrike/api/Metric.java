@@ -138,12 +138,19 @@ public sealed interface Metric {
 
   /**
    * Returns the factor by which a step slowed down during the run, for the worst step of all
-   * scenarios with an arrival rate. A queue that keeps growing shows as a factor above 2.
+   * scenarios with an arrival rate or users. A queue that keeps growing shows as a factor above 2.
    *
    * <p>The step's successful calls are ordered by their start and split into tenths of the time,
    * each with at least ten calls. The factor is p10 of the last tenth, or of two tenths in a row,
-   * divided by p90 of the fastest tenth, warm-up included. Times below 500 ms count as 500 ms, and
-   * the factor is at least 1. Not available in windows.
+   * divided by p90 of the fastest tenth, warm-up included.
+   *
+   * <p>With users, only periods with equally many of them are compared, so a ramp has no value.
+   * Each call weighs as much of the users' time as it takes. The factor is p10 of the last tenth,
+   * or of two or more in a row, divided by the median of the fastest tenth. Slow calls that chance
+   * or a single stall can explain do not count.
+   *
+   * <p>Times below 500 ms count as 500 ms, and the factor is at least 1. Not available for fixed
+   * iterations, or in windows.
    */
   static Slowdown slowdown() {
     return new Slowdown(Selector.ALL);

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Validates a threshold against its plan. */
@@ -69,24 +68,27 @@ final class ThresholdRules {
       case Metric.FailedTime failedTime -> {
         checkWorkload(failedTime.workload());
         mistakes.rule(
-            !hasArrivals(workload -> workload.name().equals(failedTime.workload())),
+            !hasArrivals(failedTime.workload()),
             "failedTime needs a workload with users; use errorRate for an arrival rate");
       }
       case Metric.Slowdown slowdown -> {
         checkSelector(slowdown.of());
+        List<Workload> selected = plan.workloads().stream().filter(slowdown.of()::covers).toList();
         mistakes.rule(
-            hasArrivals(slowdown.of()::covers)
-                || plan.workloads().stream().noneMatch(slowdown.of()::covers),
-            "slowdown needs a scenario with an arrival rate; use a percentile for users");
+            selected.isEmpty()
+                || !selected.stream().allMatch(each -> each.profile() instanceof Iterations),
+            "slowdown needs a scenario with an arrival rate or users; use a percentile for fixed"
+                + " iterations");
         checkBound(threshold.bound() > 1, "slowdown limit must be > 1");
       }
       default -> threshold.metric().subject().ifPresent(name -> mistakes.checkName("metric", name));
     }
   }
 
-  private boolean hasArrivals(Predicate<Workload> selected) {
+  private boolean hasArrivals(String name) {
     return plan.workloads().stream()
-        .anyMatch(workload -> selected.test(workload) && workload.profile() instanceof ArrivalRate);
+        .anyMatch(
+            workload -> workload.name().equals(name) && workload.profile() instanceof ArrivalRate);
   }
 
   private void checkWorkload(String name) {

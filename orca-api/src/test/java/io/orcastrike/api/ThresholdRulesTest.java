@@ -175,7 +175,7 @@ class ThresholdRulesTest {
   }
 
   @Test
-  void acceptsFailedTimeButNotSlowdownForUsers() {
+  void acceptsFailedTimeAndSlowdownForUsers() {
     Plan.Builder plan =
         Plans.with(LoadProfile.users(5).hold(ofSeconds(60)))
             .threshold(failedTime("shoppers").below(0.2))
@@ -186,9 +186,18 @@ class ThresholdRulesTest {
     assertThat(Plans.mistakes(plan))
         .containsExactly(
             "failedTime(shoppers) applies to the whole run; remove over, holdingFor and abort"
-                + " (threshold failedTime(shoppers) < 50% or abort)",
-            "slowdown needs a scenario with an arrival rate; use a percentile for users"
-                + " (threshold slowdown(browse) < 2)");
+                + " (threshold failedTime(shoppers) < 50% or abort)");
+  }
+
+  @Test
+  void rejectsSlowdownForFixedIterations() {
+    Plan.Builder plan =
+        Plans.with(LoadProfile.iterations(5)).threshold(slowdown("browse").below(2));
+
+    assertThat(Plans.mistakes(plan))
+        .containsExactly(
+            "slowdown needs a scenario with an arrival rate or users; use a percentile for fixed"
+                + " iterations (threshold slowdown(browse) < 2)");
   }
 
   @Test

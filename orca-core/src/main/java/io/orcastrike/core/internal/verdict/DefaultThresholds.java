@@ -10,13 +10,14 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
 import io.orcastrike.api.Workload;
 import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.verdict.StepHistory.Allowance;
 import io.orcastrike.result.SeriesKey;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
@@ -103,29 +104,50 @@ record DefaultThresholds(Plan plan) {
   }
 
   /**
-   * Returns the time up to which a step's calls count as fast for the default on slowdown; empty if
-   * the plan replaces that default. A threshold on the time of several scenarios together can miss
-   * a rare one, so it only excuses times within its bound.
+   * Returns what the default on slowdown allows a step; empty if the plan replaces that default. A
+   * threshold on time that can miss a slowdown only excuses what it allows itself. Of several, the
+   * most specific counts, and then the tightest, so that a generous maximum does not hide a p95.
    */
-  OptionalLong slowdownFloorMicros(SeriesKey step) {
-    long floor = 0;
+  Optional<Allowance> slowdownAllowance(SeriesKey step) {
+    List<OnTime> onTime = new ArrayList<>();
     for (Threshold threshold : plan.thresholds()) {
       if (threshold.metric() instanceof Metric.Slowdown slowdown
-          && slowdown.of().covers(step.scenario())) {
-        return OptionalLong.empty();
+          && Selection.covers(slowdown.of(), step)) {
+        return Optional.empty();
       }
       if (threshold.metric() instanceof Metric.Latency latency
-          && latency.of().covers(step.scenario())
-          && latency.of().step().map(step.step()::equals).orElse(true)) {
-        if (!latency.of().equals(Selector.ALL)
-            || scenarios().size() == 1
-            || !threshold.holdingFor().isZero()) {
-          return OptionalLong.empty();
+          && Selection.covers(latency.of(), step)) {
+        if (!canMissSlowdown(threshold, latency.of(), step)) {
+          return Optional.empty();
         }
-        floor = Math.max(floor, (long) (threshold.bound() * 1_000 / StepHistory.BEHIND));
+        onTime.add(new OnTime(threshold, latency.of()));
       }
     }
-    return OptionalLong.of(floor);
+    return Optional.of(
+        onTime.stream().min(OnTime.PRECEDENCE).map(OnTime::allowance).orElse(Allowance.NONE));
+  }
+
+  private record OnTime(Threshold threshold, Selector of) {
+    static final Comparator<OnTime> PRECEDENCE =
+        Comparator.comparing((OnTime each) -> each.of.step().isEmpty())
+            .thenComparing(each -> each.of.scenario().isEmpty())
+            .thenComparingDouble(each -> each.threshold.bound());
+
+    Allowance allowance() {
+      return new Allowance(
+          (long) (threshold.bound() * 1_000 / StepHistory.BEHIND),
+          threshold.holdingFor().toSeconds());
+    }
+  }
+
+  /** Slow calls can be too few to show: those of users, and those of a rare scenario. */
+  private boolean canMissSlowdown(Threshold onTime, Selector of, SeriesKey step) {
+    boolean hasUsers =
+        plan.workloads().stream()
+            .anyMatch(
+                each -> each.name().equals(step.workload()) && each.profile() instanceof Users);
+    return hasUsers
+        || (of.equals(Selector.ALL) && scenarios().size() > 1 && onTime.holdingFor().isZero());
   }
 
   /** Returns the default on a step's error rate. It counts from three failures on. */

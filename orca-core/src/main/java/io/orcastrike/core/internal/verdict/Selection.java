@@ -24,6 +24,11 @@ final class Selection {
             && key.step().equals(step);
   }
 
+  /** Tells whether a step is selected, by its name or as a part of a selected scenario. */
+  static boolean covers(Selector of, SeriesKey step) {
+    return of.covers(step.scenario()) && of.step().map(step.step()::equals).orElse(true);
+  }
+
   /** Returns the workloads that have a selected scenario. */
   static List<Schedule> workloads(RunPlan plan, Selector of) {
     return plan.schedules().stream().filter(each -> of.covers(each.workload())).toList();

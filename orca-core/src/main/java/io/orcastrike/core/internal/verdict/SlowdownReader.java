@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.verdict;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.RunPlan;
+import io.orcastrike.core.internal.verdict.StepHistory.Allowance;
 import io.orcastrike.result.SeriesKey;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -11,17 +12,14 @@ import java.util.function.Function;
 /**
  * Reads the factor by which the worst step slowed down.
  *
- * @param floorMicros selects the steps, as in {@link Slowdowns#worst}
+ * @param allowances selects the steps, as in {@link Slowdowns#worst}
  */
-record SlowdownReader(Slowdowns slowdowns, Function<SeriesKey, OptionalLong> floorMicros)
+record SlowdownReader(Slowdowns slowdowns, Function<SeriesKey, Optional<Allowance>> allowances)
     implements MetricReader {
   static SlowdownReader of(Slowdowns slowdowns, Selector of) {
     return new SlowdownReader(
         slowdowns,
-        key ->
-            of.covers(key.scenario()) && of.step().map(key.step()::equals).orElse(true)
-                ? OptionalLong.of(0)
-                : OptionalLong.empty());
+        key -> Selection.covers(of, key) ? Optional.of(Allowance.NONE) : Optional.empty());
   }
 
   @Override
@@ -33,7 +31,7 @@ record SlowdownReader(Slowdowns slowdowns, Function<SeriesKey, OptionalLong> flo
   public Sample whole(Sample seconds, Measurements run) {
     Sample whole = new Sample();
     slowdowns
-        .worst(floorMicros)
+        .worst(allowances)
         .ifPresent(
             worst -> {
               whole.count = worst.factor();
@@ -56,14 +54,14 @@ record SlowdownReader(Slowdowns slowdowns, Function<SeriesKey, OptionalLong> flo
 
   @Override
   public OptionalLong onset(Measurements run) {
-    return slowdowns.worst(floorMicros).stream().mapToLong(slowdowns::onset).findAny();
+    return slowdowns.worst(allowances).stream().mapToLong(slowdowns::onset).findAny();
   }
 
   @Override
   public String explain(Sample whole, Measurements run, boolean passed) {
     return passed
         ? ""
-        : slowdowns.worst(floorMicros).map(worst -> describe(worst, run.clock())).orElse("");
+        : slowdowns.worst(allowances).map(worst -> describe(worst, run.clock())).orElse("");
   }
 
   private static String describe(StepHistory.Slowdown worst, LoadClock clock) {

@@ -1,30 +1,32 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.api.ArrivalRate;
+import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Selector;
+import io.orcastrike.api.Users;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
+import io.orcastrike.core.internal.verdict.StepHistory.Allowance;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Watches whether the target keeps up with the workloads that have an arrival rate.
+ * Watches whether the target keeps up with the workloads that have an arrival rate or users.
  *
  * <p>Used by one thread at a time.
  */
@@ -34,15 +36,22 @@ final class Slowdowns {
   /** The successes that ended during the measured load, whenever they were due. */
   private final Map<SeriesKey, Long> served = new HashMap<>();
 
+  /** The names of the workloads with users. */
+  private final Set<String> withUsers = new HashSet<>();
+
+  private List<Plateau> plateaus = List.of();
+
   void add(RunPlan plan, GeneratorLag lag) {
     Second second = lag.second();
     LoadClock clock = LoadClock.of(plan);
     for (SeriesCount series : second.counts().counts()) {
       SeriesKey key = series.key();
       Schedule workload = Selection.workload(plan, key.workload());
-      if (key.outcome() != IterationOutcome.SUCCEEDED
-          || !(workload.profile() instanceof ArrivalRate)) {
+      if (key.outcome() != IterationOutcome.SUCCEEDED || workload.profile() instanceof Iterations) {
         continue;
+      }
+      if (workload.profile() instanceof Users && withUsers.add(key.workload())) {
+        plateaus = Plateau.of(plan);
       }
       // A queue that the target works off in a pause does not show what it serves under load.
       double middle = clock.at(second.number()) + 0.5;
@@ -66,10 +75,9 @@ final class Slowdowns {
   /**
    * Returns the slowdown of the worst step. A scenario without steps counts as one step.
    *
-   * @param floorMicros for each step, the time up to which its calls count as equally fast; empty
-   *     to leave the step out
+   * @param allowances for each step, what it is allowed; empty to leave the step out
    */
-  Optional<StepHistory.Slowdown> worst(Function<SeriesKey, OptionalLong> floorMicros) {
+  Optional<StepHistory.Slowdown> worst(Function<SeriesKey, Optional<Allowance>> allowances) {
     Set<String> withSteps =
         histories.keySet().stream()
             .filter(Selection::isStep)
@@ -79,18 +87,21 @@ final class Slowdowns {
     histories.forEach(
         (key, history) -> {
           if (!key.warmUp() && (!key.isIteration() || !withSteps.contains(key.scenario()))) {
-            StepHistory warmUp =
-                histories.getOrDefault(
-                    key.with(IterationOutcome.SUCCEEDED, true), new StepHistory());
-            floorMicros
-                .apply(key)
-                .ifPresent(floor -> history.slowdown(key, warmUp, floor).ifPresent(all::add));
+            allowances.apply(key).ifPresent(allowed -> all.addAll(of(key, history, allowed)));
           }
         });
     return all.stream()
         .max(
             Comparator.comparingDouble(StepHistory.Slowdown::atLeast)
                 .thenComparingDouble(StepHistory.Slowdown::factor));
+  }
+
+  private List<StepHistory.Slowdown> of(SeriesKey step, StepHistory history, Allowance allowance) {
+    StepHistory warmUp =
+        histories.getOrDefault(step.with(IterationOutcome.SUCCEEDED, true), new StepHistory());
+    return withUsers.contains(step.workload())
+        ? UserSlowdown.of(step, history, warmUp, plateaus, allowance)
+        : history.slowdown(step, warmUp, allowance.floorMicros()).stream().toList();
   }
 
   /** Returns the second of the load from which the calls of a slowdown's step were slow. */
@@ -139,8 +150,13 @@ final class Slowdowns {
         .sum();
   }
 
+  /** Users wait for the target, so only arrivals can leave it behind. */
   private boolean fellBehind(Predicate<SeriesKey> steps) {
-    return worst(key -> steps.test(key) ? OptionalLong.of(0) : OptionalLong.empty())
+    return worst(
+            key ->
+                steps.test(key) && !withUsers.contains(key.workload())
+                    ? Optional.of(Allowance.NONE)
+                    : Optional.empty())
         .filter(slowdown -> slowdown.atLeast() >= StepHistory.BEHIND)
         .isPresent();
   }

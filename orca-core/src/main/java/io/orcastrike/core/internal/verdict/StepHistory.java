@@ -23,8 +23,8 @@ final class StepHistory {
   /** A target that slowed down by this factor has fallen behind. */
   static final double BEHIND = 2;
 
-  private static final int GROUPS = 10;
-  private static final int MIN_GROUP_SIZE = 10;
+  static final int GROUPS = 10;
+  static final int MIN_GROUP_SIZE = 10;
   private static final int MAX_SLOTS = 256;
 
   private NavigableMap<Integer, Calls> slots = new TreeMap<>();
@@ -50,27 +50,29 @@ final class StepHistory {
       int from,
       int to,
       double started,
-      double served) {}
-
-  /** The calls that began in a period, and the number of those that ended in it. */
-  private static final class Calls {
-    private final TimeCounts times = new TimeCounts();
-    private final TimeCounts withoutLag = new TimeCounts();
-    private long ended;
-    private int from = Integer.MAX_VALUE;
-    private int to;
-
-    void add(Calls other) {
-      times.add(other.times);
-      withoutLag.add(other.withoutLag);
-      ended += other.ended;
-      from = Math.min(from, other.from);
-      to = Math.max(to, other.to);
+      double served) {
+    static Slowdown of(SeriesKey step, long normal, long slow, long withoutLag, Calls during) {
+      return SlowdownBuilder.builder()
+          .step(step)
+          .factor(Math.max(1, (double) slow / normal))
+          .atLeast(Math.max(1, (double) withoutLag / normal))
+          .micros(slow)
+          .from(during.from)
+          .to(during.to)
+          .started((double) during.started() / during.seconds)
+          .served((double) during.ended / during.seconds)
+          .build();
     }
+  }
 
-    long started() {
-      return times.count();
-    }
+  /**
+   * What the plan allows a step.
+   *
+   * @param floorMicros shorter times count as this long
+   * @param seconds for how long a step of users may be slow
+   */
+  record Allowance(long floorMicros, long seconds) {
+    static final Allowance NONE = new Allowance(0, 0);
   }
 
   /** Adds the calls that ended in a second, and by how much the drones may have delayed them. */
@@ -92,7 +94,8 @@ final class StepHistory {
   }
 
   /**
-   * Returns the slowdown, as {@link Metric#slowdown()} defines it; empty with too few calls.
+   * Returns the slowdown with an arrival rate, as {@link Metric#slowdown()} defines it; empty with
+   * too few calls.
    *
    * @param warmUp shows how fast the step was before, since a queue may have built up by then
    * @param floorMicros shorter times count as this long
@@ -107,7 +110,7 @@ final class StepHistory {
             .mapToLong(group -> group.times.percentile(90))
             .min()
             .orElseThrow();
-    double normal = (double) Math.max(floorMicros, fastest);
+    long normal = Math.max(floorMicros, fastest);
     long slow = slowest(groups, group -> group.times.percentile(10));
     long withoutLag = slowest(groups, group -> group.withoutLag.percentile(10));
     double limit = Math.min((double) slow, BEHIND * normal);
@@ -115,21 +118,37 @@ final class StepHistory {
         groups.stream().filter(group -> group.times.percentile(10) >= limit).toList();
     int first = behind.getFirst().from / secondsPerSlot;
     int last = (behind.getLast().to - 1) / secondsPerSlot;
-    Calls during = new Calls();
     // The load may have ended within the last slot.
-    slots.subMap(first, true, last, first == last).values().forEach(during::add);
-    double seconds = during.to - during.from;
-    return Optional.of(
-        SlowdownBuilder.builder()
-            .step(step)
-            .factor(Math.max(1, slow / normal))
-            .atLeast(Math.max(1, withoutLag / normal))
-            .micros(slow)
-            .from(during.from)
-            .to(during.to)
-            .started(during.started() / seconds)
-            .served(during.ended / seconds)
-            .build());
+    Calls during = Calls.sum(slots.subMap(first, true, last, first == last).values());
+    during.seconds = during.to - during.from;
+    return Optional.of(Slowdown.of(step, normal, slow, withoutLag, during));
+  }
+
+  /** Returns the time from the start of the first call to the end of the last. */
+  int seconds() {
+    return slots.isEmpty()
+        ? 0
+        : slots.lastEntry().getValue().to - slots.firstEntry().getValue().from;
+  }
+
+  /** Returns the slots that lie within some plateaus, in order, those without calls too. */
+  List<Calls> during(List<Plateau> plateaus) {
+    if (slots.isEmpty()) {
+      return List.of();
+    }
+    List<Calls> during = new ArrayList<>();
+    for (Plateau plateau : plateaus) {
+      int first = Math.max(slots.firstKey(), (int) Math.ceil(plateau.from() / secondsPerSlot));
+      int end = Math.min(slots.lastKey() + 1, (int) (plateau.to() / secondsPerSlot));
+      for (int index = first; index < end; index++) {
+        Calls slot = new Calls();
+        slot.add(slots.getOrDefault(index, new Calls()));
+        slot.include(index * secondsPerSlot);
+        slot.include((index + 1) * secondsPerSlot - 1);
+        during.add(slot);
+      }
+    }
+    return during;
   }
 
   /** Returns the second from which most calls were slow; a slowdown only knows the tenth. */
@@ -184,8 +203,7 @@ final class StepHistory {
 
   private Calls slot(int second) {
     Calls slot = slots.computeIfAbsent(second / secondsPerSlot, unused -> new Calls());
-    slot.from = Math.min(slot.from, second);
-    slot.to = Math.max(slot.to, second + 1);
+    slot.include(second);
     return slot;
   }
 

@@ -67,10 +67,10 @@ record ThresholdEvaluators(Plan plan, Slowdowns slowdowns, StallDetector stalls)
     };
   }
 
-  /** The default leaves out the steps whose times the plan limits itself. */
+  /** The default yields to the plan's own limits on the times of steps. */
   private MetricReader reader(Metric.Slowdown slowdown, Origin origin) {
     return origin == Origin.DEFAULT
-        ? new SlowdownReader(slowdowns, new DefaultThresholds(plan)::slowdownFloorMicros)
+        ? new SlowdownReader(slowdowns, new DefaultThresholds(plan)::slowdownAllowance)
         : SlowdownReader.of(slowdowns, slowdown.of());
   }
 }

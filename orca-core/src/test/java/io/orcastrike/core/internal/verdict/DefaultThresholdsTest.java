@@ -196,6 +196,13 @@ class DefaultThresholdsTest {
   }
 
   @Test
+  void watchesTheStepsThatThePlansSlowdownLeavesOut() {
+    Plan plan = ScriptedRun.plan(ARRIVALS, Threshold.parse("slowdown(a, step login) < 9"));
+
+    assertThat(slowingDown(plan).result("slowdown < 2").state()).isEqualTo(State.FAILED);
+  }
+
+  @Test
   void failsSlowdownThatPlanThresholdsCouldMiss() {
     for (Threshold own :
         List.of(

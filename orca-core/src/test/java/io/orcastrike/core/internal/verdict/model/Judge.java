@@ -59,6 +59,27 @@ public final class Judge {
                     .formatted(problem, report.verdict(), report.reasons(), pauses, run));
   }
 
+  /** Returns what is wrong with the slowdown of users whose target does not change. */
+  public static Optional<String> checkHealthyUsers(long seed) {
+    UsersRun run = UsersRun.healthy(seed);
+    return problemIf(slowdown(run) != ThresholdResult.State.PASSED, "false alarm: " + run);
+  }
+
+  /** Returns what is wrong with the slowdown of users whose target slows down. */
+  public static Optional<String> checkSlowedUsers(long seed) {
+    UsersRun run = UsersRun.slowed(seed);
+    return problemIf(slowdown(run) != ThresholdResult.State.FAILED, "missed slowdown: " + run);
+  }
+
+  /** A default that has no value is not reported, and counts as passed. */
+  private static ThresholdResult.State slowdown(UsersRun run) {
+    return run.report().thresholds().stream()
+        .filter(each -> each.kind() == Threshold.Kind.SLOWDOWN)
+        .map(ThresholdResult::state)
+        .findAny()
+        .orElse(ThresholdResult.State.PASSED);
+  }
+
   /** Gives a run without a fault thresholds of many kinds, all of which its target keeps. */
   private static ModelRun withManyThresholds(ModelRun run, RandomGenerator random) {
     Thresholds source = new Thresholds(random, run.design(), run.healthy(), 0);

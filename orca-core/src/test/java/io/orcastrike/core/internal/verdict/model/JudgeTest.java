@@ -52,6 +52,22 @@ class JudgeTest {
     assertThat(Judge.checkPaused(seed)).isEmpty();
   }
 
+  static LongStream usersSeeds() {
+    return LongStream.range(0, 30 + RandomCases.times(10));
+  }
+
+  @ParameterizedTest
+  @MethodSource("usersSeeds")
+  void acceptsUsersWhoseTargetDoesNotChange(long seed) {
+    assertThat(Judge.checkHealthyUsers(seed)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("usersSeeds")
+  void failsUsersWhoseTargetSlowsDown(long seed) {
+    assertThat(Judge.checkSlowedUsers(seed)).isEmpty();
+  }
+
   @Tag("machine")
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")

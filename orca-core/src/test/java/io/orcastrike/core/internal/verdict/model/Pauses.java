@@ -18,6 +18,8 @@ import java.util.random.RandomGenerator;
  * @param lengths in seconds, by the second of the load at which a pause begins
  */
 record Pauses(NavigableMap<Integer, Integer> lengths) {
+  static final Pauses NONE = new Pauses(new TreeMap<>());
+
   private static final long SECOND = 1_000_000_000L;
 
   /** Draws up to three pauses, from one second to twice as long as the load. */
