@@ -154,7 +154,7 @@ public final class LedgerCost {
     RunPlan plan = Loads.plan(iterations(writes).users(USERS / DRONES), scenario(id -> {}));
     Codec codec = new Codec();
     SnapshotSplitter splitter = new SnapshotSplitter(codec);
-    WriteRecorder log = new WriteRecorder(WriteIds.of("run", List.of(ORDERS.name())), 0);
+    WriteRecorder log = new WriteRecorder(WriteIds.of("run", List.of(ORDERS)), 0);
     long begin = Programs.cpuNanos();
     long t0 = System.nanoTime();
     Loads.run(

@@ -10,7 +10,8 @@ import java.util.Map;
  *
  * @param runId the same as {@link DroneContext#runId()}
  * @param prefix the start of the id of every {@linkplain Iteration#write write} in this run: ten
- *     lower-case letters and a hyphen
+ *     lower-case letters and a hyphen or, if a ledger {@linkplain Ledger#usingUuids uses UUIDs},
+ *     the first two groups of a UUID with their hyphens
  * @param parameters the run's parameters
  * @param values what {@link LoadTest#setUp} returned
  */

@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
@@ -22,16 +23,41 @@ import java.util.function.Consumer;
  *
  * @param name identifies the ledger in the plan and in the result
  * @param allowsDuplicates whether duplicates are only reported
+ * @param usesUuids whether the ids are UUIDs
+ * @param settlingTime how long to wait before one more reading; zero for none
  */
-public record Ledger(String name, boolean allowsDuplicates) {
+public record Ledger(
+    String name, boolean allowsDuplicates, boolean usesUuids, Duration settlingTime) {
   /** Returns a ledger whose writes must each be stored exactly once. */
   public static Ledger named(String name) {
-    return new Ledger(name, false);
+    return new Ledger(name, false, false, Duration.ZERO);
   }
 
   /** Returns this ledger for a system that promises to store each write at least once. */
   public Ledger allowingDuplicates() {
-    return new Ledger(name, true);
+    return new Ledger(name, true, usesUuids, settlingTime);
+  }
+
+  /**
+   * Returns this ledger with ids that are UUIDs, such as {@code
+   * 5f0c93d1-7be4-4000-8002-00000000bc55}. They have the form of version 4 in RFC 9562, but consist
+   * of the run's {@linkplain FinishedRun#prefix prefix}, the ledger, the drone and a counter. They
+   * are written in lower case, and recognized in either.
+   */
+  public Ledger usingUuids() {
+    return new Ledger(name, allowsDuplicates, true, settlingTime);
+  }
+
+  /**
+   * Returns this ledger for a system that may store a write again later, as a broker does that
+   * redelivers. When reading would otherwise end, Orca waits for this time and reads once more, to
+   * find such duplicates. A write that missed the {@linkplain Plan.Builder#verify deadline} stays
+   * lost. Stopping the run ends the wait, and the run then cannot pass.
+   *
+   * @param time at most 30 days, which {@link Plan.Builder#build()} checks
+   */
+  public Ledger settlingFor(Duration time) {
+    return new Ledger(name, allowsDuplicates, usesUuids, time);
   }
 
   /** Reads the ids that the system under test has stored. */

@@ -175,7 +175,8 @@ public final class Plan {
      * use what {@link LoadTest#setUp} opened, but not what {@link LoadTest#prepare} opens on
      * drones. If it fails or an acknowledged write is missing, it is called again until the
      * deadline. The last call decides, and if that one fails, the run is inconclusive. One call may
-     * take as long as the deadline, or one minute if that is longer.
+     * take as long as the deadline, or one minute if that is longer. The settings of the ledger
+     * given here apply to all writes to a ledger of its name.
      *
      * @param deadline how long a write may take to appear once reading has begun; zero reads once
      */

@@ -57,6 +57,7 @@ final class PlanRules {
       mistakes.checkName("ledger", name);
       mistakes.rule(ledgers.add(name), "duplicate ledger name \"%s\"".formatted(name));
       checkTime("deadline", verification.deadline(), mistakes.at("ledger", name));
+      checkTime("settling time", verification.ledger().settlingTime(), mistakes.at("ledger", name));
     }
     Set<String> checks = new HashSet<>();
     for (Plan.FinalCheck check : plan.finalChecks()) {

@@ -54,6 +54,22 @@ class LedgerTest {
   }
 
   @Test
+  void rejectsANegativeSettlingTime() {
+    assertThat(mistakes(Plans.with(FINE).verify(ORDERS.settlingFor(ofSeconds(-1)), ZERO, NOTHING)))
+        .containsExactly(
+            "settling time must be between 0 s and 30 days, was -1 s (ledger \"orders\")");
+  }
+
+  @Test
+  void combinesSettingsInAnyOrder() {
+    assertThat(
+            List.of(
+                ORDERS.usingUuids().settlingFor(ofSeconds(5)).allowingDuplicates(),
+                ORDERS.allowingDuplicates().settlingFor(ofSeconds(5)).usingUuids()))
+        .containsOnly(new Ledger("orders", true, true, ofSeconds(5)));
+  }
+
+  @Test
   void rejectsThresholdsThatCannotBeEvaluated() {
     Plan.Builder plan =
         Plans.with(FINE)

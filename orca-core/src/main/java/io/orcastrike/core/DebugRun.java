@@ -188,7 +188,7 @@ public record DebugRun(
             leader::plan, List.of("debug"), Duration.ZERO, (cut, drone) -> {}, second -> {});
     results.writes().add(0, writes.cut(true));
     Verifier verifier = new Verifier(leader, runId, results.writes(), drone -> true);
-    return results.finalThresholds(verifier.verify(Clock.system(), () -> false));
+    return results.finalThresholds(verifier.verifyWithoutSettling(Clock.system()));
   }
 
   private static DroneTestContext prepare(

@@ -2,6 +2,7 @@ package io.orcastrike.result;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The current status of a run, updated once a second.
@@ -20,6 +21,13 @@ public interface Progress {
 
   /** Returns what the run is doing. */
   State state();
+
+  /**
+   * Returns how long the leader still waits before it reads a {@linkplain
+   * io.orcastrike.api.Ledger#settlingFor ledger that settles} again, in whole seconds; empty unless
+   * it is waiting.
+   */
+  Optional<Duration> settling();
 
   /** Returns how the load is steered. */
   Steering steering();

@@ -29,6 +29,7 @@ public final class ProgressLog implements ResultSink {
   private final Consumer<String> lines;
   private long printed;
   private boolean isVerifying;
+  private boolean isSettling;
 
   /** Creates a sink that passes each line, without a line break, to a consumer. */
   public ProgressLog(Consumer<String> lines) {
@@ -58,7 +59,17 @@ public final class ProgressLog implements ResultSink {
       if (!isVerifying) {
         lines.accept("t=%ss state=verifying".formatted(progress.elapsed().toSeconds()));
       }
+      if (!isSettling) {
+        progress
+            .settling()
+            .ifPresent(
+                left ->
+                    lines.accept(
+                        "state=verifying: waiting %ss for late duplicates"
+                            .formatted(left.toSeconds())));
+      }
       isVerifying = true;
+      isSettling = progress.settling().isPresent();
     } else if (tens > printed) {
       printed = tens;
       lines.accept(line(progress));

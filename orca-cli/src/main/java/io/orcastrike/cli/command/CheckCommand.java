@@ -2,6 +2,7 @@ package io.orcastrike.cli.command;
 
 import static java.util.stream.Collectors.joining;
 
+import io.orcastrike.api.Ledger;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Target;
@@ -241,13 +242,18 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   private static String text(Plan.Verification verification) {
-    return "%s  %s%s"
+    Ledger ledger = verification.ledger();
+    return "%s  %s%s%s%s"
         .formatted(
-            verification.ledger().name(),
+            ledger.name(),
             verification.deadline().isZero()
                 ? "read once"
                 : "writes must appear within " + Formats.argument(verification.deadline()),
-            verification.ledger().allowsDuplicates() ? ", duplicates allowed" : "");
+            ledger.settlingTime().isZero()
+                ? ""
+                : ", a run reads again after " + Formats.argument(ledger.settlingTime()),
+            ledger.allowsDuplicates() ? ", duplicates allowed" : "",
+            ledger.usesUuids() ? ", ids are UUIDs" : "");
   }
 
   private static String mix(Workload workload) {

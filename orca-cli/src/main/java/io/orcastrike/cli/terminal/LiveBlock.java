@@ -91,7 +91,16 @@ public final class LiveBlock {
   private String load() {
     TerminalLine line = new TerminalLine(capabilities, width).label("load");
     if (progress.state() == Progress.State.VERIFYING) {
-      return line.add("ended; verifying what the target has stored").toString();
+      return line.add(
+              progress
+                  .settling()
+                  .map(
+                      left ->
+                          "ended; waiting "
+                              + Formats.clock(left.toSeconds())
+                              + " for late duplicates")
+                  .orElse("ended; verifying what the target has stored"))
+          .toString();
     }
     if (!progress.hasCurrentData()) {
       return line.add("no current data" + steered(), TextStyle.DOUBTFUL).toString();

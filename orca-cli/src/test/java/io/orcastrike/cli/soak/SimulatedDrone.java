@@ -3,6 +3,7 @@ package io.orcastrike.cli.soak;
 import static io.orcastrike.result.IterationOutcome.FAILED;
 import static io.orcastrike.result.IterationOutcome.SUCCEEDED;
 
+import io.orcastrike.api.Ledger;
 import io.orcastrike.core.internal.ledger.WriteIds;
 import io.orcastrike.core.internal.ledger.WriteRecorder;
 import io.orcastrike.core.internal.metrics.CountAggregator;
@@ -36,7 +37,8 @@ final class SimulatedDrone {
 
   SimulatedDrone(String run, int index, int stepCount) {
     steps = IntStream.rangeClosed(1, stepCount).mapToObj(number -> "step " + number).toList();
-    WriteRecorder writes = new WriteRecorder(WriteIds.of(run, List.of("orders")), index);
+    WriteRecorder writes =
+        new WriteRecorder(WriteIds.of(run, List.of(Ledger.named("orders"))), index);
     recorder = new MetricsRecorder(0, Set.of(), new ErrorReader("", text -> text), writes);
     scenario = recorder.scenario("shoppers", "shop");
     random = new SplittableRandom(index);

@@ -9,6 +9,7 @@ import io.orcastrike.result.Progress;
 import io.orcastrike.result.internal.ProgressData;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,6 +46,17 @@ class LiveBlockTest {
     List<String> lines = LiveBlock.lines(Examples.INFO, verifying, UNICODE, 80);
     assertThat(lines.get(0)).endsWith("  verifying");
     assertThat(lines.get(1)).isEqualTo("load      ended; verifying what the target has stored");
+  }
+
+  @Test
+  void showsHowLongALedgerStillSettles() {
+    Progress settling =
+        ProgressData.toBuilder(Examples.progress())
+            .state(Progress.State.VERIFYING)
+            .settling(Optional.of(Duration.ofSeconds(75)))
+            .build();
+    assertThat(LiveBlock.lines(Examples.INFO, settling, UNICODE, 80).get(1))
+        .isEqualTo("load      ended; waiting 01:15 for late duplicates");
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.orcastrike.result.internal.ProgressData;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ProgressLogTest {
@@ -47,6 +48,22 @@ class ProgressLogTest {
       log.progressed(ProgressData.toBuilder(at(second)).state(Progress.State.VERIFYING).build());
     }
     assertThat(lines).containsExactly("t=3s state=verifying");
+  }
+
+  @Test
+  void printsOneLineWhileALedgerSettles() {
+    List<String> lines = new ArrayList<>();
+    ProgressLog log = new ProgressLog(lines::add);
+    for (int left : new int[] {30, 29}) {
+      log.progressed(
+          ProgressData.toBuilder(at(3))
+              .state(Progress.State.VERIFYING)
+              .settling(Optional.of(Duration.ofSeconds(left)))
+              .build());
+    }
+    assertThat(lines)
+        .containsExactly(
+            "t=3s state=verifying", "state=verifying: waiting 30s for late duplicates");
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.orcastrike.result.Totals;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** The implementation of {@link Progress}. */
 @RecordBuilder
@@ -20,6 +21,7 @@ public record ProgressData(
     Duration planned,
     boolean hasOnlyUsers,
     State state,
+    Optional<Duration> settling,
     Steering steering,
     Totals totals,
     Rates rates,

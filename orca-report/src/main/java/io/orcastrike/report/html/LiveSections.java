@@ -60,6 +60,10 @@ final class LiveSections {
     if (isVerifying()) {
       html.element("p", "The load has ended. Orca is verifying what the target has stored.");
     }
+    progress
+        .settling()
+        .map(left -> Formats.clock(left.toSeconds()))
+        .ifPresent(left -> html.element("p", "It waits " + left + " for late duplicates."));
     if (broken > 0) {
       html.element("p", Formats.plural(broken, "threshold") + " failed");
     }

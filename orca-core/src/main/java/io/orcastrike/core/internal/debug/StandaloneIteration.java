@@ -76,7 +76,7 @@ public final class StandaloneIteration implements AutoCloseable {
             NO_PLAN,
             new PlanOverrides(0, 1, Optional.empty()),
             StandaloneIteration.class.getClassLoader());
-    WriteRecorder writes = WriteRecorder.forAnyLedger("write-" + number + "-");
+    WriteRecorder writes = WriteRecorder.forAnyLedger(number);
     return new StandaloneIteration(plan.schedules().getFirst(), number, number, writes);
   }
 

@@ -113,7 +113,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
    * @param number the drone's index in the team
    */
   public WriteRecorder writeRecorder(int number) {
-    return new WriteRecorder(WriteIds.of(runId, plan.plan().ledgers()), number);
+    return new WriteRecorder(WriteIds.of(runId, plan.plan()), number);
   }
 
   /** Returns an error reader that masks the test's secrets. */

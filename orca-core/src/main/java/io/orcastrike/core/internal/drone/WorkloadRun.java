@@ -140,7 +140,7 @@ public final class WorkloadRun {
   }
 
   WriteRecorder.Log log(Ledger ledger) {
-    return recorder.writes().log(ledger.name());
+    return recorder.writes().log(ledger);
   }
 
   /** Returns the second of the run that contains a clock time. */

@@ -23,6 +23,7 @@ import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.ProgressData;
 import io.orcastrike.spi.Clock;
 import java.io.IOException;
 import java.time.Duration;
@@ -260,7 +261,7 @@ public final class Leader {
       progressAt = clock.nanos() + SECOND;
       takeFromProbes(running);
       boolean loading = running.isDue(now()) && !reports.isEnding();
-      publish(running, loading ? Progress.State.RUNNING : Progress.State.FINISHING);
+      publish(running.progress(now(), loading ? Progress.State.RUNNING : Progress.State.FINISHING));
     }
   }
 
@@ -272,8 +273,7 @@ public final class Leader {
     }
   }
 
-  private void publish(RunningLoad running, Progress.State state) {
-    Progress progress = running.progress(now(), state);
+  private void publish(Progress progress) {
     latest = Optional.of(progress);
     sinks.progressed(progress);
   }
@@ -295,11 +295,17 @@ public final class Leader {
     if (load.isEmpty() || !Verifier.isNeeded(test.plan().plan())) {
       return;
     }
+    Progress verifying = load.get().progress(now(), Progress.State.VERIFYING);
     if (!skipped.getAsBoolean()) {
-      publish(load.get(), Progress.State.VERIFYING);
+      publish(verifying);
     }
     reports.verified(
-        load.get().verify(runId, clock, () -> skipped.getAsBoolean() || control.hasEnding()));
+        load.get()
+            .verify(
+                runId,
+                clock,
+                () -> skipped.getAsBoolean() || control.hasEnding(),
+                left -> publish(ProgressData.toBuilder(verifying).settling(left).build())));
     control.reportEndings();
   }
 

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * The state of a run from the start of its load on: the team, its steering, and all that it has
@@ -141,10 +142,13 @@ final class RunningLoad {
    * Verifies the ledgers and runs the final checks.
    *
    * @param stopped once true, no more test code runs, and what is left is inconclusive
+   * @param settling is told how long the leader still waits for a ledger to settle
    */
-  Verified verify(String runId, Clock clock, BooleanSupplier stopped) throws InterruptedException {
+  Verified verify(
+      String runId, Clock clock, BooleanSupplier stopped, Consumer<Optional<Duration>> settling)
+      throws InterruptedException {
     return new Verifier(test, runId, results.writes(), machine::isContiguous)
-        .verify(clock, stopped);
+        .verify(clock, stopped, settling);
   }
 
   Instant startedAt() {

@@ -9,12 +9,17 @@ import io.orcastrike.core.internal.ledger.WriteIds;
 import io.orcastrike.core.internal.verdict.Verified;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.LedgerResultData;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
 /**
@@ -35,6 +40,9 @@ public final class Verifier {
   private final WriteHistory history;
   private final IntPredicate isComplete;
 
+  /** A ledger that has been read, and the time of the clock at which it has settled. */
+  private record Settling(Plan.Verification ledger, LedgerResult before, long until) {}
+
   /**
    * Creates the verifier of a run.
    *
@@ -43,7 +51,7 @@ public final class Verifier {
   public Verifier(TestLifecycle test, String runId, WriteHistory history, IntPredicate isComplete) {
     this.test = test;
     this.plan = test.plan().plan();
-    this.ids = WriteIds.of(runId, plan.ledgers());
+    this.ids = WriteIds.of(runId, plan);
     this.run = test.finished(runId, ids.prefix());
     this.history = history;
     this.isComplete = isComplete;
@@ -55,24 +63,80 @@ public final class Verifier {
   }
 
   /**
-   * Verifies the ledgers in order, then runs the final checks.
+   * Reads the ledgers in order, reads those with a settling time again, and runs the final checks.
+   * The settling times overlap.
    *
    * @param stopped once true, no more test code runs, and what is left is inconclusive
+   * @param waiting is told each second how long a ledger still settles, and then an empty value
    */
-  public Verified verify(Clock clock, BooleanSupplier stopped) throws InterruptedException {
-    List<LedgerResult> ledgers = new ArrayList<>();
-    List<Verified.FinalCheck> checks = new ArrayList<>();
+  Verified verify(Clock clock, BooleanSupplier stopped, Consumer<Optional<Duration>> waiting)
+      throws InterruptedException {
+    Map<String, LedgerResult> ledgers = new LinkedHashMap<>();
+    List<Settling> settling = new ArrayList<>();
     for (Plan.Verification each : plan.verifications()) {
-      ledgers.add(read(each, clock, stopped));
+      LedgerResult result = read(each, 0, clock, stopped);
+      ledgers.put(result.name(), result);
+      Duration time = each.ledger().settlingTime();
+      if (time.isPositive() && result.failure().isEmpty()) {
+        settling.add(new Settling(each, result, clock.nanos() + time.toNanos()));
+      }
     }
-    for (Plan.FinalCheck each : plan.finalChecks()) {
-      checks.add(check(each, stopped));
+    long now = clock.nanos();
+    settling.sort(Comparator.comparingLong(each -> each.until - now));
+    for (Settling each : settling) {
+      await(each.until, clock, stopped, waiting);
+      LedgerResult after = read(each.ledger, each.before.lost().count(), clock, stopped);
+      ledgers.put(after.name(), settled(each.before, after));
     }
-    return new Verified(ledgers, checks);
+    return new Verified(List.copyOf(ledgers.values()), checks(stopped));
   }
 
-  /** A write is lost only if a call that began at the deadline or later does not find it. */
-  private LedgerResult read(Plan.Verification ledger, Clock clock, BooleanSupplier stopped)
+  /** Reads the ledgers without letting them settle, and runs the final checks. */
+  public Verified verifyWithoutSettling(Clock clock) throws InterruptedException {
+    List<LedgerResult> ledgers = new ArrayList<>();
+    for (Plan.Verification each : plan.verifications()) {
+      ledgers.add(read(each, 0, clock, () -> false));
+    }
+    return new Verified(ledgers, checks(() -> false));
+  }
+
+  private static void await(
+      long until, Clock clock, BooleanSupplier stopped, Consumer<Optional<Duration>> waiting)
+      throws InterruptedException {
+    long left = until - clock.nanos();
+    while (left > 0 && !stopped.getAsBoolean()) {
+      waiting.accept(Optional.of(Duration.ofSeconds(Math.ceilDiv(left, 1_000_000_000L))));
+      clock.sleepUntil(clock.nanos() + Math.min(left, BETWEEN_READINGS.toNanos()));
+      left = until - clock.nanos();
+    }
+    waiting.accept(Optional.empty());
+  }
+
+  /** Settling does not extend the deadline, and a failure does not erase what was found before. */
+  private static LedgerResult settled(LedgerResult before, LedgerResult after) {
+    int readings = before.readings() + after.readings();
+    if (!after.failure().isEmpty()) {
+      return LedgerResultData.toBuilder(before)
+          .readings(readings)
+          .gap("late duplicates are unknown: " + after.failure())
+          .build();
+    }
+    LedgerResult worse = before.lost().count() > after.lost().count() ? before : after;
+    return LedgerResultData.toBuilder(after)
+        .readings(readings)
+        .lost(worse.lost())
+        .found(worse.found())
+        .recovered(worse.recovered())
+        .build();
+  }
+
+  /**
+   * A write is lost only if a call that began at the deadline or later does not find it.
+   *
+   * @param knownLost how many writes are not worth waiting for
+   */
+  private LedgerResult read(
+      Plan.Verification ledger, long knownLost, Clock clock, BooleanSupplier stopped)
       throws InterruptedException {
     long deadline = clock.nanos() + ledger.deadline().toNanos();
     Duration timeout =
@@ -87,7 +151,7 @@ public final class Verifier {
       long left = deadline - clock.nanos();
       if (thrown.isEmpty()) {
         LedgerResult result = reading.result(calls);
-        if (isLast || result.lost().count() == 0) {
+        if (isLast || result.lost().count() <= knownLost) {
           return result;
         }
       } else if (left <= 0 && !stopped.getAsBoolean()) {
@@ -100,6 +164,14 @@ public final class Verifier {
 
   private LedgerReading reading(Plan.Verification ledger) {
     return history.reading(ledger.ledger().name(), ids, isComplete, test.mask());
+  }
+
+  private List<Verified.FinalCheck> checks(BooleanSupplier stopped) throws InterruptedException {
+    List<Verified.FinalCheck> checks = new ArrayList<>();
+    for (Plan.FinalCheck each : plan.finalChecks()) {
+      checks.add(check(each, stopped));
+    }
+    return checks;
   }
 
   private Verified.FinalCheck check(Plan.FinalCheck check, BooleanSupplier stopped)

@@ -14,12 +14,8 @@ final class AffectedWritesBuilder {
   private final List<ExampleWrite> examples = new ArrayList<>();
   private List<Period> periods = new ArrayList<>();
 
-  /**
-   * Adds writes of one drone.
-   *
-   * @param idStart the part of their ids before the counter
-   */
-  void add(BitSet counters, DroneWrites drone, String idStart) {
+  /** Adds writes of one drone. */
+  void add(BitSet counters, DroneWrites drone, IdSeries ids) {
     int room = AffectedWrites.MAX_EXAMPLES;
     for (DroneWrites.Interval interval : drone.intervals()) {
       BitSet within = counters.get(interval.fromCounter(), interval.toCounter());
@@ -27,7 +23,7 @@ final class AffectedWritesBuilder {
         periods.add(new Period(interval.fromSecond(), interval.toSecond(), within.cardinality()));
       }
       for (int i = within.nextSetBit(0); i >= 0 && room > 0; i = within.nextSetBit(i + 1)) {
-        String id = idStart + (interval.fromCounter() + i);
+        String id = ids.id(interval.fromCounter() + (long) i);
         examples.add(new ExampleWrite(id, OptionalLong.of(interval.fromSecond())));
         room--;
       }

@@ -28,6 +28,7 @@ public final class LedgerReading implements Consumer<String> {
 
   private final String ledger;
   private final WriteIds ids;
+  private final boolean isUuid;
   private final UnaryOperator<String> mask;
 
   /** By the part of their ids before the counter, in the order of the team. */
@@ -44,7 +45,12 @@ public final class LedgerReading implements Consumer<String> {
    * @param isComplete whether the leader knows of all of them
    */
   private record Found(
-      DroneWrites writes, boolean isComplete, BitSet once, BitSet twice, BitSet thrice) {
+      IdSeries ids,
+      DroneWrites writes,
+      boolean isComplete,
+      BitSet once,
+      BitSet twice,
+      BitSet thrice) {
     void add(int counter) {
       (!once.get(counter) ? once : !twice.get(counter) ? twice : thrice).set(counter);
     }
@@ -69,44 +75,37 @@ public final class LedgerReading implements Consumer<String> {
       UnaryOperator<String> mask) {
     this.ledger = ledger;
     this.ids = ids;
+    this.isUuid = ids.series(ledger, 0).isUuid();
     this.mask = mask;
     for (int i = 0; i < team.size(); i++) {
       DroneWrites writes = team.get(i);
       boolean knowsAll = isComplete.test(i) && !writes.overflowed();
+      IdSeries series = ids.series(ledger, i);
       drones.put(
-          ids.start(ledger, i),
-          new Found(writes, knowsAll, new BitSet(), new BitSet(), new BitSet()));
+          series.start(),
+          new Found(series, writes, knowsAll, new BitSet(), new BitSet(), new BitSet()));
     }
   }
 
   @Override
   public synchronized void accept(@Nullable String stored) {
-    String id = stored == null ? "" : stored.strip();
+    String text = stored == null ? "" : stored.strip();
+    // RFC 9562 lets a store change the case of a UUID.
+    String id = isUuid ? text.toLowerCase(Locale.ROOT) : text;
     if (ids.isForeign(id, ledger)) {
       ignored++;
       return;
     }
-    int counterAt = id.lastIndexOf('-') + 1;
-    Found drone = drones.get(id.substring(0, counterAt));
-    long counter = counter(id.substring(counterAt));
+    Found drone = drones.get(id.substring(0, id.lastIndexOf('-') + 1));
+    long counter = drone == null ? -1 : drone.ids.counter(id);
     if (drone == null || counter < 0) {
-      addUnexpected(id);
+      addUnexpected(text);
     } else if (counter < drone.writes.attempted()) {
       drone.add((int) counter);
     } else if (drone.isComplete) {
-      addUnexpected(id);
+      addUnexpected(text);
     } else {
       unreported++;
-    }
-  }
-
-  /** Returns a negative number unless the text is a counter exactly as a drone writes it. */
-  private static long counter(String text) {
-    try {
-      long counter = Long.parseLong(text);
-      return Long.toString(counter).equals(text) ? counter : -1;
-    } catch (NumberFormatException e) {
-      return -1;
     }
   }
 
@@ -136,13 +135,12 @@ public final class LedgerReading implements Consumer<String> {
     AffectedWritesBuilder recovered = new AffectedWritesBuilder();
     long found = 0;
     long resent = 0;
-    for (Map.Entry<String, Found> entry : drones.entrySet()) {
-      Found drone = entry.getValue();
+    for (Found drone : drones.values()) {
       BitSet acknowledged = drone.writes.acknowledged();
       BitSet tooOften = drone.duplicated(acknowledged);
-      lost.add(without(acknowledged, drone.once), drone.writes, entry.getKey());
-      duplicated.add(tooOften, drone.writes, entry.getKey());
-      recovered.add(without(drone.once, acknowledged), drone.writes, entry.getKey());
+      lost.add(without(acknowledged, drone.once), drone.writes, drone.ids);
+      duplicated.add(tooOften, drone.writes, drone.ids);
+      recovered.add(without(drone.once, acknowledged), drone.writes, drone.ids);
       found += drone.once.cardinality();
       resent += drone.twice.cardinality() - tooOften.cardinality();
     }

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.ledger;
 
+import io.orcastrike.api.Ledger;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.core.internal.ledger.Writes.Kind;
 import io.orcastrike.core.internal.ledger.Writes.Range;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Numbers and records the writes of one drone.
@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WriteRecorder {
   /** A recorder for a plan without ledgers. */
-  public static final WriteRecorder NONE = new WriteRecorder(new WriteIds("", List.of()), 0);
+  public static final WriteRecorder NONE = new WriteRecorder(WriteIds.of("", List.of()), 0);
 
   /** Keeps each part well below the size of a message. */
   private static final int MAX_RANGES = 2_000;
 
   private final Map<String, Log> logs = new LinkedHashMap<>();
 
-  /** The log for all ledgers that the plan does not have, or null to reject them. */
-  private final @Nullable Log undeclared;
+  /** The logs for all ledgers, by whether they use UUIDs; empty if there is a plan. */
+  private final Map<Boolean, Log> undeclared;
 
   /**
    * Creates a recorder.
@@ -35,17 +35,26 @@ public final class WriteRecorder {
    * @param drone its index in the team
    */
   public WriteRecorder(WriteIds ids, int drone) {
-    ids.ledgers().forEach(ledger -> logs.put(ledger, new Log(ledger, ids.start(ledger, drone))));
-    this.undeclared = null;
+    ids.ledgers().forEach(ledger -> logs.put(ledger, new Log(ledger, ids.series(ledger, drone))));
+    this.undeclared = Map.of();
   }
 
-  private WriteRecorder(Log undeclared) {
+  private WriteRecorder(Map<Boolean, Log> undeclared) {
     this.undeclared = undeclared;
   }
 
   /** Returns a recorder that only hands out ids, for an iteration without a plan. */
-  public static WriteRecorder forAnyLedger(String idStart) {
-    return new WriteRecorder(new Log("", idStart));
+  public static WriteRecorder forAnyLedger(long iteration) {
+    IdSeries plain = new IdSeries("write-" + iteration + "-", false);
+    IdSeries uuids =
+        WriteIds.of(plain.start(), List.of(Ledger.named("").usingUuids())).series("", 0);
+    return new WriteRecorder(Map.of(false, new Log("", plain), true, new Log("", uuids)));
+  }
+
+  /** Returns the log of a ledger, as {@link #log(String)} does, but also without a plan. */
+  public Log log(Ledger ledger) {
+    Log log = undeclared.get(ledger.usesUuids());
+    return log == null ? log(ledger.name()) : log;
   }
 
   /**
@@ -54,7 +63,7 @@ public final class WriteRecorder {
    * @throws UsageException if the plan does not have the ledger
    */
   public Log log(String ledger) {
-    Log log = logs.getOrDefault(ledger, undeclared);
+    Log log = logs.get(ledger);
     if (log == null) {
       throw new UsageException(
           "the plan must declare ledger \"%s\" with verify(...)".formatted(ledger));
@@ -77,7 +86,7 @@ public final class WriteRecorder {
   /** The writes to one ledger. */
   public static final class Log {
     private final String ledger;
-    private final String idStart;
+    private final IdSeries ids;
     private final List<Writes> attempted = new ArrayList<>();
     private final Set<Long> open = new HashSet<>();
     private LongStream.Builder resent = LongStream.builder();
@@ -87,9 +96,9 @@ public final class WriteRecorder {
     private long next;
     private boolean isClosed;
 
-    private Log(String ledger, String idStart) {
+    private Log(String ledger, IdSeries ids) {
       this.ledger = ledger;
-      this.idStart = idStart;
+      this.ids = ids;
     }
 
     /**
@@ -111,7 +120,7 @@ public final class WriteRecorder {
     }
 
     public String id(long counter) {
-      return idStart + counter;
+      return ids.id(counter);
     }
 
     /** Records how a write ended. */

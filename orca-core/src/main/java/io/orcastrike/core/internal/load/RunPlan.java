@@ -199,7 +199,10 @@ public final class RunPlan {
     for (Threshold threshold : plan.thresholds()) {
       lines.add("threshold " + threshold);
     }
-    plan.ledgers().forEach(ledger -> lines.add("ledger " + ledger));
+    for (Plan.Verification each : plan.verifications()) {
+      lines.add(
+          "ledger " + each.ledger().name() + (each.ledger().usesUuids() ? " with UUIDs" : ""));
+    }
     return lines;
   }
 

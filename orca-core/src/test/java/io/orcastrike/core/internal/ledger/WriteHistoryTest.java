@@ -39,7 +39,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class WriteHistoryTest {
   private static final String ORDERS = "orders";
-  private static final WriteIds IDS = WriteIds.of("run", List.of("refunds", ORDERS));
+  private static final WriteIds IDS =
+      WriteIds.of("run", List.of(Ledger.named("refunds"), Ledger.named(ORDERS)));
   private static final int TEAM = 2;
 
   private final Map<String, Write> model = new LinkedHashMap<>();

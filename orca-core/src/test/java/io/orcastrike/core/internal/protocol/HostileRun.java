@@ -64,7 +64,7 @@ final class HostileRun {
           .verify(Ledger.named("orders"), Duration.ZERO, (run, found) -> {})
           .build();
 
-  private static final WriteIds IDS = WriteIds.of(RUN, TEST.ledgers());
+  private static final WriteIds IDS = WriteIds.of(RUN, TEST);
 
   private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
   private final Times times = new Times();

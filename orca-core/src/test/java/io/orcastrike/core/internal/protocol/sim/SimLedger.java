@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.protocol.sim;
 
+import io.orcastrike.api.Ledger;
 import io.orcastrike.core.internal.ledger.LedgerReading;
 import io.orcastrike.core.internal.ledger.WriteHistory;
 import io.orcastrike.core.internal.ledger.WriteIds;
@@ -64,7 +65,7 @@ final class SimLedger {
   SimLedger(World world, Truth truth, String run) {
     this.world = world;
     this.truth = truth;
-    this.ids = WriteIds.of(run, List.of(NAME));
+    this.ids = WriteIds.of(run, List.of(Ledger.named(NAME)));
     this.random = new SplittableRandom(31 * world.seed + run.hashCode());
     this.isFaulty = random.nextBoolean();
   }
