@@ -171,7 +171,11 @@ class MistakesTest {
   @Test
   void endsRunOfSeveralDronesWhenFeederIsUndeclaredEvenIfThatIsCaught() throws Exception {
     Feeder<Integer> rows = Feeder.of("rows", List.of(1));
-    RunReport report = endless(it -> catchThrowable(() -> it.row(rows))).drones(2).start().await();
+    RunReport report =
+        endless(it -> assertThat(catchThrowable(() -> it.row(rows))).isNotNull())
+            .drones(2)
+            .start()
+            .await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.USAGE);
     assertThat(Validity.of(report)).isEqualTo(Validity.PARTIAL);
