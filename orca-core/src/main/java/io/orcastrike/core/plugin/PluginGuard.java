@@ -61,6 +61,7 @@ final class PluginGuard {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
   private Object guarded(Object target) {
     Class<?>[] types =
         Stream.of(
