@@ -42,7 +42,7 @@ class TestSwarmTest {
                     .scenario(
                         "work",
                         it -> {
-                          numbers.add(it.number());
+                          it.step("note", () -> numbers.add(it.number()));
                           iterations.release();
                         })
                     .build());
