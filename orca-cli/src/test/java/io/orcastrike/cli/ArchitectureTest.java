@@ -240,7 +240,7 @@ class ArchitectureTest {
     usesOnly(Module.MICROMETER.classes(), "micrometer result spi", "io.micrometer.core.instrument");
     usesOnly(
         in("report.html"),
-        "report api.internal result spi",
+        "report api.internal api.client result spi",
         "com.sun.net.httpserver",
         "com.fasterxml.jackson.core");
   }
