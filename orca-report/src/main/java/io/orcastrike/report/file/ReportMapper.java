@@ -192,13 +192,13 @@ final class ReportMapper {
       if (hasFigures) {
         json.writeNumberField("count", values.count());
         figure(json, "mean", values, values.mean());
-        figure(json, "min", values, values.min());
-        figure(json, "p50", values, values.percentile(50));
-        figure(json, "p90", values, values.percentile(90));
-        figure(json, "p95", values, values.percentile(95));
-        figure(json, "p99", values, values.percentile(99));
-        figure(json, "p999", values, values.percentile(99.9));
-        figure(json, "max", values, values.max());
+        figure(json, "min", values, (double) values.min());
+        figure(json, "p50", values, (double) values.percentile(50));
+        figure(json, "p90", values, (double) values.percentile(90));
+        figure(json, "p95", values, (double) values.percentile(95));
+        figure(json, "p99", values, (double) values.percentile(99));
+        figure(json, "p999", values, (double) values.percentile(99.9));
+        figure(json, "max", values, (double) values.max());
       }
       json.writeBinaryField("histogram", values.encoded());
       json.writeEndObject();
