@@ -2,6 +2,7 @@ package io.orcastrike.core.plugin;
 
 import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.core.internal.bundle.MaskedException;
+import io.orcastrike.result.Delivery;
 import io.orcastrike.spi.IntervalSink;
 import io.orcastrike.spi.Provider;
 import io.orcastrike.spi.RefusedException;
@@ -19,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Surrounds every call into the plug-in for one address. It sets the context class loader, by which
  * client libraries find their own classes. It also masks the address's secrets in exceptions,
- * because those libraries quote addresses, and a sink's exception becomes part of the report.
+ * because those libraries quote addresses, and in whatever else of a sink becomes part of the
+ * report.
  *
  * <p>Safe for use by many threads.
  */
@@ -85,6 +87,8 @@ final class PluginGuard {
       return switch (inContext(() -> method.invoke(target, arguments))) {
         case Transport.Subscription subscription -> guarded(subscription);
         case String name -> mask.apply(name);
+        case Delivery(String sink, boolean complete, String text) ->
+            new Delivery(mask.apply(sink), complete, mask.apply(text));
         case Object other -> other;
         case null -> null;
       };

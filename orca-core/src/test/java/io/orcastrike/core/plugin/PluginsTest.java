@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.orcastrike.core.transport.InProcessTransport;
+import io.orcastrike.result.Delivery;
+import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.IntervalSink;
 import io.orcastrike.spi.PluginSettings;
@@ -59,6 +61,37 @@ public class PluginsTest {
         @Override
         public void ended(RunReport report) throws IOException {
           throw new IOException("403 for " + webhook, new IOException("POST " + webhook.getPath()));
+        }
+      };
+    }
+  }
+
+  public static final class Archive extends Chat {
+    @Override
+    public ResultSink create(String address, PluginSettings settings) {
+      return new IntervalSink() {
+        @Override
+        public String name() {
+          return address;
+        }
+
+        @Override
+        public void check() {}
+
+        @Override
+        public boolean isRequired() {
+          return false;
+        }
+
+        @Override
+        public void recorded(RecordedInterval interval) {}
+
+        @Override
+        public void ended(RunReport report) {}
+
+        @Override
+        public Delivery delivery() {
+          return new Delivery(name(), false, "403 for " + address);
         }
       };
     }
@@ -240,6 +273,16 @@ public class PluginsTest {
       assertThat(trace(catchThrowable(() -> plugins.sink(WEBHOOK + " ").open(NONE))))
           .contains("Illegal character in path")
           .doesNotContain("T0KEN");
+    }
+  }
+
+  @Test
+  void masksAddressInDelivery() throws Exception {
+    try (Plugins plugins = Plugins.load(path(SinkProvider.class, Archive.class.getName()));
+        IntervalSink sink = (IntervalSink) plugins.sink(WEBHOOK).open(NONE)) {
+      String shown = "chat:https://chat.example/***/***";
+
+      assertThat(sink.delivery()).isEqualTo(new Delivery(shown, false, "403 for " + shown));
     }
   }
 
