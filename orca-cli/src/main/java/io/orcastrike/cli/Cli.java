@@ -42,6 +42,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -162,9 +163,10 @@ final class Cli {
 
   /** Masks the addresses among the arguments that picocli quotes. */
   private static String withoutCredentials(ParameterException exception, String[] arguments) {
-    // An unmatched argument may be meant for --sink, and have a secret in its path.
+    // A misplaced argument may be meant for --sink, and have a secret in its path.
     UnaryOperator<String> mask =
         exception instanceof UnmatchedArgumentException
+                || exception instanceof MissingParameterException
             ? Addresses::serverOnly
             : Addresses::rejected;
     String masked = plain(exception);

@@ -147,6 +147,7 @@ class PluginCommandsTest {
   @Test
   void hidesPathOfAddressInUsageErrorsAndConfiguration() {
     assertThat(ends(2, "run test.jar --snik " + ADDRESS)).contains("--snik");
+    assertThat(ends(2, "run test.jar --plugins --sink=" + ADDRESS)).contains("notes.example");
     assertThat(ends(0, "run test.jar --show-config --sink " + ADDRESS)).contains("notes.example");
     assertThat(ends(0, "doctor --plugins plugins --sink " + ADDRESS)).contains("notes.example");
   }
