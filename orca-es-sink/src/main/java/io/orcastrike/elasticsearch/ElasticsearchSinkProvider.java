@@ -1,5 +1,6 @@
 package io.orcastrike.elasticsearch;
 
+import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.spi.PluginSettings;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.spi.SinkProvider;
@@ -24,7 +25,8 @@ public final class ElasticsearchSinkProvider implements SinkProvider {
 
   @Override
   public String shown(String address) {
-    return SCHEME + ":" + server(address);
+    server(address); // rejects an invalid address
+    return Addresses.shown(address); // with the whole cloud ID, so that a run can be repeated
   }
 
   @Override

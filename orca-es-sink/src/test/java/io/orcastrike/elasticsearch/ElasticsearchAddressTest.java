@@ -61,6 +61,9 @@ class ElasticsearchAddressTest {
     String id = Base64.getEncoder().encodeToString("cloud.example:443$abc$def".getBytes());
     ElasticsearchAddress server = ElasticsearchAddress.at("cloud:staging:" + id);
     assertThat(server).hasToString("cloud:staging:…");
+    assertThat(new ElasticsearchSinkProvider().shown("elasticsearch:cloud:staging:" + id))
+        .as("the address in the command that repeats a run")
+        .isEqualTo("elasticsearch:cloud:staging:" + id);
     ElasticsearchConnection.to(server).close();
   }
 
