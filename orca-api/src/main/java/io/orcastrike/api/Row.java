@@ -19,12 +19,13 @@ public record Row(Map<String, String> fields) {
   /**
    * Returns a field.
    *
-   * @throws UsageException if there is none of that name; {@link #fields} has the optional ones
+   * @throws IllegalArgumentException if there is none of that name; {@link #fields} has the
+   *     optional ones
    */
   public String text(String field) {
     String value = fields.get(field);
     if (value == null) {
-      throw new UsageException(
+      throw new IllegalArgumentException(
           "unknown field \"%s\"; available fields: %s".formatted(field, fields.keySet()));
     }
     return value;

@@ -15,7 +15,9 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Row;
 import io.orcastrike.api.Scenario;
+import io.orcastrike.api.Secret;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
@@ -187,12 +189,37 @@ class MistakesTest {
   }
 
   @Test
-  void blamesNoThresholdForUnknownField() throws Exception {
-    Row row = new Row(Map.of("name", "ann"));
-    RunReport report = few(it -> it.step("log in", () -> row.text("Name"))).start().await();
+  void blamesNoThresholdForMistakeAndMasksItsMessage() throws Exception {
+    AtomicReference<Secret> password = new AtomicReference<>();
+    Scenario.Body body =
+        it -> {
+          throw new UsageException("no account has " + password.get().reveal());
+        };
+    Script script =
+        new Script()
+            .load(iterations(12).users(3), body)
+            .prepare(drone -> password.set(drone.parameters().secret("password")));
+    RunReport report = script.run().secrets(name -> Optional.of("open-sesame")).start().await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.USAGE);
     assertThat(report.reasons()).map(Notice::kind).containsExactly(Notice.Kind.TEST);
+    assertThat(report.reasons().getFirst().text())
+        .contains("no account has ")
+        .doesNotContain("open-sesame");
+  }
+
+  @Test
+  void failsOnlyTheIterationWhoseRowLacksField() throws Exception {
+    Row whole = new Row(Map.of("name", "ann"));
+    Row odd = new Row(Map.of());
+    RunReport report =
+        few(it -> it.step("log in", () -> (it.number() == 0 ? odd : whole).text("name")))
+            .start()
+            .await();
+
+    assertThat(report.verdict()).isNotEqualTo(Verdict.USAGE);
+    assertThat(report.totals().failed()).isEqualTo(1);
+    assertThat(report.totals().succeeded()).isEqualTo(11);
   }
 
   @Test

@@ -2,7 +2,6 @@ package io.orcastrike.http.internal.encoding;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.orcastrike.api.UsageException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -27,8 +26,8 @@ public final class PathTemplate {
   /**
    * Reads a template.
    *
-   * @throws IllegalArgumentException if it cannot be a path
-   * @throws UsageException if it has a variable in the syntax of Gatling, k6 or JMeter
+   * @throws IllegalArgumentException if it cannot be a path, or has a variable in the syntax of
+   *     Gatling, k6 or JMeter
    */
   public static PathTemplate of(String text) {
     if (!text.startsWith("/")) {
@@ -43,9 +42,10 @@ public final class PathTemplate {
       }
       char before = text.charAt(open - 1);
       if (before == '#' || (before == '$' && close > open + 1)) {
-        throw new UsageException(
-            "%s{...} in a path is not replaced by a variable; write {name} and pass its value, as in get(\"/items/{id}\", id), or write %s{} for that character and then a value"
-                .formatted(before, before == '$' ? "$" : "%23"));
+        throw invalid(
+            "has %s{...}, which is not replaced by a variable; write {name} and pass its value, as in get(\"/items/{id}\", id), or write %s{} for that character and then a value"
+                .formatted(before, before == '$' ? "$" : "%23"),
+            text);
       }
       literals.add(literal(text, from, open));
       from = close + 1;

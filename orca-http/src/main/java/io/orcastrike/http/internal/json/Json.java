@@ -6,7 +6,6 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.orcastrike.api.Secret;
-import io.orcastrike.api.UsageException;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -66,7 +65,7 @@ public final class Json {
 
   private static JsonPointer pointer(String text) {
     if (!text.isEmpty() && !text.startsWith("/")) {
-      throw new UsageException(
+      throw new IllegalArgumentException(
           "JSON pointer must be empty or start with /, was "
               + HeaderField.quoted(text)
               + (text.startsWith("$")

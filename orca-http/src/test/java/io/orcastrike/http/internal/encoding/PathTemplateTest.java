@@ -3,7 +3,6 @@ package io.orcastrike.http.internal.encoding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.orcastrike.api.UsageException;
 import org.junit.jupiter.api.Test;
 
 class PathTemplateTest {
@@ -11,7 +10,7 @@ class PathTemplateTest {
   void rejectsVariablesOfOtherTools() {
     for (String path : new String[] {"/items/${id}", "/items?id=#{id}"}) {
       assertThatThrownBy(() -> PathTemplate.of(path))
-          .isInstanceOf(UsageException.class)
+          .isExactlyInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("write {name} and pass its value");
     }
     assertThat(PathTemplate.of("/$metadata/${}").with(7)).isEqualTo("/$metadata/$7");
