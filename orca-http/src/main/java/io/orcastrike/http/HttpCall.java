@@ -3,7 +3,6 @@ package io.orcastrike.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.http.internal.encoding.FormEncoding;
 import io.orcastrike.http.internal.encoding.HeaderField;
@@ -215,14 +214,10 @@ public final class HttpCall {
    * Accepts these statuses, which would otherwise fail the step: of 400 or above, or of a redirect
    * that {@link HttpBuilder#restrictTo} forbids to follow.
    *
-   * @throws UsageException if all are below 300, and so accepted anyway
+   * <p>To demand a status, use {@link #require}. Since {@code status(201)} is easily mistaken for
+   * that, a step fails with this advice if all are below 300 and the response has none of them.
    */
   public HttpCall status(int... alsoAccepted) {
-    if (alsoAccepted.length > 0 && Arrays.stream(alsoAccepted).allMatch(each -> each < 300)) {
-      throw new UsageException(
-          "status(%s) has no effect, as it only accepts more statuses; to demand one, write require(HttpCheck.status(%1$s))"
-              .formatted(alsoAccepted[0]));
-    }
     accepted = alsoAccepted.clone();
     return this;
   }
@@ -436,6 +431,21 @@ public final class HttpCall {
 
   boolean expects(int status) {
     return Arrays.stream(accepted).anyMatch(also -> also == status);
+  }
+
+  /**
+   * Throws if {@link #status} can only have been meant to demand another status than this one. For
+   * an event stream it has a use: it accepts a response without events.
+   */
+  void rejectMistakenStatus(int status) {
+    if (accepted.length > 0
+        && eventStream == null
+        && !expects(status)
+        && Arrays.stream(accepted).allMatch(each -> each < 300)) {
+      throw new IllegalArgumentException(
+          "the response has status %s, and status(%s) only accepts more statuses; to demand one, write require(HttpCheck.status(%2$s))"
+              .formatted(status, accepted[0]));
+    }
   }
 
   List<HttpCheck> checks() {

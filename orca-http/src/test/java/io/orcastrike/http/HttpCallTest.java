@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.orcastrike.api.UsageException;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -186,9 +185,33 @@ class HttpCallTest {
 
   @Test
   void rejectsStatusThatIsMeantAsAnAssertion() {
-    assertThatThrownBy(() -> user.request().status(201))
-        .isInstanceOf(UsageException.class)
+    assertThatThrownBy(() -> user.step("order").status(201).get("/"))
+        .isExactlyInstanceOf(IllegalArgumentException.class)
         .hasMessageEndingWith("write require(HttpCheck.status(201))");
+    assertThat(it.failedSteps()).containsExactly("order");
+  }
+
+  @Test
+  void acceptsStatusThatVariesWithTheData() throws Exception {
+    target.on("/200", exchange -> Target.answer(exchange, 200, "yes"));
+    target.on("/404", exchange -> Target.answer(exchange, 404, "no"));
+
+    for (int expected : new int[] {200, 404}) {
+      assertThat(user.request().status(expected).get("/{status}", expected).status())
+          .isEqualTo(expected);
+    }
+  }
+
+  @Test
+  void acceptsEventsWhereNoContentIsAlsoAccepted() throws Exception {
+    target.on(
+        "/news",
+        exchange ->
+            Target.answer(exchange, 200, "data: a\n\n", "Content-Type", "text/event-stream"));
+
+    user.step("news").status(204).events("GET", "/news").close();
+
+    assertThat(it.failedSteps()).isEmpty();
   }
 
   @Test
