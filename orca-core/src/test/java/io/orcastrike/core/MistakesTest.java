@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Plan;
@@ -25,6 +26,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import java.io.IOException;
+import java.io.StringReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -236,6 +238,27 @@ class MistakesTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.USAGE);
     assertThat(report.reasons()).singleElement().asString().contains("in a field");
+  }
+
+  @Test
+  void warnsOfClientThatEachIterationOpens() throws Exception {
+    AtomicReference<DroneContext> field = new AtomicReference<>();
+    Scenario.Body body =
+        it -> it.step("open", () -> field.get().closeAtEnd(new StringReader("client")));
+    Script script =
+        new Script()
+            .load(iterations(12).users(3), body)
+            .prepare(
+                drone -> {
+                  drone.closeAtEnd(new StringReader("shared"));
+                  field.set(drone);
+                });
+
+    assertThat(script.run().start().await().warnings())
+        .singleElement()
+        .asString()
+        .contains("12 resources were opened during the load");
+    assertThat(DebugRun.of(script.run()).warnings()).isEmpty();
   }
 
   @Test

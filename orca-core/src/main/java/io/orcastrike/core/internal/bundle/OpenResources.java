@@ -59,6 +59,11 @@ public final class OpenResources {
     resources.add(resource);
   }
 
+  /** Returns how many resources were added. */
+  public synchronized int count() {
+    return resources.size();
+  }
+
   /** Returns the resources to close, newest first. Later calls return none. */
   public synchronized List<AutoCloseable> take() {
     List<AutoCloseable> newestFirst = taken ? List.of() : List.copyOf(resources.reversed());

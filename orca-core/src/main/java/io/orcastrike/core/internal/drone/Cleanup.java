@@ -35,12 +35,16 @@ public final class Cleanup {
   private static final int LIMITS_FOR_ALL_RESOURCES = 3;
   private static final int MAX_LISTED = 3;
 
+  /** A test may open a few clients on first use. This many suggest one for each iteration. */
+  private static final int MANY_RESOURCES = 10;
+
   private final LoadTest test;
   private final ClassLoader classLoader;
   private final UnaryOperator<String> mask;
   private final Duration limit;
   private final OpenResources resources = new OpenResources();
   private volatile List<InFlight> users = List.of();
+  private volatile int resourcesBeforeLoad = Integer.MAX_VALUE;
   private boolean done;
 
   Cleanup(LoadTest test, ClassLoader classLoader, UnaryOperator<String> mask, Duration limit) {
@@ -54,9 +58,13 @@ public final class Cleanup {
     return resources;
   }
 
-  /** Names the users to wait for, by workload. Each user closes its state on its own thread. */
+  /**
+   * Names the users to wait for, by workload, before the load starts. Each user closes its state on
+   * its own thread.
+   */
   void awaits(List<InFlight> ofWorkloads) {
     users = ofWorkloads;
+    resourcesBeforeLoad = resources.count();
   }
 
   /** Cleans up, and returns the warnings. Later calls wait for the first, and return none. */
@@ -98,6 +106,12 @@ public final class Cleanup {
 
   private void closeResources(List<String> warnings) throws InterruptedException {
     List<AutoCloseable> open = resources.take();
+    int late = open.size() - resourcesBeforeLoad;
+    if (late >= MANY_RESOURCES) {
+      warnings.add(
+          "%s were opened during the load, and stayed open until its end; open clients once in prepare"
+              .formatted(Formats.plural(late, "resource")));
+    }
     Queue<String> failures = new ConcurrentLinkedQueue<>();
     Future<?> closing =
         TestCodeRunner.start(
