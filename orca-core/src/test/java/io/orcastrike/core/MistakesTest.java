@@ -55,6 +55,13 @@ class MistakesTest {
     return DebugRun.of(few(body)).results().getFirst().failure();
   }
 
+  /** Leaves out the warnings that depend on how busy the machine is. */
+  private static List<Notice> warningsOf(RunReport report) {
+    return report.warnings().stream()
+        .filter(warning -> !warning.text().matches(".*(CPU usage|garbage collection).*"))
+        .toList();
+  }
+
   @Test
   void failsIterationThatSendsNoneOfItsCalls() throws Exception {
     Scenario.Body body = it -> it.step("around", () -> it.forClient().built("order"));
@@ -83,7 +90,7 @@ class MistakesTest {
     String text = "built but never sent: a call without a step name, step \"order\"" + REMEDY;
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(report.reasons())
-        .isEqualTo(report.warnings())
+        .isEqualTo(warningsOf(report))
         .containsExactly(Notice.of(Notice.Kind.TEST, text));
     assertThat(DebugRun.of(run).warnings()).containsExactly(text);
   }
@@ -126,7 +133,7 @@ class MistakesTest {
         "scenario \"scenario\" recorded no step; send a request, or wrap the work in step(...)";
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(report.reasons())
-        .isEqualTo(report.warnings())
+        .isEqualTo(warningsOf(report))
         .containsExactly(
             Notice.of(Notice.Kind.TEST, noStep),
             Notice.of(
@@ -254,7 +261,7 @@ class MistakesTest {
                   field.set(drone);
                 });
 
-    assertThat(script.run().start().await().warnings())
+    assertThat(warningsOf(script.run().start().await()))
         .singleElement()
         .asString()
         .contains("12 resources were opened during the load");
