@@ -174,7 +174,8 @@ public class PluginsTest {
       transport.publish("one", new byte[] {1});
 
       assertThat(inbox.next(Duration.ofSeconds(20))).hasValue(new byte[] {1});
-      assertThat(transport).isEqualTo(transport).hasToString("broker://here");
+      assertThat(transport).hasToString("broker://here");
+      assertThat(List.of(transport).indexOf(transport)).as("it equals itself").isZero();
     }
   }
 
