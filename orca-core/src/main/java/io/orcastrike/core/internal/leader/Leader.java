@@ -295,9 +295,8 @@ public final class Leader {
     if (load.isEmpty() || !Verifier.isNeeded(test.plan().plan())) {
       return;
     }
-    Progress verifying = load.get().progress(now(), Progress.State.VERIFYING);
     if (!skipped.getAsBoolean()) {
-      publish(verifying);
+      publish(load.get().progress(now(), Progress.State.VERIFYING));
     }
     reports.verified(
         load.get()
@@ -305,8 +304,12 @@ public final class Leader {
                 runId,
                 clock,
                 () -> skipped.getAsBoolean() || control.hasEnding(),
-                left -> publish(ProgressData.toBuilder(verifying).settling(left).build())));
+                this::publishSettling));
     control.reportEndings();
+  }
+
+  private void publishSettling(Optional<Duration> left) {
+    latest.ifPresent(last -> publish(ProgressData.toBuilder(last).settling(left).build()));
   }
 
   /**
