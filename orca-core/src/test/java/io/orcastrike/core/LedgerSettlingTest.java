@@ -18,10 +18,12 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Runs whose ledger is read again after a settling time. */
+@Tag("machine")
 @Timeout(60)
 class LedgerSettlingTest {
   private static final Ledger ORDERS = Ledger.named("orders").settlingFor(Duration.ofMillis(1));
@@ -76,6 +78,20 @@ class LedgerSettlingTest {
 
     assertThat(List.of(orders.lost().count(), orders.duplicated().count(), orders.found()))
         .containsExactly(1L, 1L, 9L);
+  }
+
+  @Test
+  void keepsWhatOnlyTheFirstReadingFound() throws Exception {
+    Ledger.Reader faulty =
+        (run, found) -> {
+          oneTwice.read(run, found);
+          found.accept(run.prefix() + "invented");
+        };
+    LedgerResult orders =
+        run(ORDERS, Duration.ZERO, faulty, all).start().await().ledgers().getFirst();
+
+    assertThat(List.of(orders.duplicated().count(), orders.unexpected().count()))
+        .containsExactly(1L, 1L);
   }
 
   @Test

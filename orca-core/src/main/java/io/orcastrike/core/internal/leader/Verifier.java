@@ -7,6 +7,7 @@ import io.orcastrike.core.internal.ledger.LedgerReading;
 import io.orcastrike.core.internal.ledger.WriteHistory;
 import io.orcastrike.core.internal.ledger.WriteIds;
 import io.orcastrike.core.internal.verdict.Verified;
+import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.LedgerResultData;
@@ -112,7 +113,7 @@ public final class Verifier {
     waiting.accept(Optional.empty());
   }
 
-  /** Settling does not extend the deadline, and a failure does not erase what was found before. */
+  /** Keeps the worse of two readings, so that settling never lets a run pass that would fail. */
   private static LedgerResult settled(LedgerResult before, LedgerResult after) {
     int readings = before.readings() + after.readings();
     if (!after.failure().isEmpty()) {
@@ -127,7 +128,13 @@ public final class Verifier {
         .lost(worse.lost())
         .found(worse.found())
         .recovered(worse.recovered())
+        .duplicated(more(before.duplicated(), after.duplicated()))
+        .unexpected(more(before.unexpected(), after.unexpected()))
         .build();
+  }
+
+  private static AffectedWrites more(AffectedWrites before, AffectedWrites after) {
+    return before.count() > after.count() ? before : after;
   }
 
   /**
