@@ -195,7 +195,8 @@ public interface Iteration {
     /**
      * Sends the write and waits for its confirmation.
      *
-     * @param id unique across runs and drones: at most 32 lower-case letters, digits and hyphens
+     * @param id unique across runs and drones: at most 32 lower-case letters, digits and hyphens,
+     *     or a {@linkplain Ledger#usingUuids UUID}
      */
     void write(String id) throws Exception;
   }
