@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
+import io.orcastrike.api.client.Traffic;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.SeriesKey;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The names that a test has recorded. They explain a threshold on a name that it has not.
@@ -23,6 +25,8 @@ import java.util.Set;
 public final class RecordedNames {
   private static final int MAX_SHOWN = 20;
   private static final String NO_UNIT = "; for the scenario's time, give the limit in ms or s";
+  private static final List<String> TRAFFIC =
+      Stream.of(Traffic.values()).map(Traffic::counter).toList();
 
   private final Map<String, Set<String>> stepsByScenario = new HashMap<>();
   private final Set<String> checks = new HashSet<>();
@@ -77,11 +81,18 @@ public final class RecordedNames {
       case Metric.Distribution values ->
           missing("distribution", values.name(), distributions)
               .map(text -> stepsByScenario.containsKey(values.name()) ? text + NO_UNIT : text);
-      // A counter of errors is best never counted, so only another name suggests a typo.
-      case Metric.Counter counter when !counters.isEmpty() ->
+      case Metric.Counter counter when mayBeTypo(counter.name()) ->
           missing("counter", counter.name(), counters);
       default -> Optional.empty();
     };
+  }
+
+  /**
+   * A counter of errors is best never counted, so only another name suggests a typo. Those of
+   * traffic do not: every run with HTTP has them, and no single iteration.
+   */
+  private boolean mayBeTypo(String counter) {
+    return !TRAFFIC.contains(counter) && !TRAFFIC.containsAll(counters);
   }
 
   private Optional<String> missing(Selector of) {
