@@ -75,20 +75,11 @@ final class DownloadProgress {
       } else if (!descriptions.isEmpty()) {
         parts.add(Formats.plural(descriptions.size(), "POM"));
       }
-      parts.add(size(bytes) + (from.isEmpty() ? " fetched" : " from " + from));
+      parts.add(Formats.bytes(bytes) + (from.isEmpty() ? " fetched" : " from " + from));
       return wanted + ": " + String.join(", ", parts);
     } finally {
       lock.unlock();
     }
-  }
-
-  private static String size(long bytes) {
-    if (bytes < 1_000) {
-      return Formats.plural(bytes, "byte");
-    }
-    return bytes < 1_000_000
-        ? bytes / 1_000 + " kB"
-        : Formats.number(Math.round(bytes / 1e5) / 10.0) + " MB";
   }
 
   /** Tells whether the download was cancelled for exceeding the size limit. */

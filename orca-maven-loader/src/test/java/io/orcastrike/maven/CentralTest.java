@@ -46,7 +46,7 @@ class CentralTest {
         .isNotEmpty()
         .last()
         .asString()
-        .matches("com\\.acme:shop:1\\.2: 14 of 14 files, [5-9](\\.\\d)? MB from .+");
+        .matches("com\\.acme:shop:1\\.2: 14 of 14 files, [5-9](\\.\\d\\d?)? MB from .+");
     try (LoadedBundle loaded = found.open()) {
       Class<?> library = loaded.classLoader().loadClass("io.lettuce.core.RedisURI");
       Object address = library.getMethod("create", String.class).invoke(null, "redis://shop:6380");

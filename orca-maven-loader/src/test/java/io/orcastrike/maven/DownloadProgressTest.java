@@ -32,7 +32,8 @@ class DownloadProgressTest {
     // Time stands still: the first line and the last.
     assertThat(lines).hasSize(2);
     assertThat(lines.getFirst()).matches("com.acme:shop:1.2: [1-9]\\d* bytes from acme");
-    assertThat(lines.getLast()).matches("com.acme:shop:1.2: 2 of 2 files, [1-9]\\d* kB from acme");
+    assertThat(lines.getLast())
+        .matches("com.acme:shop:1.2: 2 of 2 files, [1-9][\\d.]* kB from acme");
     lines.clear();
     loader.find("com.acme:shop:1.2");
     assertThat(lines).as("nothing had to be fetched").isEmpty();
