@@ -71,20 +71,24 @@ final class HeaderSection {
   /** Writes the totals of the measured load. */
   private void totals(List<StepSummary> rows) {
     html.begin("p", "id", "totals");
-    total("iterations", rows.stream().filter(StepSummary::isIteration).toList());
-    total("steps", rows.stream().filter(StepSummary::isStep).toList());
+    total("iteration", rows.stream().filter(StepSummary::isIteration).toList());
+    total("step", rows.stream().filter(StepSummary::isStep).toList());
     Long requests = report.counters().get(Traffic.REQUESTS.counter());
     if (requests != null) {
-      total(Formats.count(requests), "HTTP requests");
+      total(Formats.count(requests), requests == 1 ? "HTTP request" : "HTTP requests");
       long bytes = report.counters().getOrDefault(Traffic.BYTES_RECEIVED.counter(), 0L);
       total(Formats.bytes(bytes), "of response bodies");
+    }
+    if (report.series().stream().anyMatch(series -> series.key().warmUp())) {
+      html.element("span", "without the warm-up");
     }
     html.end();
   }
 
-  private void total(String what, List<StepSummary> rows) {
+  private void total(String noun, List<StepSummary> rows) {
     long count = rows.stream().mapToLong(StepSummary::count).sum();
     long failed = rows.stream().mapToLong(StepSummary::failed).sum();
+    String what = count == 1 ? noun : noun + "s";
     total(Formats.count(count), "%s, %s failed".formatted(what, Formats.count(failed)));
   }
 

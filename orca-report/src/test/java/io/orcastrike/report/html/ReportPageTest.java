@@ -11,12 +11,14 @@ import io.orcastrike.report.internal.capacity.TrialDataBuilder;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SteeringEvent;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RatesData;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.RunReportDataBuilder;
+import io.orcastrike.result.internal.SeriesStatsData;
 import io.orcastrike.testkit.SampleReports;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -84,6 +86,20 @@ class ReportPageTest {
 
     assertThat(first(body(report), "totals").getTextContent())
         .contains("iterations, ", "steps, ", "1,260 HTTP requests", "12.3 MB of response bodies");
+  }
+
+  @Test
+  void saysThatTotalsLeaveOutTheWarmUpIfThereWasOne() throws Exception {
+    SeriesStats any = REPORT.series().getFirst();
+    for (boolean warmUp : new boolean[] {true, false}) {
+      SeriesStats series =
+          new SeriesStatsData(
+              any.key().with(any.key().outcome(), warmUp), any.response(), any.service(), 0);
+      RunReport report = RunReportData.toBuilder(REPORT).series(List.of(series)).build();
+
+      assertThat(first(body(report), "totals").getTextContent().endsWith("without the warm-up"))
+          .isEqualTo(warmUp);
+    }
   }
 
   @Test
