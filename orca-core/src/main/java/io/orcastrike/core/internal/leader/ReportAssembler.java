@@ -113,7 +113,8 @@ final class ReportAssembler {
 
   /** Records that no load started because the transport does not work. */
   void unreachable(IOException cause) {
-    fail(Verdict.NO_QUORUM, "cannot reach the drones: " + cause.getMessage());
+    String reason = cause.getMessage() == null ? cause.toString() : cause.getMessage();
+    fail(Verdict.NO_QUORUM, "cannot reach the drones: " + test.mask().apply(reason));
   }
 
   /** Records why the run ends early. The first reason wins. */

@@ -1,0 +1,60 @@
+package io.orcastrike.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.core.config.Swarm;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.spi.Transport;
+import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The reason of a run whose transport does not work. */
+@Timeout(30)
+class BrokenTransportTest {
+  private record Broken(IOException failure) implements Transport {
+    @Override
+    public void publish(String channel, byte[] message) throws IOException {
+      throw failure;
+    }
+
+    @Override
+    public Subscription subscribe(String... channels) throws IOException {
+      throw failure;
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  @Test
+  void masksSecrets() throws Exception {
+    assertThat(reason(new IOException("sesame was rejected")))
+        .isEqualTo("cannot reach the drones: *** was rejected");
+  }
+
+  @Test
+  void namesAnExceptionWithoutAMessage() throws Exception {
+    assertThat(reason(new ClosedChannelException())).endsWith("ClosedChannelException");
+  }
+
+  private static String reason(IOException failure) throws Exception {
+    Script script =
+        new Script()
+            .setUp(
+                parameters -> {
+                  assertThat(parameters.secret("password")).isNotNull();
+                  return Map.of();
+                });
+    Orca.Builder run = script.run().secrets(name -> Optional.of("sesame"));
+
+    RunReport report = run.on(Swarm.on(new Broken(failure))).start().await();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
+    return report.reasons().getFirst().text();
+  }
+}
