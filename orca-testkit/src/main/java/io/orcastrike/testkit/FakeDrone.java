@@ -106,11 +106,11 @@ public final class FakeDrone implements DroneContext, AutoCloseable {
    */
   @Override
   public void close() {
-    List<Exception> failures = new ArrayList<>();
+    List<Throwable> failures = new ArrayList<>();
     for (AutoCloseable resource : resources.take()) {
       try {
         resource.close();
-      } catch (Exception e) {
+      } catch (Throwable e) {
         failures.add(e);
       }
     }

@@ -202,7 +202,7 @@ public final class FakeIteration implements Iteration, AutoCloseable {
    * Runs the actions of {@link ClientIteration#onEnd}, then closes what the user kept with {@link
    * #userState}.
    *
-   * @throws IllegalStateException if an action failed
+   * @throws IllegalStateException if an action failed, or closing the state did
    */
   @Override
   public void close() {

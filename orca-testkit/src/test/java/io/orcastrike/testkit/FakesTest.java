@@ -36,6 +36,31 @@ class FakesTest {
   }
 
   @Test
+  void droneGoesOnAfterAFailedAssertion() {
+    List<String> closed = new ArrayList<>();
+    FakeDrone drone = new FakeDrone();
+    drone.closeAtEnd(() -> closed.add("first"));
+    drone.closeAtEnd(FakesTest::failToClose);
+
+    assertThatThrownBy(drone::close).hasRootCauseMessage("still logged in");
+    assertThat(closed).containsExactly("first");
+  }
+
+  @Test
+  void iterationReportsStateThatFailsToClose() {
+    AutoCloseable broken = FakesTest::failToClose;
+    it.userState("broken", () -> broken);
+
+    assertThatThrownBy(it::close)
+        .hasMessage("closing the user's state failed")
+        .hasRootCauseMessage("still logged in");
+  }
+
+  private static void failToClose() {
+    throw new AssertionError("still logged in");
+  }
+
+  @Test
   void iterationRecordsEvents() throws Exception {
     String page = it.step("get", () -> "page");
     it.check("is a page", page.equals("page"));

@@ -138,9 +138,12 @@ public final class StandaloneIteration implements AutoCloseable {
   @Override
   public void close() {
     Throwable failure = iteration.runEndActions();
-    user.end();
+    Throwable unclosed = user.end();
     if (failure != null) {
       throw new IllegalStateException("the iteration failed at its end", failure);
+    }
+    if (unclosed != null) {
+      throw new IllegalStateException("closing the user's state failed", unclosed);
     }
   }
 }
