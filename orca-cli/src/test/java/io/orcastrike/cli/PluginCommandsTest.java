@@ -153,6 +153,12 @@ class PluginCommandsTest {
   }
 
   @Test
+  void doesNotCallUntestedSinkAccessible() {
+    assertThat(ends(0, "doctor --plugins plugins --sink-required --sink " + ADDRESS))
+        .contains("has no connection test");
+  }
+
+  @Test
   void explainsWrongPaths() {
     String run = "run test.jar --sink " + ADDRESS + " --plugins ";
     assertThat(ends(2, run + "plugins/notes.jar")).contains("picocli/CommandLine", "libraries");

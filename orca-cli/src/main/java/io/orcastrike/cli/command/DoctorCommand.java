@@ -123,7 +123,7 @@ public final class DoctorCommand implements Callable<Integer> {
     if (key != null) {
       checks.key(console.directory().resolve(key), true);
     }
-    List<ResultSink> made = sinks.sinks(console, run -> console.directory().resolve(run));
+    List<ResultSink> made = sinks.open(console, run -> console.directory().resolve(run));
     for (int i = 0; i < made.size(); i++) {
       checks.sink(sinks.addresses.get(i).toString(), made.get(i));
     }

@@ -71,6 +71,14 @@ public final class SinkOptions {
    */
   public List<ResultSink> sinks(Console console, Function<String, Path> folder)
       throws CliException, InterruptedException {
+    return open(console, folder).stream()
+        .map(sink -> required ? IntervalSink.required(sink) : sink)
+        .toList();
+  }
+
+  /** Like {@link #sinks}, but returns them as their providers made them. */
+  public List<ResultSink> open(Console console, Function<String, Path> folder)
+      throws CliException, InterruptedException {
     if (addresses.isEmpty() && !plugins.isSet()) {
       return List.of();
     }
@@ -79,8 +87,7 @@ public final class SinkOptions {
     List<ResultSink> sinks = new ArrayList<>();
     for (AddressArgument address : addresses) {
       try {
-        ResultSink sink = address.lookUp("--sink", loaded::sink).open(settings);
-        sinks.add(required ? IntervalSink.required(sink) : sink);
+        sinks.add(address.lookUp("--sink", loaded::sink).open(settings));
       } catch (IllegalArgumentException e) {
         throw address.rejected("--sink", e);
       } catch (IOException e) {
