@@ -20,6 +20,12 @@ public interface IntervalSink extends ResultSink {
     return new RequiredSink(sink);
   }
 
+  /** Returns true, since {@link #delivery} describes one run. */
+  @Override
+  default boolean keepsRunState() {
+    return true;
+  }
+
   /**
    * Checks before a run whether results can be delivered. A failure causes a warning, or prevents
    * the run if the sink {@link #isRequired}.

@@ -16,6 +16,15 @@ public interface ResultSink extends AutoCloseable {
   String name();
 
   /**
+   * Tells whether this sink keeps state that belongs to its run; false by default. An application
+   * that shares sinks between runs, as the Spring Boot starter does with singletons, must not share
+   * such a sink.
+   */
+  default boolean keepsRunState() {
+    return false;
+  }
+
+  /**
    * Receives the reason why a drone does not take part, as soon as the leader knows it. This can
    * happen at any time before {@link #ended}, for up to 1,000 drones. Both texts come from the
    * drone and may contain control characters.

@@ -56,6 +56,11 @@ public final class MicrometerSink implements ResultSink {
   }
 
   @Override
+  public boolean keepsRunState() {
+    return true;
+  }
+
+  @Override
   public void started(RunInfo info) {
     begin(info);
   }

@@ -42,6 +42,11 @@ public final class ProgressLog implements ResultSink {
   }
 
   @Override
+  public boolean keepsRunState() {
+    return true;
+  }
+
+  @Override
   public void started(RunInfo info) {
     lines.accept(
         "run=%s plan=%s drones=%s planned=%ss"

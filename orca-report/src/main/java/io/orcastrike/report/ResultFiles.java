@@ -63,6 +63,11 @@ public final class ResultFiles implements ResultSink {
     return "files";
   }
 
+  @Override
+  public boolean keepsRunState() {
+    return true;
+  }
+
   /**
    * Writes the files. One that cannot be written does not prevent the others.
    *

@@ -26,7 +26,8 @@ import org.slf4j.LoggerFactory;
  * }</pre>
  *
  * <p>Every {@link ResultSink} bean receives every run. A prototype bean is created for each run,
- * which closes it. A singleton is shared, so it must be thread-safe, and no run closes it.
+ * which closes it. A singleton is shared, so it must be thread-safe, and no run closes it. The
+ * application does not start if a singleton {@link ResultSink#keepsRunState}.
  *
  * <p>Safe for use by many threads.
  */

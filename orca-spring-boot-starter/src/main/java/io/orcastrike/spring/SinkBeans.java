@@ -3,12 +3,10 @@ package io.orcastrike.spring;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.spi.IntervalSink;
 import io.orcastrike.spi.ResultSink;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -20,10 +18,6 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
  * <p>Safe for use by many threads.
  */
 final class SinkBeans implements SmartInitializingSingleton {
-  /** Orca's own sinks, which keep the state of one run. */
-  private static final Pattern BUILT_IN =
-      Pattern.compile("io\\.orcastrike\\.(report|micrometer|otlp)\\.");
-
   private final ListableBeanFactory beans;
 
   SinkBeans(ListableBeanFactory beans) {
@@ -54,7 +48,7 @@ final class SinkBeans implements SmartInitializingSingleton {
   }
 
   private static void requireShareable(String bean, ResultSink sink) {
-    if (sink instanceof IntervalSink || BUILT_IN.matcher(sink.getClass().getName()).lookingAt()) {
+    if (sink.keepsRunState()) {
       throw new IllegalStateException(
           "bean \"%s\" is a singleton, but a %s serves one run; annotate it with @Scope(\"prototype\")"
               .formatted(bean, sink.getClass().getSimpleName()));

@@ -9,7 +9,11 @@ import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.maven.MavenLoader;
 import io.orcastrike.redis.RedisTransport;
+import io.orcastrike.report.ProgressLog;
 import io.orcastrike.report.ResultFiles;
+import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.spi.IntervalSink;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
@@ -21,10 +25,12 @@ import java.net.URL;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
@@ -99,10 +105,41 @@ class OrcaAutoConfigurationTest {
             });
   }
 
+  static List<ResultSink> sinksWithRunState() {
+    ResultSink own =
+        new ResultSink() {
+          @Override
+          public String name() {
+            return "own";
+          }
+
+          @Override
+          public boolean keepsRunState() {
+            return true;
+          }
+
+          @Override
+          public void ended(RunReport report) {}
+        };
+    return List.of(
+        own,
+        ResultFiles.under(Path.of("runs")),
+        new ProgressLog(line -> {}),
+        IntervalSink.required(new ResultJson(Path.of("runs"))));
+  }
+
   @Test
-  void rejectsSingletonOfASinkThatServesOneRun() {
+  void acceptsSingletonOfABuiltInSinkWithoutRunState() {
     application
-        .withBean("files", ResultSink.class, () -> ResultFiles.under(Path.of("runs")))
+        .withBean(ResultSink.class, () -> new ResultJson(Path.of("latest")))
+        .run(context -> assertThat(context).hasNotFailed());
+  }
+
+  @ParameterizedTest
+  @MethodSource("sinksWithRunState")
+  void rejectsSingletonOfASinkThatServesOneRun(ResultSink sink) {
+    application
+        .withBean("files", ResultSink.class, () -> sink)
         .run(
             context ->
                 assertThat(context)

@@ -66,6 +66,11 @@ public final class LivePage implements ResultSink {
   }
 
   @Override
+  public boolean keepsRunState() {
+    return true;
+  }
+
+  @Override
   public void started(RunInfo info) {
     state.started(info);
   }
