@@ -97,11 +97,16 @@ public final class OrcaRuns implements AutoCloseable {
     Run run;
     try {
       run = startWithSinks(builder);
-    } catch (TestNotFoundException | RuntimeException | Error e) {
+    } catch (Throwable e) {
       release();
       throw e;
     }
-    register(run);
+    if (!register(run)) {
+      // close() does not know this run, which must end before Spring destroys its sinks.
+      run.abort(Verdict.INTERRUPTED, SHUTTING_DOWN);
+      await(List.of(run), AFTER_ABORT);
+      throw new RejectedExecutionException(SHUTTING_DOWN);
+    }
     return run;
   }
 
@@ -114,10 +119,12 @@ public final class OrcaRuns implements AutoCloseable {
     beans.forEach(builder::sink);
     try {
       return builder.start();
-    } catch (TestNotFoundException | RuntimeException | Error e) {
+    } catch (Throwable e) {
       for (ResultSink unused : beans) {
         try {
           unused.close();
+        } catch (InterruptedException closing) {
+          Thread.currentThread().interrupt();
         } catch (Exception closing) {
           e.addSuppressed(closing);
         }
@@ -142,15 +149,15 @@ public final class OrcaRuns implements AutoCloseable {
     starting--;
   }
 
-  private synchronized void register(Run run) {
+  private synchronized boolean register(Run run) {
     release();
     if (closed) {
-      run.abort(Verdict.INTERRUPTED, SHUTTING_DOWN);
-      throw new RejectedExecutionException(SHUTTING_DOWN);
+      return false;
     }
     List<Run> ended = runs.stream().filter(OrcaRuns::hasEnded).toList();
     runs.removeAll(ended.subList(0, Math.max(0, ended.size() - MAX_ENDED)));
     runs.add(run);
+    return true;
   }
 
   /** Returns the active runs and the latest 100 that have ended, oldest first. */
@@ -189,15 +196,15 @@ public final class OrcaRuns implements AutoCloseable {
       closed = true;
     }
     active().forEach(run -> run.stop(Verdict.INTERRUPTED, SHUTTING_DOWN));
-    awaitAll(properties.shutdownTimeout());
+    await(active(), properties.shutdownTimeout());
     active().forEach(run -> run.abort(Verdict.INTERRUPTED, SHUTTING_DOWN));
-    awaitAll(AFTER_ABORT);
+    await(active(), AFTER_ABORT);
     active().forEach(run -> LOG.warn("run {} did not end in time; its result is lost", run.id()));
   }
 
-  private void awaitAll(Duration max) {
+  private static void await(List<Run> runs, Duration max) {
     long deadline = System.nanoTime() + max.toNanos();
-    for (Run run : active()) {
+    for (Run run : runs) {
       try {
         run.await(Duration.ofNanos(deadline - System.nanoTime()));
       } catch (IllegalStateException e) {

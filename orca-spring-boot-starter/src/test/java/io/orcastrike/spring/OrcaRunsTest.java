@@ -142,18 +142,50 @@ class OrcaRunsTest {
 
   @Test
   void rejectsARunThatWasLoadingWhenShutdownBegan() {
-    application.run(
-        context -> {
-          OrcaRuns runs = context.getBean(OrcaRuns.class);
-          LoadTest test =
-              parameters -> {
-                runs.close();
-                return plan(1);
-              };
+    application
+        .withBean(Recorder.class, Recorder::new)
+        .run(
+            context -> {
+              OrcaRuns runs = context.getBean(OrcaRuns.class);
+              LoadTest test =
+                  parameters -> {
+                    runs.close();
+                    return plan(1);
+                  };
 
-          assertThatThrownBy(() -> runs.start(builder(test)))
-              .isInstanceOf(RejectedExecutionException.class);
-        });
+              assertThatThrownBy(() -> runs.start(builder(test)))
+                  .isInstanceOf(RejectedExecutionException.class);
+              assertThat(recorders.getFirst().calls).containsExactly("ended");
+            });
+  }
+
+  @Test
+  void keepsAnInterruptWhileClosingTheSinksOfARunThatDidNotStart() {
+    ResultSink interrupted =
+        new ResultSink() {
+          @Override
+          public String name() {
+            return "interrupted";
+          }
+
+          @Override
+          public void ended(RunReport report) {}
+
+          @Override
+          public void close() throws InterruptedException {
+            throw new InterruptedException();
+          }
+        };
+    application
+        .withBean(ResultSink.class, () -> interrupted, bean -> bean.setScope("prototype"))
+        .run(
+            context -> {
+              assertThatThrownBy(
+                      () -> context.getBean(OrcaRuns.class).start("com.acme:forbidden:1"))
+                  .isInstanceOf(TestNotFoundException.class);
+
+              assertThat(Thread.interrupted()).isTrue();
+            });
   }
 
   @Test
