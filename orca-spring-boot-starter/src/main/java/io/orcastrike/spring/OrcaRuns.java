@@ -10,7 +10,6 @@ import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
@@ -41,9 +40,9 @@ public final class OrcaRuns implements AutoCloseable {
   private final Optional<Swarm> swarm;
   private final SinkBeans sinks;
   private final OrcaProperties properties;
+  private final RecentRuns runs = new RecentRuns(MAX_ENDED);
 
   // Guarded by this, which is never held while waiting.
-  private final List<Run> runs = new ArrayList<>();
   private int starting;
   private boolean closed;
 
@@ -137,7 +136,7 @@ public final class OrcaRuns implements AutoCloseable {
     if (closed) {
       throw new RejectedExecutionException(SHUTTING_DOWN);
     }
-    if (starting + active().size() >= properties.maxRuns()) {
+    if (starting + runs.active().size() >= properties.maxRuns()) {
       throw new RejectedExecutionException(
           "limit of %s concurrent runs reached: stop one, wait, or raise orca.max-runs"
               .formatted(properties.maxRuns()));
@@ -154,32 +153,18 @@ public final class OrcaRuns implements AutoCloseable {
     if (closed) {
       return false;
     }
-    List<Run> ended = runs.stream().filter(OrcaRuns::hasEnded).toList();
-    runs.removeAll(ended.subList(0, Math.max(0, ended.size() - MAX_ENDED)));
     runs.add(run);
     return true;
   }
 
   /** Returns the active runs and the latest 100 that have ended, oldest first. */
-  public synchronized List<Run> all() {
-    return List.copyOf(runs);
+  public List<Run> all() {
+    return runs.all();
   }
 
   /** Returns the run with this id, if it is among {@link #all()}. */
   public Optional<Run> find(String id) {
     return all().stream().filter(run -> run.id().equals(id)).findFirst();
-  }
-
-  private List<Run> active() {
-    return all().stream().filter(run -> !hasEnded(run)).toList();
-  }
-
-  private static boolean hasEnded(Run run) {
-    try {
-      return run.report().isPresent();
-    } catch (IllegalStateException leaderFailed) {
-      return true; // which the run reports to its owner
-    }
   }
 
   /**
@@ -195,11 +180,12 @@ public final class OrcaRuns implements AutoCloseable {
       }
       closed = true;
     }
-    active().forEach(run -> run.stop(Verdict.INTERRUPTED, SHUTTING_DOWN));
-    await(active(), properties.shutdownTimeout());
-    active().forEach(run -> run.abort(Verdict.INTERRUPTED, SHUTTING_DOWN));
-    await(active(), AFTER_ABORT);
-    active().forEach(run -> LOG.warn("run {} did not end in time; its result is lost", run.id()));
+    runs.active().forEach(run -> run.stop(Verdict.INTERRUPTED, SHUTTING_DOWN));
+    await(runs.active(), properties.shutdownTimeout());
+    runs.active().forEach(run -> run.abort(Verdict.INTERRUPTED, SHUTTING_DOWN));
+    await(runs.active(), AFTER_ABORT);
+    runs.active()
+        .forEach(run -> LOG.warn("run {} did not end in time; its result is lost", run.id()));
   }
 
   private static void await(List<Run> runs, Duration max) {

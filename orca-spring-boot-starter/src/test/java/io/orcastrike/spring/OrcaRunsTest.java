@@ -93,6 +93,24 @@ class OrcaRunsTest {
   }
 
   @Test
+  void keepsTheRunsThatEndedLast() throws Exception {
+    RecentRuns recent = new RecentRuns(1);
+    Run soak = endless().start();
+    try (soak) {
+      recent.add(soak);
+      Run brief = once().start();
+      recent.add(brief);
+      brief.await();
+
+      assertThat(recent.all()).containsExactly(soak, brief);
+      assertThat(recent.active()).containsExactly(soak);
+    }
+
+    assertThat(recent.all()).containsExactly(soak);
+    assertThat(recent.active()).isEmpty();
+  }
+
+  @Test
   void endsRunsBeforeAnyLifecycleBeanIsStopped() {
     AtomicBoolean endedFirst = new AtomicBoolean();
     application
