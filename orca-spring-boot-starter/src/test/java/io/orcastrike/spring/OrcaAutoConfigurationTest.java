@@ -28,11 +28,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 class OrcaAutoConfigurationTest {
@@ -166,6 +171,17 @@ class OrcaAutoConfigurationTest {
               context.getStartupFailure().printStackTrace(new PrintWriter(trace));
               assertThat(trace.toString()).contains(message).doesNotContain("hunter2");
             });
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void showsNoPasswordInTheAnalysisOfAFailedStart(CapturedOutput output) {
+    var invalid =
+        new SpringApplicationBuilder(OrcaAutoConfiguration.class).web(WebApplicationType.NONE);
+
+    assertThatThrownBy(() -> invalid.run("--orca.max-runs=0", "--orca.redis-password=hunter2"))
+        .hasRootCauseInstanceOf(IllegalArgumentException.class);
+    assertThat(output).contains("FAILED TO START", "orca.max-runs must").doesNotContain("hunter2");
   }
 
   @Test
