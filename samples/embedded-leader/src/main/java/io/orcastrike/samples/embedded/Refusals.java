@@ -9,7 +9,7 @@ import org.springframework.http.ProblemDetail;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/** Says why a run does not begin: Orca's own texts name the rule, the value and what to do. */
+/** Returns Orca's error messages to the client when a request is rejected. */
 @RestControllerAdvice
 final class Refusals {
 

@@ -4,11 +4,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a run is asked for with, as JSON.
+ * The JSON body of a request to start a run.
  *
  * @param test a name of the application's own, or Maven coordinates
  * @param parameters of the test
- * @param drones among how many the load is divided; 1 by default
+ * @param drones how many drones share the load; 1 by default
  */
 record RunRequest(String test, @Nullable Map<String, String> parameters, @Nullable Integer drones) {
   RunRequest {

@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
-/** Starts runs, shows how they stand, and steers them, over HTTP. */
+/** Starts runs, shows their status, and steers them, over HTTP. */
 @RestController
 @RequestMapping("/runs")
 final class RunsController {
@@ -43,7 +43,7 @@ final class RunsController {
     this.folder = Path.of(folder);
   }
 
-  /** What a run is to do: {@code pause}, {@code resume}, {@code rate 1.5}, as the CLI has it. */
+  /** A steering command, such as {@code pause}, {@code resume} or {@code rate 1.5}. */
   record Command(String command) {
     Command {
       if (command == null) {
@@ -112,7 +112,7 @@ final class RunsController {
         .body(answer);
   }
 
-  /** Also of runs that an earlier start of this application has made. */
+  /** Returns the HTML report, even of a run from before the application was restarted. */
   @GetMapping("/{id:\\d{8}-\\d{6}-[0-9a-f]{4}}/report")
   ResponseEntity<Resource> report(@PathVariable String id) {
     Path page = folder.resolve(id).resolve("report.html");
