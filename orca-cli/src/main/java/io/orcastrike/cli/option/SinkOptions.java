@@ -60,7 +60,9 @@ public final class SinkOptions {
       description = "Where it runs, as service.environment, e.g. staging.")
   String environment = "";
 
-  @Mixin private ElasticsearchOptions servers = new ElasticsearchOptions();
+  @SuppressWarnings("UnusedVariable") // providers read these options by name
+  @Mixin
+  private ElasticsearchOptions servers = new ElasticsearchOptions();
 
   @Mixin public PluginOptions plugins = new PluginOptions();
 
