@@ -209,7 +209,9 @@ class HttpCallTest {
         exchange ->
             Target.answer(exchange, 200, "data: a\n\n", "Content-Type", "text/event-stream"));
 
-    user.step("news").status(204).events("GET", "/news").close();
+    try (EventStream news = user.step("news").status(204).events("GET", "/news")) {
+      assertThat(news.next().data()).isEqualTo("a");
+    }
 
     assertThat(it.failedSteps()).isEmpty();
   }
