@@ -55,6 +55,7 @@ class JqRecipesTest {
   void passesOnlyIfStepsWereMeasuredAndFast() throws Exception {
     jq(2, passed(step(millis(120))), 0);
     jq(2, passed(step(millis(120)), step(millis(600))), 1);
+    jq(2, passed(step(millis(120)), step("pay > connect", millis(600))), 0);
     jq(2, passed(step(Distribution.EMPTY)), 1);
     jq(2, passed(), 1);
     jq(2, SampleReports.neverBegan(), 1);
@@ -78,7 +79,11 @@ class JqRecipesTest {
   }
 
   private static SeriesStats step(Distribution times) {
-    SeriesKey key = new SeriesKey("buyers", "buy", "pay", IterationOutcome.SUCCEEDED, false);
+    return step("pay", times);
+  }
+
+  private static SeriesStats step(String name, Distribution times) {
+    SeriesKey key = new SeriesKey("buyers", "buy", name, IterationOutcome.SUCCEEDED, false);
     return new SeriesStatsData(key, Distribution.EMPTY, times, 0);
   }
 
