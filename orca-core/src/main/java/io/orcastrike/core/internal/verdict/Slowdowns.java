@@ -73,7 +73,8 @@ final class Slowdowns {
   }
 
   /**
-   * Returns the slowdown of the worst step. A scenario without steps counts as one step.
+   * Returns the slowdown of the worst step. A scenario without steps counts as one step. If no step
+   * is behind, the whole iterations of users may still be.
    *
    * @param allowances for each step, what it is allowed; empty to leave the step out
    */
@@ -83,10 +84,41 @@ final class Slowdowns {
             .filter(Selection::isStep)
             .map(SeriesKey::scenario)
             .collect(Collectors.toSet());
+    Predicate<SeriesKey> isWhole = key -> key.isIteration() && withSteps.contains(key.scenario());
+    Optional<StepHistory.Slowdown> step = worst(isWhole.negate(), allowances);
+    return step.filter(Slowdowns::isBehind)
+        .or(() -> worst(isWhole, key -> ofIterations(key, allowances)).filter(Slowdowns::isBehind))
+        .or(() -> step);
+  }
+
+  private static boolean isBehind(StepHistory.Slowdown slowdown) {
+    return slowdown.atLeast() >= StepHistory.BEHIND;
+  }
+
+  /**
+   * Many short steps can together exceed a threshold on their scenario's time, which misses that
+   * with users. So such iterations are judged too, and are allowed what any of their steps is.
+   */
+  private Optional<Allowance> ofIterations(
+      SeriesKey iterations, Function<SeriesKey, Optional<Allowance>> allowances) {
+    if (!withUsers.contains(iterations.workload())
+        || allowances.apply(iterations).orElse(Allowance.NONE).equals(Allowance.NONE)) {
+      return Optional.empty();
+    }
+    return histories.keySet().stream()
+        .filter(key -> key.workload().equals(iterations.workload()))
+        .filter(key -> key.scenario().equals(iterations.scenario()))
+        .map(allowances)
+        .reduce((one, other) -> one.flatMap(allowed -> other.map(allowed::max)))
+        .orElseThrow();
+  }
+
+  private Optional<StepHistory.Slowdown> worst(
+      Predicate<SeriesKey> selected, Function<SeriesKey, Optional<Allowance>> allowances) {
     List<StepHistory.Slowdown> all = new ArrayList<>();
     histories.forEach(
         (key, history) -> {
-          if (!key.warmUp() && (!key.isIteration() || !withSteps.contains(key.scenario()))) {
+          if (!key.warmUp() && selected.test(key)) {
             allowances.apply(key).ifPresent(allowed -> all.addAll(of(key, history, allowed)));
           }
         });
@@ -157,7 +189,7 @@ final class Slowdowns {
                 steps.test(key) && !withUsers.contains(key.workload())
                     ? Optional.of(Allowance.NONE)
                     : Optional.empty())
-        .filter(slowdown -> slowdown.atLeast() >= StepHistory.BEHIND)
+        .filter(Slowdowns::isBehind)
         .isPresent();
   }
 }

@@ -73,6 +73,11 @@ final class StepHistory {
    */
   record Allowance(long floorMicros, long seconds) {
     static final Allowance NONE = new Allowance(0, 0);
+
+    Allowance max(Allowance other) {
+      return new Allowance(
+          Math.max(floorMicros, other.floorMicros), Math.max(seconds, other.seconds));
+    }
   }
 
   /** Adds the calls that ended in a second, and by how much the drones may have delayed them. */

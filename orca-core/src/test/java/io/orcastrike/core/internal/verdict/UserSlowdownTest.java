@@ -73,6 +73,30 @@ class UserSlowdownTest {
         .isEqualTo(Verdict.PASSED);
   }
 
+  /** As above, but the time is spread over five steps, each of which stays below a second. */
+  private static ScriptedRun slowingInShortSteps(Threshold... thresholds) {
+    return new ScriptedRun(ScriptedRun.plan(USERS, thresholds), 1)
+        .seconds(10, s -> s.iterations(120, 0, 50).step("page", 600, 0, 10))
+        .idle(3)
+        .seconds(30, s -> s.iterations(2, 0, 3_000).step("page", 10, 0, 600));
+  }
+
+  @Test
+  void failsShortStepsThatTogetherExceedTheThresholdOfTheirScenario() {
+    ScriptedRun run = slowingInShortSteps(p95().below(ofMillis(500)));
+
+    assertThat(run.state()).isEqualTo(State.PASSED);
+    assertThat(run.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(run.result("slowdown").explanation()).startsWith("scenario \"a\" slowed to 3 s");
+  }
+
+  @Test
+  void acceptsShortStepsThatNoThresholdOfTheirScenarioForbids() {
+    assertThat(slowingInShortSteps().verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(slowingInShortSteps(p95().below(ofMillis(3_100))).verdict())
+        .isEqualTo(Verdict.PASSED);
+  }
+
   @Test
   void isReplacedByAThresholdOnSlowdown() {
     assertThat(slowingDown(USERS, Metric.slowdown().below(7)).verdict()).isEqualTo(Verdict.PASSED);
