@@ -219,7 +219,7 @@ public record DebugRun(
       }
     }
     if (!unsent.isEmpty()) {
-      warnings.add(UnsentSteps.describe(unsent));
+      warnings.add(UnsentSteps.warning(unsent));
     }
     missingNames(test.plan().plan(), results)
         .forEach(text -> warnings.add(test.mask().apply(text)));

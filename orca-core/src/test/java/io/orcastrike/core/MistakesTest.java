@@ -31,6 +31,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -40,8 +44,13 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class MistakesTest {
   private static final Duration LONG = Duration.ofHours(1);
-  private static final String REMEDY =
-      "; end each call with a method that sends it, such as post or await";
+
+  private static String unrecorded(String steps) {
+    return "never sent, or not finished when the iteration ended: "
+        + steps
+        + "; end each call with a method that sends it, such as post or await, and wait for threads"
+        + " that the scenario starts";
+  }
 
   private static Orca.Builder few(Scenario.Body body) {
     return new Script().load(iterations(12).users(3), body).run();
@@ -87,12 +96,39 @@ class MistakesTest {
             });
     RunReport report = run.drones(2).start().await();
 
-    String text = "built but never sent: a call without a step name, step \"order\"" + REMEDY;
+    String text = unrecorded("a call without a step name, step \"order\"");
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(report.reasons())
         .isEqualTo(warningsOf(report))
         .containsExactly(Notice.of(Notice.Kind.TEST, text));
     assertThat(DebugRun.of(run).warnings()).containsExactly(text);
+  }
+
+  @Test
+  void warnsOfStepThatOutlastsItsIteration() throws Exception {
+    CountDownLatch nextIteration = new CountDownLatch(1);
+    CountDownLatch inStep = new CountDownLatch(1);
+    AtomicReference<Thread> forgotten = new AtomicReference<>();
+    Scenario.Body body =
+        it -> {
+          Script.step(it);
+          if (forgotten.get() == null) {
+            Callable<Boolean> late =
+                () -> {
+                  inStep.countDown();
+                  return nextIteration.await(1, TimeUnit.MINUTES);
+                };
+            forgotten.set(Thread.startVirtualThread(new FutureTask<>(() -> it.step("pay", late))));
+            inStep.await();
+          } else {
+            nextIteration.countDown();
+            forgotten.get().join();
+          }
+        };
+    RunReport report = new Script().load(iterations(2).users(1), body).run().start().await();
+
+    assertThat(report.reasons())
+        .containsExactly(Notice.of(Notice.Kind.TEST, unrecorded("step \"pay\"")));
   }
 
   @Test

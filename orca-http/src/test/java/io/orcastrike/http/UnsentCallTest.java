@@ -64,6 +64,6 @@ class UnsentCallTest {
     assertThat(run.warnings())
         .singleElement()
         .asString()
-        .startsWith("built but never sent: step \"order\";");
+        .startsWith("never sent, or not finished when the iteration ended: step \"order\";");
   }
 }

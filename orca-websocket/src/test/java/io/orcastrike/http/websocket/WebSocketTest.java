@@ -73,7 +73,7 @@ class WebSocketTest {
       assertThat(DebugRun.of(Orca.test(() -> parameters -> plan)).warnings())
           .singleElement()
           .asString()
-          .startsWith("built but never sent: step \"reply\";");
+          .startsWith("never sent, or not finished when the iteration ended: step \"reply\";");
     }
   }
 

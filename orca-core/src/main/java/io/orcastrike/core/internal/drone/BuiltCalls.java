@@ -2,7 +2,6 @@ package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.core.internal.recorder.UnsentSteps;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +39,7 @@ final class BuiltCalls {
     private static final long serialVersionUID = 1L;
 
     UnsentCallException(String step) {
-      super(UnsentSteps.describe(List.of(step)), null, false, false);
+      super(UnsentSteps.failure(step), null, false, false);
     }
   }
 

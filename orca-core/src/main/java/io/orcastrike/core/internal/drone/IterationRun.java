@@ -57,6 +57,9 @@ public final class IterationRun implements Iteration, ClientIteration {
   private volatile @Nullable Thread thread;
   private volatile long start;
 
+  /** Whether the body has returned, rather than thrown or been cut. */
+  private volatile boolean returned;
+
   /** The poll that the iteration's own thread is in. */
   private volatile @Nullable Polling polling;
 
@@ -119,7 +122,8 @@ public final class IterationRun implements Iteration, ClientIteration {
     }
     failure = endActions.run(failure);
     if (ended.compareAndSet(false, true)) {
-      failure = failure == null ? calls.end(workload.unsent()) : failure;
+      returned = failure == null;
+      failure = returned ? calls.end(workload.unsent()) : failure;
       Shortage.of(failure).ifPresent(workload::recordShortage);
       record(outcomeOf(failure), failure);
     }
@@ -310,6 +314,9 @@ public final class IterationRun implements Iteration, ClientIteration {
       listener.stepEnded(mark.name(), Duration.ofNanos(took), failure);
     }
     if (ended.get()) {
+      if (returned) {
+        workload.unsent().add(mark.name());
+      }
       return "";
     }
     IterationOutcome outcome = outcomeOf(failure);

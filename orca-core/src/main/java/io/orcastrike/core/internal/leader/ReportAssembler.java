@@ -284,7 +284,7 @@ final class ReportAssembler {
     List<String> steps = lasts.stream().flatMap(last -> last.unsent().stream()).toList();
     return steps.isEmpty()
         ? Optional.empty()
-        : Optional.of(Notice.of(Kind.TEST, UnsentSteps.describe(steps)));
+        : Optional.of(Notice.of(Kind.TEST, UnsentSteps.warning(steps)));
   }
 
   private static long notReached(Map<String, Totals> workloads, Schedule schedule) {

@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
 /**
- * The first few steps whose calls were built but never sent. A call without a name is the empty
- * string.
+ * The first few steps whose calls were built but never sent, or that outlasted their iteration. A
+ * call without a name is the empty string.
  *
  * <p>Safe for use by many threads.
  */
@@ -20,6 +20,8 @@ public final class UnsentSteps {
   public static final int MAX_NAMES = 10;
 
   private static final int MAX_LENGTH = 200;
+  private static final String REMEDY =
+      "end each call with a method that sends it, such as post or await";
 
   private final Set<String> names = ConcurrentHashMap.newKeySet();
 
@@ -39,15 +41,25 @@ public final class UnsentSteps {
         .toList();
   }
 
-  /** Says that the calls of some steps were not sent, and what to do. */
-  public static String describe(Collection<String> steps) {
-    return "built but never sent: %s; end each call with a method that sends it, such as post or await"
+  /** Returns the error of an iteration that sent none of its calls. */
+  public static String failure(String step) {
+    return "built but never sent: %s; %s".formatted(name(step), REMEDY);
+  }
+
+  /** Returns the warning that some steps were not recorded. */
+  public static String warning(Collection<String> steps) {
+    return "never sent, or not finished when the iteration ended: %s; %s, and wait for threads that the scenario starts"
         .formatted(
             steps.stream()
                 .distinct()
                 .sorted()
                 .limit(MAX_NAMES)
-                .map(step -> step.isEmpty() ? "a call without a step name" : "step \"" + step + '"')
-                .collect(joining(", ")));
+                .map(UnsentSteps::name)
+                .collect(joining(", ")),
+            REMEDY);
+  }
+
+  private static String name(String step) {
+    return step.isEmpty() ? "a call without a step name" : "step \"" + step + '"';
   }
 }
