@@ -109,7 +109,7 @@ public final class Cleanup {
     int late = open.size() - resourcesBeforeLoad;
     if (late >= MANY_RESOURCES) {
       warnings.add(
-          "%s were opened during the load, and stayed open until its end; open clients once in prepare"
+          "%s were opened during the load, and stayed open until its end; unless each user needs its own, open clients once in prepare"
               .formatted(Formats.plural(late, "resource")));
     }
     Queue<String> failures = new ConcurrentLinkedQueue<>();
