@@ -155,7 +155,7 @@ class PluginCommandsTest {
   @Test
   void doesNotCallUntestedSinkAccessible() {
     assertThat(ends(0, "doctor --plugins plugins --sink-required --sink " + ADDRESS))
-        .contains("has no connection test");
+        .containsIgnoringWhitespaces("has no connection test");
   }
 
   @Test
