@@ -2,6 +2,7 @@ package io.orcastrike.api.client;
 
 import io.orcastrike.api.Iteration;
 import java.time.Duration;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
@@ -101,4 +102,19 @@ public interface ClientIteration {
    * @throws ExecutionException if the work failed
    */
   <T> T pauseUntil(Future<T> work) throws InterruptedException, ExecutionException;
+
+  /**
+   * Counts a socket or stream as opened. By default, a run fails if too many of them are lost.
+   * Pooled connections are not reported.
+   *
+   * @param protocol what reports and counters call it, such as {@code websocket}
+   */
+  ConnectionRecorder opened(String protocol);
+
+  /**
+   * Returns a stage that completes when the load ends for this user: at the end of its workload,
+   * when a ramp down removes the user, or when the run is stopped. It may never complete once the
+   * iteration has ended. Dependent actions must not block.
+   */
+  CompletionStage<?> loadEnd();
 }

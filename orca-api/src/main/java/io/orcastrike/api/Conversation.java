@@ -1,0 +1,40 @@
+package io.orcastrike.api;
+
+import java.io.IOException;
+
+/**
+ * A long-lived connection: a WebSocket, a STOMP session, an event stream or a gRPC stream. Messages
+ * are buffered from the start, each with its arrival time.
+ *
+ * <p>It is closed with the iteration that opened it, unless the client's {@code keep} method
+ * carries it over. An end that the test did not ask for is counted with its reason. If that end is
+ * not a normal one, the connection is <em>lost</em>, which also fails the iteration.
+ *
+ * <p>Only Orca implements this interface, and methods may be added to it.
+ *
+ * @param <M> the type of the messages
+ */
+public interface Conversation<M> extends AutoCloseable {
+  /** Starts a timed wait for a message, with the given step name. */
+  Wait<M> step(String name);
+
+  /**
+   * Holds the connection until the load ends for this user, or the server ends it normally. The
+   * time is excluded like a {@linkplain Iteration#pause pause}. Messages that arrive meanwhile are
+   * counted and timed, but not buffered.
+   *
+   * @throws IOException as soon as the connection is lost
+   */
+  void hold() throws IOException, InterruptedException;
+
+  /** Tells whether the connection is open. Buffered messages can be awaited even if it is not. */
+  boolean isOpen();
+
+  /**
+   * Ends the connection. From then on, it is no failure if the server ends it first.
+   *
+   * @throws IOException if the connection was lost and no other method has thrown for that
+   */
+  @Override
+  void close() throws IOException;
+}

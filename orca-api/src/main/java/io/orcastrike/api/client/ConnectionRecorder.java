@@ -1,0 +1,43 @@
+package io.orcastrike.api.client;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records what happens on one socket or stream. {@link ClientIteration#opened} returns it.
+ *
+ * <p>It outlives the iteration that opened the connection. Whether something belongs to the warm-up
+ * depends on when it happens.
+ *
+ * <p>Safe for use by many threads, including event loops. Only Orca implements this interface, and
+ * methods may be added to it.
+ */
+public interface ConnectionRecorder {
+  /** Adds to the counter {@code <protocol> messages sent}. */
+  void sent();
+
+  /** Adds to the counter {@code <protocol> messages received}. */
+  void received();
+
+  /** Adds to {@code <protocol> messages dropped}, for a message that left a full buffer unread. */
+  void dropped();
+
+  /** Adds to {@code <protocol> reconnects}, for a connection that replaces an earlier one. */
+  void reconnected();
+
+  /**
+   * Records a step in the scenario that opened the connection, even if the iteration has ended.
+   * Otherwise as {@link ClientIteration#timed}.
+   */
+  void timed(String name, long beginNanos, long endNanos, @Nullable Throwable failure);
+
+  /**
+   * Counts a normal end that the test did not ask for. Only a connection's first end counts, and
+   * one that the test asked for is not reported at all.
+   *
+   * @param reason a few words by which ends are grouped, such as {@code close code 1000}
+   */
+  void ended(String reason);
+
+  /** Counts the loss of the connection; otherwise as {@link #ended}. */
+  void lost(String reason);
+}

@@ -1,0 +1,152 @@
+package io.orcastrike.api.internal;
+
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Wait;
+import io.orcastrike.api.client.BuiltCall;
+import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.ResponseDetails;
+import io.orcastrike.api.internal.MessageBuffer.Message;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The wait of every conversation.
+ *
+ * <p>Used by one thread, once.
+ *
+ * @param <M> the type of the messages
+ */
+public class MessageWait<M> implements Wait<M> {
+  /** How long a wait lasts unless the client or the step sets a timeout. */
+  public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+
+  private final ConversationState<M> state;
+  private final String name;
+  private final Function<? super M, String> text;
+  private final BuiltCall built;
+  private final List<Iteration.Action> triggers = new ArrayList<>(1);
+  private Duration timeout = DEFAULT_TIMEOUT;
+  private @Nullable Duration repeat;
+
+  /**
+   * Creates a wait.
+   *
+   * @param text shows a message. It must not clip text, since half a secret would not be masked
+   */
+  public MessageWait(ConversationState<M> state, String name, Function<? super M, String> text) {
+    this.state = state;
+    this.name = name;
+    this.text = text;
+    this.built = state.iteration().forClient().built(name);
+  }
+
+  /** Returns the time, or throws {@link IllegalArgumentException} unless it is 1 ms to 1 day. */
+  public static Duration requireTime(String name, Duration time) {
+    if (time.compareTo(Duration.ofMillis(1)) < 0 || time.compareTo(Duration.ofDays(1)) > 0) {
+      throw new IllegalArgumentException("%s must be 1 ms to 1 day, was %s".formatted(name, time));
+    }
+    return time;
+  }
+
+  @Override
+  public final MessageWait<M> timeout(Duration limit) {
+    timeout = requireTime("timeout", limit);
+    return this;
+  }
+
+  @Override
+  public final MessageWait<M> after(Iteration.Action trigger) {
+    triggers.add(trigger);
+    return this;
+  }
+
+  /** Runs the triggers again at this interval while there is no match. */
+  public final MessageWait<M> repeating(Duration interval) {
+    repeat = interval;
+    return this;
+  }
+
+  @Override
+  public final M await(Condition<? super M> wanted) throws Exception {
+    built.sent();
+    Iteration iteration = state.iteration();
+    ClientIteration client = iteration.forClient();
+    return iteration.step(
+        name,
+        () -> {
+          long begin = System.nanoTime();
+          Message<M> match = match(begin, wanted);
+          client.exchange(
+              () -> "received from " + state.name() + "\n" + text.apply(match.content()));
+          long now = System.nanoTime();
+          client.stepEnded(Duration.ofNanos(Math.min(now - match.arrived(), now - begin)));
+          return match.content();
+        });
+  }
+
+  private Message<M> match(long begin, Condition<? super M> wanted) throws Exception {
+    long deadline = begin + timeout.toNanos();
+    Condition<Message<M>> matches =
+        message ->
+            (triggers.isEmpty() || message.arrived() - begin >= 0)
+                && wanted.test(message.content());
+    try (MessageBuffer<M>.Cursor cursor = state.buffer().cursor()) {
+      do {
+        for (Iteration.Action trigger : triggers) {
+          trigger.run();
+        }
+        long until = repeat == null ? deadline : System.nanoTime() + repeat.toNanos();
+        Message<M> match = take(cursor, matches, until - deadline < 0 ? until : deadline);
+        if (match != null) {
+          return match;
+        }
+      } while (repeat != null && System.nanoTime() - deadline < 0);
+    }
+    String timedOut =
+        "wait on %s timed out after %s".formatted(state.name(), Formats.duration(timeout));
+    M last = state.buffer().newest();
+    throw last == null
+        ? new WaitTimeoutException(timedOut + ": no message", "")
+        : new WaitTimeoutException(
+            timedOut + ": no buffered message matched in time", text.apply(last));
+  }
+
+  /**
+   * Takes a match, or returns null at the deadline. It throws if the connection has ended, so a
+   * protocol that reconnects overrides it.
+   */
+  protected @Nullable Message<M> take(
+      MessageBuffer<M>.Cursor cursor, Condition<Message<M>> wanted, long deadline)
+      throws Exception {
+    Message<M> match = cursor.take(wanted, deadline);
+    if (match == null && !state.isOpen()) {
+      throw state.failure();
+    }
+    return match;
+  }
+
+  private static final class WaitTimeoutException extends TimeoutException
+      implements ResponseDetails {
+    private static final long serialVersionUID = 1;
+    private final String last;
+
+    WaitTimeoutException(String message, String last) {
+      super(message);
+      this.last = last;
+    }
+
+    @Override
+    public int status() {
+      return 0;
+    }
+
+    @Override
+    public String responseText() {
+      return last;
+    }
+  }
+}
