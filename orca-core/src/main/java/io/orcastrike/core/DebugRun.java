@@ -323,6 +323,11 @@ public record DebugRun(
       case IterationEvent.Value value ->
           new IterationEvent.Value(mask.apply(value.name()), value.value());
       case IterationEvent.Trace trace -> new IterationEvent.Trace(mask.apply(trace.id()));
+      case IterationEvent.Connection connection ->
+          new IterationEvent.Connection(
+              mask.apply(connection.protocol()),
+              connection.state(),
+              mask.apply(connection.reason()));
       case IterationEvent.Pause pause -> pause;
       case IterationEvent.Write write -> write;
     };

@@ -40,4 +40,21 @@ public sealed interface IterationEvent {
 
   /** A value of a distribution was recorded. */
   record Value(String name, long value) implements IterationEvent {}
+
+  /**
+   * A socket or stream was opened, or came to an end that the test did not ask for.
+   *
+   * @param reason why it ended; empty if it was opened
+   */
+  record Connection(String protocol, State state, String reason) implements IterationEvent {
+    /** What happened to a connection. */
+    public enum State {
+      /** It was opened. */
+      OPENED,
+      /** The server ended it normally. */
+      ENDED,
+      /** It ended in any other way. */
+      LOST
+    }
+  }
 }

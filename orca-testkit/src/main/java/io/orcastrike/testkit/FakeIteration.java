@@ -6,6 +6,8 @@ import io.orcastrike.api.Ledger;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.core.internal.debug.StandaloneIteration;
 import io.orcastrike.result.IterationEvent;
+import io.orcastrike.result.IterationEvent.Connection;
+import io.orcastrike.result.IterationEvent.Connection.State;
 import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -47,6 +49,20 @@ public final class FakeIteration implements Iteration, AutoCloseable {
   public <T> FakeIteration withRow(Feeder<T> feeder, T row) {
     rows.put(feeder, row);
     return this;
+  }
+
+  /**
+   * Sets how long the load lasts from the first {@link io.orcastrike.api.Conversation#hold}; one
+   * second by default.
+   */
+  public FakeIteration withHold(Duration duration) {
+    standalone.holdFor(duration);
+    return this;
+  }
+
+  /** Ends the load now, and with it every hold. Any thread may call it. */
+  public void endLoad() {
+    standalone.endLoad();
   }
 
   /** Returns all that has happened up to now, in order. */
@@ -112,6 +128,25 @@ public final class FakeIteration implements Iteration, AutoCloseable {
         .filter(write -> write.ledger().equals(ledger.name()) && write.acknowledged())
         .map(IterationEvent.Write::id)
         .toList();
+  }
+
+  /** Returns the protocols of the sockets and streams that were opened, in order. */
+  public List<String> openedConnections() {
+    return connections(State.OPENED).map(Connection::protocol).toList();
+  }
+
+  /** Returns the reasons of the connections that the server ended normally, in order. */
+  public List<String> endedConnections() {
+    return connections(State.ENDED).map(Connection::reason).toList();
+  }
+
+  /** Returns the reasons of the connections that were lost, in order. */
+  public List<String> lostConnections() {
+    return connections(State.LOST).map(Connection::reason).toList();
+  }
+
+  private Stream<Connection> connections(State state) {
+    return all(Connection.class).filter(connection -> connection.state() == state);
   }
 
   private <E extends IterationEvent> Stream<E> all(Class<E> type) {

@@ -23,6 +23,7 @@ import io.orcastrike.spi.TestNotFoundException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** Runs each scenario once, or one iteration again, and prints every step. */
@@ -160,6 +161,8 @@ final class DebugRunPrinter {
   private static boolean isDetail(IterationEvent event) {
     return event instanceof IterationEvent.Exchange
         || event instanceof IterationEvent.Trace
+        || (event instanceof IterationEvent.Connection connection
+            && connection.state() == IterationEvent.Connection.State.OPENED)
         || (event instanceof IterationEvent.Step step && step.phase());
   }
 
@@ -177,6 +180,8 @@ final class DebugRunPrinter {
           "write " + write.ledger() + (write.acknowledged() ? "" : " (failed)");
       case IterationEvent.Count count -> "count " + count.name();
       case IterationEvent.Value value -> "value " + value.name();
+      case IterationEvent.Connection connection ->
+          connection.protocol() + " " + connection.state().name().toLowerCase(Locale.ROOT);
     };
   }
 
@@ -213,6 +218,14 @@ final class DebugRunPrinter {
           table.row(TextStyle.PLAIN, "count " + count.name(), Formats.count(count.amount()), "");
       case IterationEvent.Value value ->
           table.row(TextStyle.PLAIN, "value " + value.name(), Formats.count(value.value()), "");
+      case IterationEvent.Connection connection ->
+          table.row(
+              connection.state() == IterationEvent.Connection.State.LOST
+                  ? TextStyle.BAD
+                  : TextStyle.PLAIN,
+              kind(connection),
+              "",
+              connection.reason());
     }
   }
 

@@ -9,6 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +30,8 @@ final class EventLog implements IterationListener {
   /** Each thread's innermost open step. */
   private final Map<Thread, OpenStep> open = new HashMap<>();
 
+  private final CompletableFuture<Boolean> loadEnd = new CompletableFuture<>();
+  private volatile Duration hold = Duration.ofSeconds(1);
   private int skipped;
 
   private static final class OpenStep {
@@ -101,6 +106,21 @@ final class EventLog implements IterationListener {
     } else {
       events.add(event);
     }
+  }
+
+  @Override
+  public CompletionStage<?> loadEnd() {
+    return loadEnd
+        .completeOnTimeout(true, hold.toNanos(), TimeUnit.NANOSECONDS)
+        .minimalCompletionStage();
+  }
+
+  void holdFor(Duration duration) {
+    hold = duration;
+  }
+
+  void endLoad() {
+    loadEnd.complete(true);
   }
 
   private @Nullable OpenStep current() {

@@ -129,6 +129,16 @@ public final class StandaloneIteration implements AutoCloseable {
     log.happened(new IterationEvent.Pause(pause, true));
   }
 
+  /** Sets how long the load lasts once a client waits for its end; one second by default. */
+  public void holdFor(Duration duration) {
+    log.holdFor(duration);
+  }
+
+  /** Ends the load now. Any thread may call it. */
+  public void endLoad() {
+    log.endLoad();
+  }
+
   /** Ends the user and closes its state, and throws the first failure. */
   public void endUser() throws Exception {
     rethrow(user.end());

@@ -170,6 +170,7 @@ public final class DroneLoad {
       part.stoppedAt = now;
       part.run.inFlight().close();
       part.driver.end(); // wakes the users that wait for their next turn, so that they leave
+      part.run.loadEnd().end();
     }
     if (aborted) {
       part.run.inFlight().close();

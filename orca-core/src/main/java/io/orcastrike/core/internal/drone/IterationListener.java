@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.result.IterationEvent;
 import java.time.Duration;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** Follows an iteration outside of a load. It is called on the threads that use the iteration. */
@@ -17,6 +18,9 @@ public interface IterationListener {
 
   /** The iteration is about to pause. Returns for how long it should really wait. */
   Duration pausing(Duration asked);
+
+  /** Returns what stands for the end of the load. */
+  CompletionStage<?> loadEnd();
 
   /** Anything else has happened. */
   void happened(IterationEvent event);

@@ -12,6 +12,7 @@ import io.orcastrike.api.Scenario;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.ConnectionRecorder;
 import io.orcastrike.core.internal.drone.IterationTimer.Times;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.recorder.CountedErrors;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -59,6 +61,9 @@ public final class IterationRun implements Iteration, ClientIteration {
 
   /** Whether the body has returned, rather than thrown or been cut. */
   private volatile boolean returned;
+
+  /** Whether a client has asked for the end of the load. */
+  private volatile boolean holds;
 
   /** The poll that the iteration's own thread is in. */
   private volatile @Nullable Polling polling;
@@ -173,6 +178,10 @@ public final class IterationRun implements Iteration, ClientIteration {
   private boolean isWaiting() {
     Polling poll = polling;
     return timer.isPausing() || (poll != null && poll.isWaiting());
+  }
+
+  boolean holds() {
+    return holds;
   }
 
   boolean isPolling() {
@@ -467,6 +476,17 @@ public final class IterationRun implements Iteration, ClientIteration {
   @Override
   public <T> T pauseUntil(Future<T> work) throws InterruptedException, ExecutionException {
     return isOwnThread() ? timer.pauseUntil(work) : work.get();
+  }
+
+  @Override
+  public ConnectionRecorder opened(String protocol) {
+    return new OpenConnection(workload, protocol, number, user.number(), listener);
+  }
+
+  @Override
+  public CompletionStage<?> loadEnd() {
+    holds = true;
+    return listener == null ? workload.loadEnd().of(user.number()) : listener.loadEnd();
   }
 
   @Override

@@ -120,6 +120,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
         }
         int active = curve.active(run.profileAt(now));
         if (active != before || now >= nextPoll) {
+          run.loadEnd().limitTo(active);
           startUsers(active, now - run.t0());
           before = active;
           nextPoll = now + POLL_NANOS;

@@ -28,6 +28,7 @@ public final class WorkloadRun {
   private final WorkloadRecorder counts;
   private final List<ScenarioRecorder> scenarios;
   private final InFlight inFlight = new InFlight();
+  private final LoadEnd loadEnd = new LoadEnd();
 
   public WorkloadRun(
       Schedule schedule,
@@ -93,6 +94,10 @@ public final class WorkloadRun {
     return counts;
   }
 
+  LoadEnd loadEnd() {
+    return loadEnd;
+  }
+
   InFlight inFlight() {
     return inFlight;
   }
@@ -127,6 +132,9 @@ public final class WorkloadRun {
   }
 
   void ended(IterationRun iteration) {
+    if (iteration.holds()) {
+      loadEnd.forget(iteration.user());
+    }
     inFlight.end(iteration);
   }
 
