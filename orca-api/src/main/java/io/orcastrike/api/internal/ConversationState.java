@@ -7,6 +7,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +23,11 @@ public final class ConversationState<M> {
   private final String protocol;
   private final String name;
   private final MessageBuffer<M> buffer;
-  private final UserConversations owner;
+  private final AtomicBoolean closing = new AtomicBoolean();
   private volatile Iteration iteration;
   private volatile @Nullable ConnectionRecorder recorder;
   private volatile CompletableFuture<End> end = new CompletableFuture<>();
   private volatile Closeable goodbye = () -> {};
-  private volatile boolean closing;
   private volatile boolean kept;
   private volatile boolean expired;
 
@@ -48,8 +48,6 @@ public final class ConversationState<M> {
     this.protocol = protocol;
     this.name = name;
     this.buffer = buffer;
-    this.owner = UserConversations.of(iteration);
-    owner.add(this);
     iteration.forClient().onEnd(this::closeUnlessKept);
   }
 
@@ -109,7 +107,7 @@ public final class ConversationState<M> {
    * @param error what later waits and sends throw
    */
   public synchronized void ended(String reason, Supplier<? extends IOException> error) {
-    if (isOpen() && !closing) {
+    if (isOpen() && !isClosing()) {
       recorder().ended(reason);
     }
     finish(new End(false, error));
@@ -117,7 +115,7 @@ public final class ConversationState<M> {
 
   /** Reports any other end, which is a loss unless the test has begun to close. */
   public synchronized void lost(String reason, Supplier<? extends IOException> error) {
-    if (closing) {
+    if (isClosing()) {
       finish(new End(false, error));
     } else {
       failed(reason, error);
@@ -150,7 +148,7 @@ public final class ConversationState<M> {
 
   /** Tells whether the test has begun to close. */
   public boolean isClosing() {
-    return closing;
+    return closing.get();
   }
 
   /** Tells whether the user keeps the conversation across iterations. */
@@ -171,9 +169,14 @@ public final class ConversationState<M> {
     return new IOException(name + " is closed");
   }
 
+  /** Tells whether the connection was lost. */
+  public boolean isLost() {
+    return !isOpen() && end.join().isLoss();
+  }
+
   /** Throws if the connection was lost. */
   public void requireNotLost() throws IOException {
-    if (!isOpen() && end.join().isLoss()) {
+    if (isLost()) {
       throw failure();
     }
   }
@@ -210,8 +213,7 @@ public final class ConversationState<M> {
 
   /** Closes the connection, without throwing for a loss. */
   void release() throws IOException {
-    if (owner.remove(this)) {
-      closing = true;
+    if (closing.compareAndSet(false, true)) {
       try {
         goodbye.close();
       } finally {

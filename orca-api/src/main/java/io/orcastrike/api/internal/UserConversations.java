@@ -2,31 +2,17 @@ package io.orcastrike.api.internal;
 
 import io.orcastrike.api.Iteration;
 import java.io.IOException;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/**
- * The open conversations of a user. Those that it keeps are closed when the user ends.
- *
- * <p>Safe for use by many threads, if each uses keys of its own.
- */
-public final class UserConversations implements AutoCloseable {
-  private final Set<ConversationState<?>> open = ConcurrentHashMap.newKeySet();
-  private final Map<Object, Object> kept = new ConcurrentHashMap<>();
-
+/** Keeps conversations across the iterations of a user, and closes them when the user ends. */
+public final class UserConversations {
   private UserConversations() {}
 
-  static UserConversations of(Iteration iteration) {
-    return iteration.userState(UserConversations.class, UserConversations::new);
-  }
-
   /**
-   * Implements the {@code keep} methods of the clients.
+   * Implements the {@code keep} methods of the clients. Each key is used by one thread at a time.
    *
-   * @param key identifies the conversation and its type
+   * @param key identifies the conversation and its type among all of the user's state
    * @param opener called on first use, and again after the connection has ended. If it throws, what
    *     it opened is closed with the iteration
    * @throws IOException if the connection was lost unnoticed; the next call opens a new one
@@ -37,45 +23,35 @@ public final class UserConversations implements AutoCloseable {
       Callable<T> opener,
       Function<T, ConversationState<?>> stateOf)
       throws Exception {
-    Map<Object, Object> kept = of(iteration).kept;
-    @SuppressWarnings("unchecked") // a key is used with one type only
-    T conversation = (T) kept.get(key);
-    if (conversation != null && !stateOf.apply(conversation).isOpen()) {
-      ConversationState<?> ended = stateOf.apply(conversation);
+    // Newer than the state that the opener creates, such as a pool, and so closed before it.
+    Kept<T> kept = iteration.userState(key, () -> new Kept<>(opener.call(), stateOf));
+    if (kept.state().isKept() && !kept.state().isOpen()) {
+      ConversationState<?> ended = kept.state();
       ended.close();
+      kept.conversation = opener.call();
       ended.replaced();
-      kept.remove(key);
-      conversation = null;
     }
-    if (conversation == null) {
-      conversation = opener.call();
-      kept.put(key, conversation);
-    }
-    stateOf.apply(conversation).continueIn(iteration);
-    return conversation;
+    kept.state().continueIn(iteration);
+    return kept.conversation;
   }
 
-  void add(ConversationState<?> conversation) {
-    open.add(conversation);
-  }
+  private static final class Kept<T> implements AutoCloseable {
+    private final Function<T, ConversationState<?>> stateOf;
+    private volatile T conversation;
 
-  boolean remove(ConversationState<?> conversation) {
-    return open.remove(conversation);
-  }
-
-  /** Closes what is left. A loss is not thrown: it is counted, and has no iteration to fail. */
-  @Override
-  public void close() throws IOException {
-    IOException failure = null;
-    for (ConversationState<?> each : open) {
-      try {
-        each.release();
-      } catch (IOException e) {
-        failure = e;
-      }
+    Kept(T conversation, Function<T, ConversationState<?>> stateOf) {
+      this.conversation = conversation;
+      this.stateOf = stateOf;
     }
-    if (failure != null) {
-      throw failure;
+
+    ConversationState<?> state() {
+      return stateOf.apply(conversation);
+    }
+
+    /** Does not throw for a loss, which is counted and has no iteration left to fail. */
+    @Override
+    public void close() throws IOException {
+      state().release();
     }
   }
 }
