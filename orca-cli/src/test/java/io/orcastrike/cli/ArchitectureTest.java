@@ -265,7 +265,7 @@ class ArchitectureTest {
           """
           http | AccessToken BodyReader BodyWriter Form Http HttpBuilder HttpCall HttpCheck \
           HttpStatusException HttpUser InvalidJsonException JsonCodec OAuth Page Part Response \
-          EventStream Event
+          EventStream Event JsonText
           grpc | GrpcBuilder GrpcChannel GrpcClient
           importer | TestFromRecording
           elasticsearch | ElasticsearchSink Builder ElasticsearchSetup Result ElasticsearchAddress \

@@ -3,18 +3,21 @@ package io.orcastrike.http;
 import io.orcastrike.api.client.ResponseDetails;
 
 /**
- * Thrown when a body is read as JSON but is not valid JSON, or lacks the value or the shape that
- * was asked for. The message names the place and shows the start of the body.
+ * Thrown when a body or a message is read as JSON but is not valid JSON, or lacks the value or the
+ * shape that was asked for. The message names the place and shows the start of the text.
  */
 public final class InvalidJsonException extends RuntimeException implements ResponseDetails {
   private static final long serialVersionUID = 1;
   private static final int MAX_SHOWN = 300;
 
-  private final transient Response response;
+  private final transient JsonText source;
 
-  InvalidJsonException(String reason, Response response) {
-    super("%s (%s); body: %s".formatted(reason, response, start(response.text())));
-    this.response = response;
+  InvalidJsonException(String reason, JsonText source) {
+    super(
+        source instanceof Response response
+            ? "%s (%s); body: %s".formatted(reason, response, start(source.text()))
+            : "%s; message: %s".formatted(reason, start(source.text())));
+    this.source = source;
   }
 
   /** Cuts between values or words, since a secret that is cut in half would not be masked. */
@@ -28,14 +31,14 @@ public final class InvalidJsonException extends RuntimeException implements Resp
     return shown.isBlank() ? "(empty)" : shown.strip().replaceAll("\\R\\s*", " ");
   }
 
-  /** Returns the status of the response. */
+  /** Returns the status of the response, or 0 for a message. */
   @Override
   public int status() {
-    return response.status();
+    return source instanceof Response response ? response.status() : 0;
   }
 
   @Override
   public String responseText() {
-    return response.responseText();
+    return source instanceof Response response ? response.responseText() : source.text();
   }
 }

@@ -8,12 +8,9 @@ import io.orcastrike.http.internal.encoding.KeptBody;
 import io.orcastrike.http.internal.encoding.PageSummary;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.html.HtmlDocument;
-import io.orcastrike.http.internal.json.Json;
-import io.orcastrike.http.internal.json.JsonException;
 import io.orcastrike.http.internal.wire.ResponseHead;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Array;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.Charset;
@@ -25,7 +22,6 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Safe for use by many threads, as long as nobody changes the bytes of its body.
  */
-public final class Response implements ResponseDetails {
+public final class Response extends JsonText implements ResponseDetails {
   private static final Pattern CHARSET =
       Pattern.compile("charset\\s*=\\s*\"?([^\\s\";]+)", Pattern.CASE_INSENSITIVE);
 
@@ -44,7 +40,6 @@ public final class Response implements ResponseDetails {
   private final int status;
   private final ResponseHead head;
   private final @Nullable KeptBody body;
-  private final JsonCodec codec;
 
   /**
    * Creates a response.
@@ -59,12 +54,12 @@ public final class Response implements ResponseDetails {
       ResponseHead head,
       @Nullable KeptBody body,
       JsonCodec codec) {
+    super(codec);
     this.call = call;
     this.hop = hop;
     this.status = status;
     this.head = head;
     this.body = body;
-    this.codec = codec;
   }
 
   /** Returns the status, such as 200. */
@@ -131,6 +126,7 @@ public final class Response implements ResponseDetails {
   }
 
   /** Returns the body as text, in the charset of {@code Content-Type}, or else in UTF-8. */
+  @Override
   public String text() {
     return new String(body(), charset());
   }
@@ -180,98 +176,13 @@ public final class Response implements ResponseDetails {
             .formatted(HeaderField.quoted(name), RequestAddress.shown(address)));
   }
 
-  /**
-   * Returns the value at a JSON pointer such as {@code /items/0/price}, or empty if it is missing
-   * or null. Strings are returned unquoted, anything else as JSON. In place of an index, {@code *}
-   * stands for every element, and the values found are returned as one array.
-   *
-   * <p>Reading stops at the value, so the rest of the body is not checked. If the value is
-   * required, use {@link #json(String, Class)}, whose error shows the path and the body.
-   *
-   * @throws InvalidJsonException if the body is not JSON up to the end of the value
-   */
-  public Optional<String> json(String pointer) {
-    try {
-      return Optional.ofNullable(Json.at(utf8(), pointer));
-    } catch (JsonException e) {
-      throw new InvalidJsonException(JsonException.reason(e), this);
-    }
+  /** Returns what converts objects to JSON and back in the client that made the call. */
+  public JsonCodec jsonCodec() {
+    return codec;
   }
 
-  /**
-   * Returns the body as an object, such as a record. Properties that the type lacks are ignored,
-   * and Jackson's annotations apply.
-   *
-   * @throws InvalidJsonException if the body is not JSON, has anything after its value, is null or
-   *     does not fit the type
-   */
-  public <T> T json(Class<T> type) {
-    return json("", type);
-  }
-
-  /**
-   * Returns the value at a JSON pointer as an object, as in {@code json("/id", UUID.class)}.
-   * Reading stops at the value, so the rest of the body is not checked.
-   *
-   * @throws InvalidJsonException if the body is not JSON, or the value is missing, is null or does
-   *     not fit the type
-   */
-  public <T> T json(String pointer, Class<T> type) {
-    String json = requiredJson(pointer);
-    T value;
-    try {
-      value = codec.read(json, type);
-    } catch (IOException | RuntimeException e) {
-      String place = pointer + JsonException.place(e);
-      throw new InvalidJsonException(
-          "cannot read JSON as %s%s: %s"
-              .formatted(
-                  type.getSimpleName(),
-                  place.isEmpty() ? "" : " at " + HeaderField.quoted(place),
-                  JsonException.reason(e)),
-          this);
-    }
-    if (value == null) {
-      throw noJsonAt(pointer);
-    }
-    return value;
-  }
-
-  /** Returns a body that is a JSON array as an unmodifiable list; see {@link #json(Class)}. */
-  public <T> List<T> jsonList(Class<T> elementType) {
-    return jsonList("", elementType);
-  }
-
-  /**
-   * Returns the array at a JSON pointer as an unmodifiable list; see {@link #json(String, Class)}.
-   * With {@code *} in place of an index, returns the value of every element; it is an error if one
-   * has none, or null.
-   */
-  @SuppressWarnings("unchecked") // Class.cast rejects boxed values for int.class
-  public <T> List<T> jsonList(String pointer, Class<T> elementType) {
-    Object array = json(pointer, elementType.arrayType());
-    return IntStream.range(0, Array.getLength(array))
-        .mapToObj(i -> (T) Array.get(array, i))
-        .toList();
-  }
-
-  private String requiredJson(String pointer) {
-    try {
-      String json = Json.jsonAt(utf8(), pointer);
-      if (json == null) {
-        throw noJsonAt(pointer);
-      }
-      return json;
-    } catch (JsonException e) {
-      throw new InvalidJsonException(JsonException.reason(e), this);
-    }
-  }
-
-  private InvalidJsonException noJsonAt(String pointer) {
-    return new InvalidJsonException("no JSON value at " + HeaderField.quoted(pointer), this);
-  }
-
-  private byte[] utf8() {
+  @Override
+  byte[] utf8() {
     return charset().equals(UTF_8) ? body() : text().getBytes(UTF_8);
   }
 

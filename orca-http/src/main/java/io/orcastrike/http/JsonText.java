@@ -1,0 +1,124 @@
+package io.orcastrike.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.orcastrike.http.internal.encoding.HeaderField;
+import io.orcastrike.http.internal.json.Json;
+import io.orcastrike.http.internal.json.JsonException;
+import java.io.IOException;
+import java.lang.reflect.Array;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * A text that can be read as JSON: the body of a response, an event or a message.
+ *
+ * <p>Safe for use by many threads. Only Orca extends this class, and methods may be added to it.
+ */
+public abstract class JsonText {
+  final JsonCodec codec;
+
+  /** Creates a text whose objects the given codec reads. */
+  protected JsonText(JsonCodec codec) {
+    this.codec = codec;
+  }
+
+  /** Returns the text. */
+  public abstract String text();
+
+  byte[] utf8() {
+    return text().getBytes(UTF_8);
+  }
+
+  /**
+   * Returns the value at a JSON pointer such as {@code /items/0/price}, or empty if it is missing
+   * or null. Strings are returned unquoted, anything else as JSON. In place of an index, {@code *}
+   * stands for every element, and the values found are returned as one array.
+   *
+   * <p>Reading stops at the value, so the rest of the text is not checked. If the value is
+   * required, use {@link #json(String, Class)}, whose error shows the path and the text.
+   *
+   * @throws InvalidJsonException if the text is not JSON up to the end of the value
+   */
+  public final Optional<String> json(String pointer) {
+    try {
+      return Optional.ofNullable(Json.at(utf8(), pointer));
+    } catch (JsonException e) {
+      throw new InvalidJsonException(JsonException.reason(e), this);
+    }
+  }
+
+  /**
+   * Returns the text as an object, such as a record. Properties that the type lacks are ignored,
+   * and Jackson's annotations apply.
+   *
+   * @throws InvalidJsonException if the text is not JSON, has anything after its value, is null or
+   *     does not fit the type
+   */
+  public final <T> T json(Class<T> type) {
+    return json("", type);
+  }
+
+  /**
+   * Returns the value at a JSON pointer as an object, as in {@code json("/id", UUID.class)}.
+   * Reading stops at the value, so the rest of the text is not checked.
+   *
+   * @throws InvalidJsonException if the text is not JSON, or the value is missing, is null or does
+   *     not fit the type
+   */
+  public final <T> T json(String pointer, Class<T> type) {
+    String json = requiredJson(pointer);
+    T value;
+    try {
+      value = codec.read(json, type);
+    } catch (IOException | RuntimeException e) {
+      String place = pointer + JsonException.place(e);
+      throw new InvalidJsonException(
+          "cannot read JSON as %s%s: %s"
+              .formatted(
+                  type.getSimpleName(),
+                  place.isEmpty() ? "" : " at " + HeaderField.quoted(place),
+                  JsonException.reason(e)),
+          this);
+    }
+    if (value == null) {
+      throw noJsonAt(pointer);
+    }
+    return value;
+  }
+
+  /** Returns a text that is a JSON array as an unmodifiable list; see {@link #json(Class)}. */
+  public final <T> List<T> jsonList(Class<T> elementType) {
+    return jsonList("", elementType);
+  }
+
+  /**
+   * Returns the array at a JSON pointer as an unmodifiable list; see {@link #json(String, Class)}.
+   * With {@code *} in place of an index, returns the value of every element; it is an error if one
+   * has none, or null.
+   */
+  @SuppressWarnings("unchecked") // Class.cast rejects boxed values for int.class
+  public final <T> List<T> jsonList(String pointer, Class<T> elementType) {
+    Object array = json(pointer, elementType.arrayType());
+    return IntStream.range(0, Array.getLength(array))
+        .mapToObj(i -> (T) Array.get(array, i))
+        .toList();
+  }
+
+  private String requiredJson(String pointer) {
+    try {
+      String json = Json.jsonAt(utf8(), pointer);
+      if (json == null) {
+        throw noJsonAt(pointer);
+      }
+      return json;
+    } catch (JsonException e) {
+      throw new InvalidJsonException(JsonException.reason(e), this);
+    }
+  }
+
+  private InvalidJsonException noJsonAt(String pointer) {
+    return new InvalidJsonException("no JSON value at " + HeaderField.quoted(pointer), this);
+  }
+}
