@@ -266,7 +266,7 @@ class ArchitectureTest {
           http | AccessToken BodyReader BodyWriter Form Http HttpBuilder HttpCall HttpCheck \
           HttpStatusException HttpUser InvalidJsonException JsonCodec OAuth Page Part Response \
           EventStream Event JsonText
-          grpc | GrpcBuilder GrpcChannel GrpcClient
+          grpc | GrpcBuilder GrpcChannel GrpcClient GrpcStream
           importer | TestFromRecording
           elasticsearch | ElasticsearchSink Builder ElasticsearchSetup Result ElasticsearchAddress \
           TrustedCertificates ElasticsearchSinkProvider

@@ -3,13 +3,14 @@ package io.orcastrike.grpc;
 import io.grpc.Status;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.client.ResponseDetails;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** Why a call's step failed. It becomes the cause of the stub's exception, so both count as one. */
-final class CallFailure extends Exception implements ResponseDetails {
+final class CallFailure extends IOException implements ResponseDetails {
   private static final long serialVersionUID = 1;
 
   /** What grpc-java appends to some descriptions for its own maintainers. */
@@ -67,6 +68,11 @@ final class CallFailure extends Exception implements ResponseDetails {
     return switch (status.getCode()) {
       case UNAVAILABLE -> hintIfUnavailable(status);
       case DEADLINE_EXCEEDED -> "; if it may take longer, raise deadline(...)";
+      case OK -> "; the server has ended the stream";
+      case RESOURCE_EXHAUSTED ->
+          String.valueOf(status.getDescription()).contains("message exceeds maximum size")
+              ? "; for larger replies, add configure(b -> b.maxInboundMessageSize(bytes))"
+              : "";
       case UNAUTHENTICATED -> "; send a valid token with header(\"authorization\", ...)";
       case UNIMPLEMENTED -> "; check that the stub matches the server's version";
       default -> "";

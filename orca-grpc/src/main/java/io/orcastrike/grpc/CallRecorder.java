@@ -5,6 +5,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.BuiltCall;
+import io.orcastrike.api.internal.MessageBuffer.Message;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  * <p>One thread at a time sends, and one at a time receives.
  */
 final class CallRecorder {
-  private static final String IN_FLIGHT = "gRPC calls in flight per channel";
-
   final CallSettings settings;
   private final Iteration iteration;
   private final MethodDescriptor<?, ?> method;
@@ -34,39 +33,33 @@ final class CallRecorder {
     this.iteration = iteration;
     this.method = method;
     this.settings = settings;
-    this.name = Objects.requireNonNullElse(settings.step(), method.getFullMethodName());
+    this.name = settings.stepOf(method);
     this.built = iteration.forClient().built(name);
   }
 
-  void started(Metadata headers, int inFlight) {
+  void started(Metadata headers, GrpcClient.Connection connection) {
     trace = settings.addTo(headers);
     built.sent();
-    iteration.record(IN_FLIGHT, inFlight);
+    connection.started(iteration);
     begin = System.nanoTime();
+  }
+
+  /** Counts the call as an open stream. */
+  StreamRecorder opened() {
+    return new StreamRecorder(
+        iteration.forClient().opened(StreamRecorder.PROTOCOL), method, settings, begin);
   }
 
   void sent(Object message) {
     request = message;
-    if (!method.getType().clientSendsOneMessage()) {
-      iteration.count(name + " messages sent", 1);
-    }
   }
 
-  void received(Object message) {
-    response = message;
-    received++;
-    if (method.getType().serverSendsOneMessage()) {
-      return;
+  void received(Message<?> message) {
+    response = message.content();
+    lastArrival = message.arrived();
+    if (++received == 1) {
+      firstArrival = lastArrival;
     }
-    long now = System.nanoTime();
-    if (received == 1) {
-      firstArrival = now;
-      iteration.forClient().timed(name + Iteration.PART + "first message", begin, now, null);
-    } else {
-      iteration.forClient().timed(name + Iteration.PART + "message gap", lastArrival, now, null);
-    }
-    lastArrival = now;
-    iteration.count(name + " messages received", 1);
   }
 
   /** Returns the status, or an error if it is OK although the one response is missing. */
@@ -76,12 +69,8 @@ final class CallRecorder {
         : status;
   }
 
-  boolean isSuccess(Status status) {
-    return status.isOk() || settings.expected().contains(status.getCode());
-  }
-
   CallFailure failure(Status status, Throwable origin) {
-    return new CallFailure(status, method.getFullMethodName(), settings.target(), origin);
+    return settings.failure(status, method, origin);
   }
 
   /** Runs a wait as the call's step, so that it shows as stuck if the run ends meanwhile. */

@@ -1,6 +1,11 @@
 package io.orcastrike.grpc;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.grpc.CallOptions;
+import io.grpc.Deadline;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.orcastrike.api.Target;
 import java.time.Duration;
@@ -49,6 +54,23 @@ record CallSettings(
 
   CallSettings withExpected(Set<Status.Code> codes) {
     return new CallSettings(target, deadline, traced, headers, step, codes);
+  }
+
+  String stepOf(MethodDescriptor<?, ?> method) {
+    return step == null ? method.getFullMethodName() : step;
+  }
+
+  Deadline deadlineOf(CallOptions options) {
+    Deadline given = options.getDeadline();
+    return given == null ? Deadline.after(NANOSECONDS.convert(deadline), NANOSECONDS) : given;
+  }
+
+  boolean isSuccess(Status status) {
+    return status.isOk() || expected.contains(status.getCode());
+  }
+
+  CallFailure failure(Status status, MethodDescriptor<?, ?> method, Throwable origin) {
+    return new CallFailure(status, method.getFullMethodName(), target, origin);
   }
 
   /** Adds the headers to those of a call, and returns its trace id, if any. */

@@ -12,6 +12,8 @@ import io.orcastrike.api.Target;
 import io.orcastrike.api.internal.Addresses;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -56,7 +58,7 @@ public final class GrpcBuilder {
 
   /**
    * Sets how many channels the users of a drone share; 1 by default. Calls use them in turn. Each
-   * has its own connection, so a load balancer can spread them over servers.
+   * has its own connection, and they are spread over the addresses of the host.
    *
    * @throws IllegalArgumentException unless the count is 1 to 1,000
    */
@@ -75,7 +77,8 @@ public final class GrpcBuilder {
   }
 
   /**
-   * Sets the deadline of calls and whole streams whose stub has none; 30 s by default.
+   * Sets the deadline of calls and whole streams whose stub has none; 30 s by default. On a {@link
+   * GrpcStream}, it limits only opening and each send.
    *
    * @throws IllegalArgumentException if it is not positive
    */
@@ -131,11 +134,15 @@ public final class GrpcBuilder {
     return client;
   }
 
+  @SuppressWarnings("deprecation") // the alternative is a resolver for the whole JVM
   private static Supplier<ManagedChannel> factory(
       Target target, ChannelCredentials credentials, Consumer<ManagedChannelBuilder<?>> more) {
+    // A random start, or drones with one channel each would all reach the same server.
+    AtomicInteger number = new AtomicInteger(ThreadLocalRandom.current().nextInt(MAX_CHANNELS));
     return () -> {
       ManagedChannelBuilder<?> builder =
-          Grpc.newChannelBuilderForAddress(target.host(), target.port(), credentials);
+          Grpc.newChannelBuilderForAddress(target.host(), target.port(), credentials)
+              .nameResolverFactory(new AddressOrder(number.getAndIncrement()));
       more.accept(builder);
       return builder.build();
     };

@@ -6,16 +6,19 @@ import io.grpc.ClientCall;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.UsageException;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A channel that makes each call a step of one iteration, named like {@code shop.Shop/Order}. A
  * status other than OK fails the step.
  *
- * <p>At its end, the iteration waits for unary calls that are still running. It fails if a stream
- * is still open, or if one has failed, even if its exception was caught.
+ * <p>At its end, the iteration waits for unary calls that are still running. It fails if a stub's
+ * stream is still open, or if a stream or an asynchronous call has failed, even if its exception
+ * was caught.
  *
  * <p>Safe for use by many threads. Do not keep it, or a stub on it, beyond the iteration.
  */
@@ -66,8 +69,54 @@ public final class GrpcChannel extends Channel {
   }
 
   /**
-   * Cancels the open streams of this channel and of those derived from the same {@link
-   * GrpcClient#channel} call. Each counts as a success if the server had begun to answer it.
+   * Opens a server stream and sends its request; otherwise as {@link #stream(MethodDescriptor)}.
+   *
+   * @param method such as {@code HealthGrpc.getWatchMethod()}
+   * @throws UsageException unless the method takes one request and streams its responses
+   */
+  public <Q, R> GrpcStream<Q, R> stream(MethodDescriptor<Q, R> method, Q request) throws Exception {
+    if (method.getType() != MethodDescriptor.MethodType.SERVER_STREAMING) {
+      throw wrongType(method);
+    }
+    return open(method, request);
+  }
+
+  /**
+   * Opens a stream on which the test sends. Opening is a step, which ends when the stream has a
+   * place on a connection. It does not wait for the server to answer.
+   *
+   * @throws UsageException if the method takes only one request
+   * @throws java.io.IOException if the channel cannot connect
+   * @throws java.util.concurrent.TimeoutException if there is no place within the client's deadline
+   */
+  public <Q, R> GrpcStream<Q, R> stream(MethodDescriptor<Q, R> method) throws Exception {
+    if (method.getType().clientSendsOneMessage()) {
+      throw wrongType(method);
+    }
+    return open(method, null);
+  }
+
+  private <Q, R> GrpcStream<Q, R> open(MethodDescriptor<Q, R> method, @Nullable Q request)
+      throws Exception {
+    calls.requireRunning();
+    return iteration.step(
+        settings.stepOf(method),
+        () -> new GrpcStream<>(iteration, connections.get(), method, settings).open(request));
+  }
+
+  private static UsageException wrongType(MethodDescriptor<?, ?> method) {
+    String advice =
+        switch (method.getType()) {
+          case UNARY -> " is unary; call it with a stub";
+          case SERVER_STREAMING -> " takes one request; use stream(method, request)";
+          default -> " takes a stream of requests; use stream(method), then send(request)";
+        };
+    return new UsageException(method.getFullMethodName() + advice);
+  }
+
+  /**
+   * Cancels the streams that stubs have opened on this channel and on those derived from the same
+   * {@link GrpcClient#channel} call. Each counts as a success if the server had begun to answer it.
    */
   public void cancelStreams() {
     calls.cancelStreams();

@@ -2,17 +2,28 @@ package io.orcastrike.grpc;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
+import io.grpc.ForwardingClientCall;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.internal.UserConversations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The channels from one drone to one gRPC target. Open it in {@code prepare}; the drone closes it.
@@ -34,6 +45,7 @@ public final class GrpcClient implements AutoCloseable {
   private final Set<Connection> open = ConcurrentHashMap.newKeySet();
   private final List<Connection> shared;
   private final AtomicInteger turn = new AtomicInteger();
+  private @Nullable Channel unmeasured;
 
   GrpcClient(Supplier<ManagedChannel> factory, int channels, CallSettings settings) {
     this.factory = factory;
@@ -80,6 +92,32 @@ public final class GrpcClient implements AutoCloseable {
     return new GrpcChannel(iteration, connections, calls, settings);
   }
 
+  /**
+   * Returns the user's stream of this name, which stays open across iterations and is closed when
+   * the user ends.
+   *
+   * @param name used for one method only
+   * @param opener called on first use, and again after the stream has ended
+   * @throws java.io.IOException if the stream was lost unnoticed; the next call opens a new one
+   * @throws Exception what the opener threw
+   */
+  public <Q, R> GrpcStream<Q, R> keep(
+      Iteration iteration, String name, Callable<GrpcStream<Q, R>> opener) throws Exception {
+    return UserConversations.keep(iteration, List.of(this, name), opener, stream -> stream.state);
+  }
+
+  /**
+   * Returns a channel for calls outside of iterations, such as a login in {@code prepare}. They
+   * have the client's headers and deadline, and are not measured.
+   */
+  public synchronized Channel unmeasured() {
+    if (unmeasured == null) {
+      Connection connection = shared.isEmpty() ? new Connection() : shared.getFirst();
+      unmeasured = ClientInterceptors.intercept(connection.channel, new Defaults());
+    }
+    return unmeasured;
+  }
+
   private Connection next() {
     return shared.get(Math.floorMod(turn.getAndIncrement(), shared.size()));
   }
@@ -100,13 +138,41 @@ public final class GrpcClient implements AutoCloseable {
     }
   }
 
+  private final class Defaults implements ClientInterceptor {
+    @Override
+    public <Q, R> ClientCall<Q, R> interceptCall(
+        MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+      return new ForwardingClientCall.SimpleForwardingClientCall<>(
+          next.newCall(method, options.withDeadline(settings.deadlineOf(options)))) {
+        @Override
+        public void start(Listener<R> listener, Metadata headers) {
+          headers.merge(settings.headers());
+          super.start(listener, headers);
+        }
+      };
+    }
+  }
+
   /** One of gRPC's channels, and the number of its calls. */
   final class Connection implements AutoCloseable {
     final ManagedChannel channel = factory.get();
-    final AtomicInteger inFlight = new AtomicInteger();
+    private final AtomicInteger inFlight = new AtomicInteger();
 
     Connection() {
       open.add(this);
+    }
+
+    void started(Iteration iteration) {
+      iteration.record("gRPC calls in flight per channel", inFlight.incrementAndGet());
+    }
+
+    void ended() {
+      inFlight.decrementAndGet();
+    }
+
+    /** Tells whether the client has begun to close it. */
+    boolean isClosed() {
+      return channel.isShutdown();
     }
 
     /** Waits until the first attempt to connect has succeeded or failed. */

@@ -3,6 +3,7 @@ package io.orcastrike.grpc;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.orcastrike.api.internal.MessageBuffer.Message;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
@@ -19,7 +20,7 @@ final class Inbox<R> {
   private final TimedCall<?, R> call;
   private final ClientCall.Listener<R> listener;
   private final Executor executor;
-  private final Queue<R> messages = new ArrayDeque<>(2);
+  private final Queue<Message<R>> messages = new ArrayDeque<>(2);
   private @Nullable Metadata headers;
   private @Nullable Status status;
   private @Nullable Metadata trailers;
@@ -51,7 +52,7 @@ final class Inbox<R> {
     update(() -> headers = value);
   }
 
-  void message(R message) {
+  void message(Message<R> message) {
     update(() -> messages.add(message));
   }
 
@@ -110,10 +111,10 @@ final class Inbox<R> {
     }
     if (demand > 0 && !messages.isEmpty()) {
       demand--;
-      R message = messages.remove();
+      Message<R> message = messages.remove();
       return () -> {
-        call.consumed();
-        listener.onMessage(message);
+        call.consumed(message.size());
+        listener.onMessage(message.content());
       };
     }
     Status last = status;

@@ -3,14 +3,16 @@ package io.orcastrike.grpc;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
 
-/** The calls of an iteration that are running, and its failed streams. Safe for many threads. */
+/** The calls of an iteration that are running, and the last failure. Safe for many threads. */
 final class OpenCalls {
   /** A stream's status may still be on its way when the test has read the last message. */
   private static final Duration STATUS_WAIT = Duration.ofSeconds(1);
 
   private final Queue<TimedCall<?, ?>> calls = new ConcurrentLinkedQueue<>();
   private volatile boolean ended;
+  private volatile @Nullable CallFailure failure;
 
   void requireRunning() {
     if (ended) {
@@ -28,26 +30,30 @@ final class OpenCalls {
     calls.remove(call);
   }
 
+  /** Fails the iteration at its end, since the test may never read the call's status. */
+  void failed(CallFailure cause) {
+    failure = cause;
+  }
+
   void cancelStreams() {
     calls.stream().filter(TimedCall::isStream).forEach(call -> call.cancel("cancelled", null));
   }
 
-  /** Ends all calls, and throws the first failure. */
+  /** Ends all calls, and throws if any has failed. */
   void end() throws InterruptedException, CallFailure {
     ended = true;
     long until = System.nanoTime() + STATUS_WAIT.toNanos();
-    CallFailure first = null;
     try {
       for (TimedCall<?, ?> call : calls) {
-        CallFailure failure = call.end(until);
-        first = first == null ? failure : first;
+        call.end(until);
       }
     } catch (InterruptedException e) {
       calls.forEach(call -> call.cancel("the iteration was interrupted", e));
       throw e;
     }
-    if (first != null) {
-      throw first;
+    CallFailure last = failure;
+    if (last != null) {
+      throw last;
     }
   }
 }

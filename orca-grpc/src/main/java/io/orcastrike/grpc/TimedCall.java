@@ -11,6 +11,7 @@ import io.grpc.Deadline;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.orcastrike.api.internal.MessageBuffer.Message;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +23,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Follows the threading rules of {@link ClientCall}, but any thread may cancel it.
  */
 final class TimedCall<Q, R> extends ClientCall<Q, R> {
-  /** How many messages of a stream are read ahead. Beyond that, flow control slows the server. */
-  private static final int READ_AHEAD = 256;
-
   private static final Status ABANDONED =
       Status.CANCELLED.withDescription(
           "stream still open at the end of the iteration; read it to its end, or cancel it");
@@ -36,6 +34,7 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
   private final ClientCall<Q, R> call;
   private final MethodDescriptor.MethodType type;
   private final CallRecorder recorder;
+  private final SizingMarshaller<Q, R> sizes;
   private final OpenCalls calls;
   private final Deadline deadline;
   private final Context context = Context.current();
@@ -45,6 +44,12 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
 
   /** Where the test made the call; null for a blocking unary call, which fails on that thread. */
   private final @Nullable Throwable origin;
+
+  /** Null for a unary call. */
+  private @Nullable StreamRecorder stream;
+
+  /** Null unless the server streams. */
+  private @Nullable ReadAhead readAhead;
 
   private @Nullable Inbox<R> inbox;
   private volatile @Nullable Outcome outcome;
@@ -71,12 +76,12 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
     this.blocking = own != null && own.getClass().getName().endsWith("ThreadlessExecutor");
     this.executor = context.fixedContextExecutor(own == null ? Thread::startVirtualThread : own);
     this.origin = isBlockingUnary() ? null : new Throwable();
-    Deadline given = options.getDeadline();
-    long nanos = NANOSECONDS.convert(recorder.settings.deadline());
-    this.deadline = given == null ? Deadline.after(nanos, NANOSECONDS) : given;
+    this.deadline = recorder.settings.deadlineOf(options);
+    this.sizes = new SizingMarshaller<>(method);
     this.call =
         connection.channel.newCall(
-            method, options.withDeadline(deadline).withExecutor(Runnable::run));
+            type.serverSendsOneMessage() ? method : sizes.method().build(),
+            options.withDeadline(deadline).withExecutor(Runnable::run));
   }
 
   boolean isStream() {
@@ -98,12 +103,16 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
   @Override
   public void start(Listener<R> listener, Metadata headers) {
     inbox = new Inbox<>(this, listener, executor, isBlockingUnary());
-    recorder.started(headers, connection.inFlight.incrementAndGet());
+    recorder.started(headers, connection);
+    if (isStream()) {
+      stream = recorder.opened();
+      readAhead = type.serverSendsOneMessage() ? null : new ReadAhead(stream);
+    }
     if (!isBlockingUnary()) {
       calls.add(this);
     }
     call.start(new Arrivals(), headers);
-    call.request(type.serverSendsOneMessage() ? 2 : READ_AHEAD); // a second response is an error
+    call.request(type.serverSendsOneMessage() ? 2 : 1); // a second response is an error
   }
 
   @Override
@@ -116,6 +125,9 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
     Outcome ended = outcome;
     if (ended == null) {
       recorder.sent(message);
+      if (stream != null) {
+        stream.sent();
+      }
       call.sendMessage(message);
     } else if (isStream() && (!ended.status.isOk() || deadline.isExpired())) {
       inbox().discard(); // a test that only writes must learn of the end, too
@@ -170,7 +182,7 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
     closed.await(); // bounded by the deadline
     Outcome ended = requireNonNull(outcome);
     recorder.stepEnded(ended.status, ended.nanos);
-    if (!recorder.isSuccess(ended.status)) {
+    if (!recorder.settings.isSuccess(ended.status)) {
       throw recorder.failure(ended.status, new Throwable());
     }
   }
@@ -182,8 +194,11 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
 
   @Override
   public void cancel(@Nullable String message, @Nullable Throwable cause) {
-    if (cause == null && cancelledAt == null) {
+    if (cause == null && cancelledAt == null && outcome == null) {
       cancelledAt = System.nanoTime();
+    }
+    if (stream != null && outcome == null) {
+      stream.cancelled();
     }
     call.cancel(message == null ? "cancelled" : message, cause);
     if (inbox != null) {
@@ -194,24 +209,23 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
   void observerFailed(Throwable cause) {
     cancel("the response observer failed", cause);
     if (outcome != null) { // too late for the step, so the iteration fails
-      failure = recorder.failure(Status.CANCELLED.withCause(cause), cause);
-      calls.add(this);
+      calls.failed(recorder.failure(Status.CANCELLED.withCause(cause), cause));
     }
   }
 
   /** Makes room for another message. */
-  void consumed() {
-    if (!type.serverSendsOneMessage()) {
+  void consumed(long size) {
+    if (readAhead != null && readAhead.remove(size)) {
       call.request(1);
     }
   }
 
   /**
-   * Ends the call with its iteration, and returns its failure, if any.
+   * Ends the call with its iteration.
    *
    * @param until how long a stream that is expected to end may take, by {@link System#nanoTime()}
    */
-  @Nullable CallFailure end(long until) throws InterruptedException {
+  void end(long until) throws InterruptedException {
     if (isStream()
         && !isCancelledOnPurpose()
         && !closed.await(until - System.nanoTime(), NANOSECONDS)) {
@@ -219,7 +233,6 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
       call.cancel("abandoned", null);
     }
     closed.await(); // bounded by the deadline
-    return failure;
   }
 
   private boolean isCancelledOnPurpose() {
@@ -228,28 +241,40 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
 
   /** Returns the status by which the step is judged. */
   private Status judged(Status status) {
-    if (status.getCode() != Status.Code.CANCELLED || !isStream()) {
+    if (status.isOk() || !isStream()) {
       return status;
     }
     if (abandoned) {
       return ABANDONED;
     }
-    if (isCancelledOnPurpose()) {
+    if (isCancelledOnPurpose()) { // whichever status crossed the cancellation
       return answered ? Status.OK : UNANSWERED;
     }
     return status;
   }
 
+  /** Tells whether something on this side other than {@link #cancel} has ended the call. */
+  private boolean isEndedByClient(Status status) {
+    return abandoned
+        || connection.isClosed()
+        || (context.isCancelled() && status.getCode() != Status.Code.DEADLINE_EXCEEDED);
+  }
+
   private void record(Outcome ended, Throwable place) {
+    if (stream != null && isEndedByClient(ended.status)) {
+      stream.cancelled();
+    } else if (stream != null) {
+      stream.ended(ended.status);
+    }
     Status status = judged(ended.status);
-    if (abandoned ? !status.isOk() : !recorder.isSuccess(status)) {
-      failure = recorder.failure(status, place);
+    if (abandoned ? !status.isOk() : !recorder.settings.isSuccess(status)) {
+      CallFailure cause = recorder.failure(status, place);
+      failure = cause;
+      calls.failed(cause);
     }
     Long cancelled = cancelledAt;
     recorder.ended(status, cancelled == null ? ended.nanos : cancelled, failure);
-    if (failure == null || !isStream()) {
-      calls.remove(this); // a failed stream stays, since the test may never read its status
-    }
+    calls.remove(this);
   }
 
   private final class Arrivals extends Listener<R> {
@@ -260,9 +285,17 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
     }
 
     @Override
-    public void onMessage(R message) {
+    public void onMessage(R content) {
+      Message<R> message = sizes.arrived(content);
       recorder.received(message);
+      if (stream != null) {
+        stream.received(message.arrived());
+      }
+      boolean hasRoom = readAhead != null && readAhead.add(message.size());
       inbox().message(message);
+      if (hasRoom) {
+        call.request(1);
+      }
     }
 
     @Override
@@ -274,7 +307,7 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
     public void onClose(Status status, Metadata trailers) {
       Outcome ended = new Outcome(recorder.checked(status), trailers, System.nanoTime());
       outcome = ended;
-      connection.inFlight.decrementAndGet();
+      connection.ended();
       try {
         if (origin != null) {
           record(ended, origin);

@@ -53,8 +53,7 @@ class EtcdTest {
       it.close();
       assertThat(it.failedSteps()).containsExactly("no key");
       assertThat(it.steps()).filteredOn(PUT.getFullMethodName()::equals).hasSize(PUTS);
-      assertThat(it.counters())
-          .containsEntry("etcdserverpb.Watch/Watch messages received", PUTS + 1L);
+      assertThat(it.counters()).containsEntry("grpc messages received", PUTS + 1L);
       try (InputStream in = URI.create(metrics + "/metrics").toURL().openStream()) {
         assertThat(new String(in.readAllBytes(), UTF_8))
             .containsPattern("handled_total.grpc_code=\"OK\",grpc_method=\"Put\".* " + PUTS + "\n");

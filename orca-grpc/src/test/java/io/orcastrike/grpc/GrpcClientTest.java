@@ -178,13 +178,13 @@ class GrpcClientTest {
             "t.Echo/Down > message gap",
             "t.Echo/Down > message gap",
             "t.Echo/Down");
-    assertThat(it.counters()).containsEntry("t.Echo/Down messages received", 3L);
+    assertThat(it.counters()).containsEntry("grpc messages received", 3L);
     assertThat(it.values("t.Echo/Down messages per second")).hasSize(1);
   }
 
   @Test
   void readsStreamLongerThanItsBuffer() {
-    assertThat(stream(channel(builder()), "a ".repeat(1_000) + "OK")).toIterable().hasSize(1_000);
+    assertThat(stream(channel(builder()), "a ".repeat(3_000) + "OK")).toIterable().hasSize(3_000);
   }
 
   @Test
@@ -203,7 +203,7 @@ class GrpcClientTest {
     assertThat(both.read()).isNull();
     it.close();
     assertThat(it.failedSteps()).isEmpty();
-    assertThat(it.counters()).containsEntry("t.Echo/Up messages sent", 2L);
+    assertThat(it.counters()).containsEntry("grpc messages sent", 4L);
   }
 
   @Test

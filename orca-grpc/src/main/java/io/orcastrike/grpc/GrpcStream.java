@@ -1,0 +1,282 @@
+package io.orcastrike.grpc;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.Status;
+import io.orcastrike.api.Conversation;
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Wait;
+import io.orcastrike.api.internal.ConversationState;
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.api.internal.MessageBuffer;
+import io.orcastrike.api.internal.MessageBuffer.Message;
+import io.orcastrike.api.internal.MessageWait;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A gRPC stream without a deadline, on which the test waits for messages. {@link
+ * GrpcChannel#stream} opens it.
+ *
+ * <pre>{@code
+ * var chat = grpc.channel(it).stream(ChatGrpc.getTalkMethod());
+ * chat.step("answer").after(() -> chat.send(question)).await(Line::hasAnswer);
+ * }</pre>
+ *
+ * <p>OK and the {@linkplain GrpcChannel#expect expected} codes end it normally; any other status is
+ * a loss. Closing cancels it. Of the messages that no wait has taken, the newest 1,000 are kept, up
+ * to 1 MiB.
+ *
+ * <p>Safe for use by many threads, if one at a time sends.
+ *
+ * @param <Q> the type of the requests
+ * @param <R> the type of the responses
+ */
+public final class GrpcStream<Q, R> implements Conversation<R> {
+  final ConversationState<R> state;
+  private final GrpcClient.Connection connection;
+  private final MethodDescriptor<Q, R> method;
+  private final CallSettings settings;
+  private final SizingMarshaller<Q, R> sizes;
+  private final Throwable origin = new Throwable();
+  private final long begin = System.nanoTime();
+
+  /** Its own lock, since closing may coincide with sending. */
+  private final ClientCall<Q, R> call;
+
+  /** Wakes the sender when the call becomes ready, or ends. */
+  private final Semaphore changed = new Semaphore(0);
+
+  /** Null until the stream has a place on a connection. */
+  private volatile @Nullable StreamRecorder recorder;
+
+  /** Why the stream could not be opened. */
+  private volatile @Nullable Status refusal;
+
+  private volatile boolean halfClosed;
+
+  GrpcStream(
+      Iteration iteration,
+      GrpcClient.Connection connection,
+      MethodDescriptor<Q, R> method,
+      CallSettings settings) {
+    this.connection = connection;
+    this.method = method;
+    this.settings = settings;
+    this.sizes = new SizingMarshaller<>(method);
+    // All types are the same on the wire, but gRPC reports readiness only if the client streams.
+    this.call =
+        connection.channel.newCall(
+            sizes.method().setType(MethodType.BIDI_STREAMING).build(),
+            CallOptions.DEFAULT.withExecutor(Runnable::run));
+    this.state =
+        new ConversationState<>(
+            iteration,
+            StreamRecorder.PROTOCOL,
+            "gRPC stream %s at %s".formatted(method.getFullMethodName(), settings.target()),
+            new MessageBuffer<>(ReadAhead.MAX_MESSAGES, ReadAhead.MAX_BYTES));
+  }
+
+  /** Starts the call, and waits until it has a place on a connection. */
+  GrpcStream<Q, R> open(@Nullable Q onlyRequest)
+      throws IOException, InterruptedException, TimeoutException {
+    Metadata headers = new Metadata();
+    String trace = settings.addTo(headers);
+    if (trace != null) {
+      state.iteration().forClient().trace(trace);
+    }
+    state.onClose(this::cancel);
+    connection.started(state.iteration());
+    call.start(new Arrivals(), headers);
+    call.request(1);
+    if (!await(() -> recorder != null || refusal != null)) {
+      state.close();
+      throw timeout("opening", "if the server limits the streams of a connection, add channels");
+    }
+    Status refused = refusal;
+    if (refused != null) {
+      throw settings.failure(refused, method, origin);
+    }
+    if (onlyRequest != null && write(onlyRequest)) {
+      halfClose();
+    }
+    return this;
+  }
+
+  /**
+   * Sends a message. While the server is not reading, this waits for at most the client's
+   * {@linkplain GrpcBuilder#deadline deadline}.
+   *
+   * @throws IOException if the stream has ended
+   * @throws TimeoutException if flow control holds the message back for too long
+   * @throws IllegalStateException on a server stream, or after {@link #halfClose}
+   */
+  public void send(Q message) throws IOException, InterruptedException, TimeoutException {
+    if (halfClosed) {
+      throw new IllegalStateException(
+          "cannot send on %s: it is half-closed".formatted(state.name()));
+    }
+    if (!await(() -> !state.isOpen() || call.isReady())) {
+      throw timeout("send on", "the server is not reading");
+    }
+    if (!write(message)) {
+      throw state.failure();
+    }
+  }
+
+  /** Returns false if the stream has ended. */
+  private boolean write(Q message) {
+    Iteration iteration = state.iteration();
+    synchronized (call) {
+      if (!isWritable()) {
+        return false;
+      }
+      call.sendMessage(message);
+    }
+    requireNonNull(recorder).sent();
+    iteration.forClient().exchange(() -> "sent to " + state.name() + "\n" + message);
+    return true;
+  }
+
+  /** Tells the server that no more messages will be sent. The server's messages still arrive. */
+  public void halfClose() {
+    synchronized (call) {
+      if (isWritable() && !halfClosed) {
+        call.halfClose();
+      }
+      halfClosed = true;
+    }
+  }
+
+  private boolean isWritable() {
+    return state.isOpen() && !state.isClosing();
+  }
+
+  private boolean await(BooleanSupplier condition) throws InterruptedException {
+    long end = System.nanoTime() + NANOSECONDS.convert(settings.deadline());
+    changed.drainPermits();
+    while (!condition.getAsBoolean()) {
+      if (!changed.tryAcquire(end - System.nanoTime(), NANOSECONDS)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private TimeoutException timeout(String action, String advice) {
+    return new TimeoutException(
+        "%s %s timed out after %s: %s"
+            .formatted(action, state.name(), Formats.duration(settings.deadline()), advice));
+  }
+
+  @Override
+  public Wait<R> step(String name) {
+    return new MessageWait<>(state, name, String::valueOf);
+  }
+
+  @Override
+  public void hold() throws IOException, InterruptedException {
+    state.hold();
+  }
+
+  @Override
+  public boolean isOpen() {
+    return state.isOpen();
+  }
+
+  @Override
+  public void close() throws IOException {
+    state.close();
+  }
+
+  private void cancel() {
+    StreamRecorder opened = recorder;
+    if (opened != null) {
+      opened.cancelled();
+    }
+    synchronized (call) {
+      call.cancel("closed", null);
+    }
+  }
+
+  /** Runs on the transport's thread, so it never waits. */
+  private final class Arrivals extends ClientCall.Listener<R> {
+    /** Completes when the last message is in the buffer. */
+    private CompletableFuture<?> delivery = CompletableFuture.completedFuture(true);
+
+    private StreamRecorder opened() {
+      StreamRecorder opened = recorder;
+      if (opened == null) {
+        state.opened();
+        opened = new StreamRecorder(state.recorder(), method, settings, begin);
+        recorder = opened;
+        changed.release();
+      }
+      return opened;
+    }
+
+    @Override
+    public void onReady() {
+      opened();
+      changed.release();
+    }
+
+    @Override
+    public void onMessage(R content) {
+      Message<R> message = sizes.arrived(content);
+      opened().received(message.arrived());
+      if (state.buffer().offer(message)) {
+        call.request(1);
+      } else {
+        delivery = CompletableFuture.runAsync(() -> put(message), Thread::startVirtualThread);
+      }
+    }
+
+    private void put(Message<R> message) {
+      try {
+        if (state.buffer().put(message, state.recorder()::dropped)) {
+          opened().resumed();
+        }
+        call.request(1);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+
+    @Override
+    public void onClose(Status status, Metadata trailers) {
+      connection.ended();
+      delivery = delivery.thenRun(() -> end(status));
+    }
+
+    private void end(Status status) {
+      Supplier<CallFailure> error = () -> settings.failure(status, method, origin);
+      if (recorder == null) {
+        refusal = status;
+        state.closed();
+      } else if (connection.isClosed() || state.isClosing()) {
+        opened().cancelled();
+        state.closed();
+      } else {
+        opened().ended(status);
+        if (settings.isSuccess(status)) {
+          state.ended(status.getCode().name(), error);
+        } else {
+          state.failed(status.getCode().name(), error);
+        }
+      }
+      changed.release();
+    }
+  }
+}
