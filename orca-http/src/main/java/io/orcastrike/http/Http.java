@@ -2,6 +2,7 @@ package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.Traffic;
+import io.orcastrike.api.internal.UserConversations;
 import io.orcastrike.http.HttpSettings.Owner;
 import io.orcastrike.http.StepTimings.PartNames;
 import io.orcastrike.http.internal.encoding.BoundedCache;
@@ -10,7 +11,9 @@ import io.orcastrike.http.internal.wire.Connections;
 import io.orcastrike.http.internal.wire.Http2Engine;
 import io.orcastrike.http.internal.wire.Origin;
 import io.orcastrike.http.internal.wire.WireClient;
+import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
@@ -88,8 +91,21 @@ public final class Http implements AutoCloseable {
 
   /** Returns the HTTP session of the iteration's user. */
   public HttpUser user(Iteration iteration) {
-
     return new HttpUser(this, iteration);
+  }
+
+  /**
+   * Returns an event stream that the user keeps across iterations, and that is closed when the user
+   * ends. Call this in each iteration that uses the stream.
+   *
+   * @param name tells the user's streams apart
+   * @param opener opens the stream: on first use, and again after it has ended
+   * @throws IOException if the stream was lost unnoticed; the next call opens a new one
+   * @throws Exception what the opener threw
+   */
+  public EventStream keep(Iteration iteration, String name, Callable<EventStream> opener)
+      throws Exception {
+    return UserConversations.keep(iteration, List.of(this, name), opener, EventStream::state);
   }
 
   /**

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.client.BuiltCall;
+import io.orcastrike.api.internal.MessageWait;
 import io.orcastrike.http.internal.encoding.FormEncoding;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.PercentEncoding;
@@ -12,6 +13,7 @@ import io.orcastrike.http.internal.html.PageContext;
 import io.orcastrike.http.internal.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -42,7 +44,8 @@ public final class HttpCall {
   private List<HttpCheck> checks = List.of();
   private List<HttpCheck> requirements = List.of();
   private @Nullable BodyReader reader;
-  private @Nullable EventStream eventStream;
+  private @Nullable EventCall eventCall;
+  private @Nullable Duration lateHeaders;
   private boolean resources;
   private boolean discards;
   private int redirects;
@@ -328,17 +331,30 @@ public final class HttpCall {
    * Sends the call, as {@link #send}, and returns its server-sent events. The step ends with the
    * response headers, so checks see no body.
    *
-   * @throws IOException also if the response is not {@code text/event-stream}
+   * @throws IOException also if the response is no event stream, unless {@link #status} accepts it
    */
   public EventStream events(String method, String path, Object... values)
       throws IOException, InterruptedException {
     headerIfAbsent("Accept", "text/event-stream");
     headerIfAbsent("Cache-Control", "no-cache");
     Route route = user.http().route(method, path);
-    eventStream = new EventStream(this, route, withQuery(route.target(values)));
-    eventStream.connect();
-    user.iteration().forClient().onEnd(eventStream::close);
-    return eventStream;
+    return new EventSource(this, route, withQuery(route.target(values))).open(lateHeaders);
+  }
+
+  /**
+   * Lets {@link #events} return after this time even without a response, for a server that sends
+   * its headers with the first event. The test can then trigger that event.
+   *
+   * @param wait 1 ms to 1 day; long enough for the request to reach the server
+   */
+  public HttpCall lateHeaders(Duration wait) {
+    lateHeaders = MessageWait.requireTime("wait", wait);
+    return this;
+  }
+
+  HttpCall readBy(EventCall events) {
+    eventCall = events;
+    return this;
   }
 
   /** Sets the id after which an event stream resumes; an empty one is not sent. */
@@ -439,7 +455,7 @@ public final class HttpCall {
    */
   void rejectMistakenStatus(int status) {
     if (accepted.length > 0
-        && eventStream == null
+        && eventCall == null
         && !expects(status)
         && Arrays.stream(accepted).allMatch(each -> each < 300)) {
       throw new IllegalArgumentException(
@@ -460,8 +476,8 @@ public final class HttpCall {
     return reader;
   }
 
-  @Nullable EventStream eventStream() {
-    return eventStream;
+  @Nullable EventCall eventCall() {
+    return eventCall;
   }
 
   boolean loadsResources() {

@@ -48,8 +48,8 @@ final class HttpStep {
     if (!call.accepts(received.status())) {
       throw new HttpStatusException(received);
     }
-    if (call.eventStream() != null) {
-      call.eventStream().require(received);
+    if (call.eventCall() != null) {
+      call.eventCall().require(received);
     }
     if (!call.requirements().isEmpty() || received.hasSuspectBody()) {
       received.decode();

@@ -255,8 +255,8 @@ final class RedirectingExchange {
     if (!call.accepts(reply.status())) {
       return body.ofFailed(settings.maxBody());
     }
-    if (call.eventStream() != null) {
-      return call.eventStream().takeOver(reply, body);
+    if (call.eventCall() != null) {
+      return call.eventCall().takeOver(reply, body);
     }
     if (call.reader() instanceof Upgrade upgrade) {
       upgrade.accept(reply, user.iteration());

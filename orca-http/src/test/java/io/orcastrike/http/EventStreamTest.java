@@ -20,6 +20,9 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
@@ -74,8 +77,8 @@ class EventStreamTest {
     assertThat(it.steps()).endsWith("s > first event", "s > event gap", "s > stream");
     assertThat(it.failedSteps()).isEmpty();
     assertThat(it.counters())
-        .containsEntry("sse events", 2L)
-        .containsEntry("sse incomplete events", 1L);
+        .containsEntry("sse messages received", 2L)
+        .containsEntry("sse messages incomplete", 1L);
     user.get("/");
     assertThat(target.asked()).hasSize(2).allMatch(each -> each.from() == target.last().from());
   }
@@ -93,13 +96,14 @@ class EventStreamTest {
   @Test
   void allowsOtherCallsWhileOpen() throws Exception {
     try (EventStream stream = events("/live")) {
-      assertThatIOException()
-          .isThrownBy(() -> stream.await("early", ofMillis(20), event -> true))
-          .withMessageContaining("no matching event within 20 ms");
+      assertThatThrownBy(() -> stream.await("early", ofMillis(20), event -> true))
+          .isInstanceOf(TimeoutException.class)
+          .hasMessageContaining("timed out after 20 ms");
       assertThat(user.get("/").text()).isEqualTo("hello");
       live.add("data: other\n\nevent: order\ndata: {\"id\": 7}\n\n");
       Event order = stream.await("told", ofSeconds(30), event -> event.type().equals("order"));
-      assertThat(order.json("/id")).contains("7");
+      assertThat(order.json("/id", Integer.class)).isEqualTo(7);
+      assertThat(stream.step("skipped").await(event -> true).data()).isEqualTo("other");
     }
     assertThat(it.failedSteps()).containsExactly("early");
   }
@@ -169,11 +173,80 @@ class EventStreamTest {
   }
 
   @Test
-  void closeThrowsWhenUnreadEventsOverflowed() throws Exception {
-    serve("/s", "data\n\n".repeat(100_000));
+  void returnsJsonIfItsStatusIsAccepted() throws Exception {
+    target.on("/rpc", exchange -> Target.answer(exchange, 200, "{\"result\": 1}"));
+    EventStream reply = user.step("s").status(200).events("POST", "/rpc");
+    assertThat(all(reply)).isEmpty();
+    assertThat(reply.response().json("/result")).contains("1");
+    assertThat(it.openedConnections()).isEmpty();
+  }
+
+  @Test
+  void dropsAndCountsTheOldestUnreadEvents() throws Exception {
+    serve("/s", largeEvents());
     EventStream stream = events("/s");
     awaitNoReader();
-    assertThatIOException().isThrownBy(stream::close).withMessageContaining("unread events exceed");
+    assertThat(stream.next().id()).isEqualTo("3");
+    assertThat(all(stream)).hasSize(8);
+    assertThat(it.counters()).containsEntry("sse messages dropped", 3L);
+  }
+
+  /** Returns twelve events, of which nine fit into the buffer. */
+  private static String largeEvents() {
+    return IntStream.range(0, 12)
+        .mapToObj(id -> "id: " + id + "\ndata: " + "x".repeat(1_000_000) + "\n\n")
+        .collect(Collectors.joining());
+  }
+
+  @Test
+  void runsATriggerBeforeLateHeaders() throws Exception {
+    BlockingQueue<String> trigger = new LinkedBlockingQueue<>();
+    target.on(
+        "/s",
+        exchange -> {
+          take(trigger);
+          Target.answer(exchange, 200, "data: 1\n\n", "Content-Type", TYPE);
+        });
+    try (EventStream stream = user.step("s").lateHeaders(ofMillis(1)).events("GET", "/s")) {
+      Event event = stream.step("told").after(() -> trigger.add("now")).await(any -> true);
+      assertThat(event.data()).isEqualTo("1");
+    }
+    assertThat(it.failedSteps()).isEmpty();
+  }
+
+  @Test
+  void throwsForLateHeadersThatRejectTheCall() throws Exception {
+    target.on(
+        "/s",
+        exchange -> {
+          take(live);
+          Target.answer(exchange, 503, "");
+        });
+    EventStream stream = user.step("s").lateHeaders(ofMillis(1)).events("GET", "/s");
+    live.add("now");
+    assertThatThrownBy(stream::hasNext).isInstanceOf(HttpStatusException.class);
+  }
+
+  @Test
+  void readsUntilTheLoadEnds() throws Exception {
+    it.withHold(ofSeconds(60));
+    try (EventStream stream = events("/live").endWithLoad()) {
+      live.add("data: 1\n\n");
+      assertThat(stream.next().data()).isEqualTo("1");
+      it.endLoad();
+      assertThat(stream.hasNext()).isFalse();
+    }
+    assertThat(it.steps()).as("the silence is a gap").endsWith("s > first event", "s > event gap");
+    assertThat(it.lostConnections()).isEmpty();
+  }
+
+  @Test
+  void reconnectsWhileHeld() throws Exception {
+    it.withHold(ofSeconds(60));
+    serve("/s", "retry: 1\ndata: 1\n\n");
+    events("/s").reconnects(2).hold();
+    assertThat(target.asked()).hasSize(3);
+    assertThat(it.endedConnections()).hasSize(3);
   }
 
   @Test
@@ -273,6 +346,7 @@ class EventStreamTest {
     }
     assertThat(target.last().header("Last-Event-ID")).isEqualTo("1");
     assertThat(it.failedSteps()).containsExactly("s > stream", "s > stream");
+    assertThat(it.lostConnections()).hasSize(2);
   }
 
   @Test

@@ -1,16 +1,10 @@
 package io.orcastrike.http.internal.sse;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
-
 import io.orcastrike.http.internal.encoding.ContentDecoder;
 import io.orcastrike.http.internal.wire.WireResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
-import java.util.Locale;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,41 +15,32 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventReader {
   private static final int PIECE = 2_048;
-  private static final long MIN_BUFFER = 10_000_000;
-  private static final int OVERHEAD = 100;
   private static final Duration MAX_STOP = Duration.ofSeconds(5);
 
   private final WireResponse reply;
   private final EventParser parser;
-  private final long maxBuffered;
-  private final BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>(); // see maxBuffered
-  private final AtomicLong buffered = new AtomicLong();
+  private final Listener listener;
   private final Thread thread = Thread.ofVirtual().name("orca-http-events").unstarted(this::run);
   private volatile Runnable onEnd = () -> {};
   private volatile boolean stopped;
 
-  /** What has arrived. */
-  public sealed interface Arrival {
-    /** Returns when, by {@link System#nanoTime()}. */
-    long nanos();
-  }
+  /** Is told what arrives, on the reading thread. Instants are by {@link System#nanoTime()}. */
+  public interface Listener {
+    /** Takes an event. Reading pauses while this waits. */
+    void event(String type, String data, String id, long nanos) throws IOException;
 
-  /** An event. */
-  public record Message(long nanos, String type, String data, String id) implements Arrival {
-    long size() {
-      return (long) OVERHEAD + type.length() + data.length() + id.length();
-    }
+    /** Takes the end of the response, unless reading was stopped. */
+    void end(End end);
   }
 
   /** The end of the response, with the parser in its final state. */
-  public record End(long nanos, EventParser parser, @Nullable IOException failure)
-      implements Arrival {}
+  public record End(long nanos, EventParser parser, @Nullable IOException failure) {}
 
   /** Takes over a response, which is closed when reading ends. */
-  public EventReader(WireResponse reply, long maxBytes, String lastId) {
+  public EventReader(WireResponse reply, long maxBytes, String lastId, Listener listener) {
     this.reply = reply;
     this.parser = new EventParser(maxBytes, lastId);
-    this.maxBuffered = Math.max(maxBytes, MIN_BUFFER);
+    this.listener = listener;
   }
 
   void start(Runnable whenEnded) {
@@ -63,29 +48,24 @@ public final class EventReader {
     thread.start();
   }
 
-  /** Returns the next arrival, or null if there is none within this many nanoseconds. */
-  public @Nullable Arrival poll(long nanos) throws InterruptedException {
-    Arrival next = arrivals.poll(nanos, NANOSECONDS);
-    if (next instanceof Message message) {
-      buffered.addAndGet(-message.size());
-    }
-    return next;
-  }
-
-  /** Stops reading, frees the connection, and returns what has arrived and was not taken. */
-  public Iterable<Arrival> stop() {
+  /** Stops reading, and frees the connection. */
+  public void stop() {
     stopped = true;
     if (thread.getState() == Thread.State.NEW) {
       reply.close();
-      return arrivals;
+    } else {
+      stop(thread);
     }
-    thread.interrupt();
+  }
+
+  /** Interrupts a thread that is reading from the network, and waits a few seconds for its end. */
+  public static void stop(Thread reading) {
+    reading.interrupt();
     try {
-      thread.join(MAX_STOP);
+      reading.join(MAX_STOP);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // the reader still ends by itself
+      Thread.currentThread().interrupt(); // it still ends by itself
     }
-    return arrivals;
   }
 
   private void run() {
@@ -101,7 +81,7 @@ public final class EventReader {
       onEnd.run();
     }
     if (!stopped) {
-      arrivals.add(new End(System.nanoTime(), parser, failure));
+      listener.end(new End(System.nanoTime(), parser, failure));
     }
   }
 
@@ -111,19 +91,8 @@ public final class EventReader {
       byte[] piece = new byte[PIECE];
       for (int count = body.read(piece); count >= 0 && !stopped; count = body.read(piece)) {
         long now = System.nanoTime();
-        parser.parse(piece, count, (type, data, id) -> add(new Message(now, type, data, id)));
+        parser.parse(piece, count, (type, data, id) -> listener.event(type, data, id, now));
       }
     }
-  }
-
-  private void add(Message message) throws IOException {
-    if (buffered.getAndAdd(message.size()) > maxBuffered) {
-      throw new IOException(
-          String.format(
-              Locale.ROOT,
-              "unread events exceed %,d bytes; read them sooner, or raise maxBody(...)",
-              maxBuffered));
-    }
-    arrivals.add(message);
   }
 }

@@ -1,0 +1,181 @@
+package io.orcastrike.http;
+
+import io.orcastrike.api.client.ResponseDetails;
+import io.orcastrike.api.internal.ConversationState;
+import io.orcastrike.http.internal.encoding.KeptBody;
+import io.orcastrike.http.internal.sse.EventReader;
+import io.orcastrike.http.internal.wire.WireResponse;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the call of an event stream, once for each connection, and starts reading the response.
+ *
+ * <p>Used by one thread at a time, and by the thread of a call in the background.
+ */
+final class EventCall {
+  private static final Pattern TYPE = Pattern.compile("(?i)text/event-stream\\s*(;.*)?");
+  private static final int NO_CONTENT = 204;
+
+  private final HttpCall call;
+  private final Route route;
+  private final String target;
+  private final ConversationState<?> state;
+  private final EventReader.Listener listener;
+  private String lastId;
+  private volatile @Nullable Response response;
+  private volatile @Nullable EventReader reader;
+  private @Nullable Thread background;
+  private volatile boolean stopped;
+
+  /** Why the call in the background failed, until the test has been told. */
+  private volatile @Nullable Exception failure;
+
+  EventCall(
+      HttpCall call,
+      Route route,
+      String target,
+      ConversationState<?> state,
+      EventReader.Listener listener) {
+    this.call = call;
+    this.route = route;
+    this.target = target;
+    this.state = state;
+    this.listener = listener;
+    this.lastId =
+        Objects.requireNonNullElse(DefaultHeaders.first(call.headers(), "Last-Event-ID"), "");
+  }
+
+  /** Sends the call as a step. Unless that opens a stream, the conversation ends. */
+  void send() throws IOException, InterruptedException {
+    reader = null;
+    boolean started = false;
+    try {
+      response = new HttpStep(call.readBy(this), route, target).run();
+      EventReader opened = reader;
+      if (opened != null && !stopped) {
+        state.opened();
+        call.user().http().streams().start(opened);
+        started = true;
+      }
+    } finally {
+      if (!started) {
+        stopReading();
+        state.closed();
+      }
+    }
+  }
+
+  /** Sends the call on another thread, and waits for its response for at most the given time. */
+  void sendInBackground(Duration wait) throws IOException, InterruptedException {
+    background =
+        Thread.startVirtualThread(
+            () -> {
+              try {
+                send();
+              } catch (IOException | InterruptedException | RuntimeException e) {
+                failure = stopped ? null : e;
+              }
+            });
+    background.join(wait);
+    reportFailure();
+  }
+
+  /** Throws, once, if the call in the background has failed. */
+  void reportFailure() throws IOException {
+    Exception cause = failure;
+    if (cause != null) {
+      failure = null;
+      switch (cause) {
+        case IOException e -> throw e;
+        case RuntimeException e -> throw e;
+        default -> throw new IOException(cause);
+      }
+    }
+  }
+
+  /** Sends the call again, for the events after the given id. */
+  void resume(String id) throws IOException, InterruptedException {
+    lastId = id;
+    call.resumeAfter(id);
+    send();
+  }
+
+  /** Takes over an accepted response if it is an event stream, or else returns its body. */
+  @Nullable KeptBody takeOver(WireResponse reply, DecodedBody body) throws IOException {
+    long maxBytes = call.user().http().settings().maxBody();
+    String type = Objects.requireNonNullElse(reply.head().first("Content-Type"), "");
+    if (reply.status() < 300 && reply.status() != NO_CONTENT && TYPE.matcher(type).matches()) {
+      reader = new EventReader(reply.detach(), maxBytes, lastId, listener);
+      return null;
+    }
+    return call.expects(reply.status()) ? body.keep(maxBytes) : body.firstPiece();
+  }
+
+  /** Fails the call's step unless the response is an event stream or has an accepted status. */
+  void require(Response received) throws IOException {
+    boolean endsReconnecting = received.status() == NO_CONTENT && response != null;
+    if (reader == null && !endsReconnecting && !call.expects(received.status())) {
+      throw new NoEventStreamException(received);
+    }
+  }
+
+  /** Tells whether the test has accepted a response that is no event stream. */
+  boolean hasOtherContent() {
+    Response latest = response;
+    return reader == null && latest != null && call.expects(latest.status());
+  }
+
+  Response response() {
+    Response latest = response;
+    if (latest == null) {
+      throw new IllegalStateException(state.name() + " has no response yet; wait for an event");
+    }
+    return latest;
+  }
+
+  /** Ends the call, and frees its connection. */
+  void stop() {
+    stopped = state.isOpen(); // otherwise the call has failed by itself, if at all
+    if (background != null) {
+      EventReader.stop(background);
+    }
+    stopReading();
+  }
+
+  private void stopReading() {
+    EventReader current = reader;
+    if (current != null) {
+      current.stop();
+    }
+  }
+
+  private static final class NoEventStreamException extends IOException implements ResponseDetails {
+    private static final long serialVersionUID = 1;
+
+    private final transient Response response;
+
+    NoEventStreamException(Response response) {
+      super(
+          "expected text/event-stream, got %s with %s; check the path, and that the request asks for a stream, or accept it with status(%s)"
+              .formatted(
+                  response,
+                  response.header("Content-Type").orElse("no Content-Type"),
+                  response.status()));
+      this.response = response;
+    }
+
+    @Override
+    public int status() {
+      return response.status();
+    }
+
+    @Override
+    public String responseText() {
+      return response.responseText();
+    }
+  }
+}

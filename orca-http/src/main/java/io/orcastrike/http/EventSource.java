@@ -1,0 +1,391 @@
+package io.orcastrike.http;
+
+import static io.orcastrike.api.Iteration.PART;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.orcastrike.api.Wait;
+import io.orcastrike.api.internal.ConversationState;
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.api.internal.Gaps;
+import io.orcastrike.api.internal.MessageBuffer;
+import io.orcastrike.api.internal.MessageBuffer.Message;
+import io.orcastrike.api.internal.MessageWait;
+import io.orcastrike.http.EventStream.Event;
+import io.orcastrike.http.internal.sse.EventReader;
+import io.orcastrike.http.internal.sse.EventReader.End;
+import io.orcastrike.http.internal.wire.HttpTimeoutException;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Implements an {@link EventStream}: its time limit, its reconnects and its outcome. Instants are
+ * by {@link System#nanoTime()}.
+ *
+ * <p>Used by one thread at a time. The reading thread calls the methods of the listener.
+ */
+final class EventSource implements EventReader.Listener {
+  private static final Limit DEFAULT = new Limit(Duration.ofMinutes(1), false);
+  private static final Limit NONE = new Limit(Duration.ofDays(36_500), true);
+
+  private static final long MIN_BUFFER = 10_000_000;
+
+  /** About the bytes that an event takes beyond its text. */
+  private static final int OVERHEAD = 100;
+
+  final ConversationState<Event> state;
+  private final HttpCall call;
+  private final EventCall connection;
+  private final String name;
+  private final long begin = System.nanoTime();
+  private final Gaps gaps;
+
+  /** Completes at the end of the load, if the stream is held or ends with it. */
+  private final CompletableFuture<Boolean> loadEnd = new CompletableFuture<>();
+
+  private volatile Limit limit = NONE;
+
+  /** The end of the current connection, unless the test has caused it. */
+  private volatile @Nullable End end;
+
+  private boolean followsLoad;
+  private boolean endsWithLoad;
+  private boolean allowsEmpty;
+  private int reconnects;
+  private long retryMillis = 3_000; // as in Chromium
+  private boolean finished;
+  private @Nullable IOException failure;
+
+  /** How long a stream may last, and whether reaching that time is a normal end. */
+  record Limit(Duration time, boolean isNormal) {}
+
+  EventSource(HttpCall call, Route route, String target) {
+    this.call = call;
+    this.name = Objects.requireNonNullElse(call.step(), route.name());
+    this.gaps = new Gaps(name, "event", begin);
+    this.state =
+        new ConversationState<>(
+            call.user().iteration(),
+            "sse",
+            "event stream of " + route.call(),
+            new MessageBuffer<>(
+                Integer.MAX_VALUE, Math.max(call.user().http().settings().maxBody(), MIN_BUFFER)));
+    this.connection = new EventCall(call, route, target, state, this);
+  }
+
+  /**
+   * Sends the call.
+   *
+   * @param lateHeaders when to return without a response; null to wait for it
+   */
+  EventStream open(@Nullable Duration lateHeaders) throws IOException, InterruptedException {
+    state.onClose(connection::stop);
+    if (lateHeaders == null) {
+      connection.send();
+    } else {
+      connection.sendInBackground(lateHeaders);
+    }
+    state.onClose(this::close);
+    return new EventStream(this);
+  }
+
+  void limit(Limit value) {
+    limit = value;
+  }
+
+  void allowEmpty() {
+    allowsEmpty = true;
+  }
+
+  void reconnects(int max) {
+    if (max < 0) {
+      throw new IllegalArgumentException("reconnects must be 0 or more, was " + max);
+    }
+    if (max > 0 && call.body() != null && !call.body().isRepeatable()) {
+      throw new IllegalArgumentException(
+          "cannot reconnect the %s: a streamed request body cannot be resent"
+              .formatted(state.name()));
+    }
+    reconnects = max;
+  }
+
+  Response response() {
+    return connection.response();
+  }
+
+  @Override
+  public void event(String type, String data, String id, long nanos) throws IOException {
+    if (isOver(nanos)) {
+      return;
+    }
+    gaps.arrived(state.recorder(), nanos);
+    Event event = new Event(type, data, id, begin, nanos, call.user().http().settings().json());
+    long size = (long) OVERHEAD + type.length() + data.length() + id.length();
+    try {
+      if (state.buffer().put(new Message<>(event, size, nanos), state.recorder()::dropped)) {
+        gaps.resumed(System.nanoTime());
+      }
+    } catch (InterruptedException e) {
+      gaps.resumed(System.nanoTime());
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException(state.name() + " is closed");
+    }
+  }
+
+  @Override
+  public void end(End last) {
+    if (isOver(last.nanos())) {
+      return;
+    }
+    IOException cause = last.failure();
+    if (cause == null) {
+      end = last;
+      state.ended("end of stream", () -> new EOFException(described("has ended")));
+    } else {
+      IOException loss = new IOException(described("broke") + ": " + cause.getMessage(), cause);
+      end = new End(last.nanos(), last.parser(), loss);
+      state.lost(reason(cause), () -> loss);
+    }
+  }
+
+  /** Tells whether the test had ended the stream by then, or it has reached {@code endAfter}. */
+  private boolean isOver(long nanos) {
+    if (limit.isNormal() && nanos - deadline() > 0) {
+      state.closed();
+    }
+    return !state.isOpen();
+  }
+
+  /** Leaves out the addresses and counts that would give each loss a reason of its own. */
+  private static String reason(IOException failure) {
+    return switch (failure) {
+      case HttpTimeoutException e -> "silent beyond bodyTimeout, or open beyond callTimeout";
+      case EOFException e -> "connection closed";
+      default ->
+          String.valueOf(Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
+    };
+  }
+
+  /** Waits for the oldest event; null if the stream has ended normally. */
+  @Nullable Event oldest(boolean removes) throws IOException, InterruptedException {
+    boolean hasDefault = limit.equals(NONE) && !followsLoad;
+    long from = state.isKept() ? System.nanoTime() : begin;
+    long until = hasDefault ? from + DEFAULT.time().toNanos() : deadline();
+    while (!state.isClosing()) {
+      Message<Event> next = state.buffer().oldest(until, removes);
+      if (next != null) {
+        return next.content();
+      }
+      if (finished) {
+        break;
+      }
+      if (!advance(until)) {
+        finish(until, timedOut(DEFAULT));
+      }
+    }
+    if (failure != null) {
+      throw new IOException(failure.getMessage(), failure);
+    }
+    return null;
+  }
+
+  Wait<Event> step(String step) {
+    return new MessageWait<>(state, step, Event::toString) {
+      @Override
+      protected @Nullable Message<Event> take(
+          MessageBuffer<Event>.Cursor cursor, Condition<Message<Event>> wanted, long until)
+          throws Exception {
+        do {
+          Message<Event> match = cursor.take(wanted, earlier(until, deadline()));
+          if (match != null) {
+            return match;
+          }
+          if (finished) {
+            throw new IOException(described("ended without a matching event"), failure);
+          }
+        } while (advance(until));
+        return null;
+      }
+    };
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // it cannot fail
+  void endWithLoad() {
+    followLoad();
+    loadEnd.thenRun(state::closed);
+    endsWithLoad = true;
+  }
+
+  private void followLoad() {
+    followsLoad = true;
+    state.iteration().forClient().loadEnd().thenRun(() -> loadEnd.complete(true));
+  }
+
+  void hold() throws IOException, InterruptedException {
+    followLoad();
+    CompletableFuture<Boolean> until =
+        loadEnd.copy().completeOnTimeout(true, deadline() - System.nanoTime(), NANOSECONDS);
+    try {
+      while (!finished) {
+        state.hold(until);
+        if (!advance(deadline())) {
+          break;
+        }
+      }
+    } finally {
+      until.complete(true); // cancels the timer
+    }
+  }
+
+  /**
+   * Deals with the reason why a read found nothing, by finishing the stream or by reconnecting.
+   *
+   * @return false if there is nothing to do before {@code until}
+   */
+  private boolean advance(long until) throws IOException, InterruptedException {
+    boolean isOpen = state.isOpen(); // first, since the reader sets the end before it
+    End last = end;
+    long now = System.nanoTime();
+    if (!isOpen && last != null && last.nanos() - earlier(until, deadline()) <= 0) {
+      return reconnectOrFinish(last, until);
+    }
+    if (now - deadline() >= 0) {
+      finish(deadline(), timedOut(limit));
+    } else if (!isOpen && last == null) {
+      finish(now, null);
+    }
+    return finished;
+  }
+
+  private boolean reconnectOrFinish(End last, long until) throws IOException, InterruptedException {
+    retryMillis = last.parser().retryMillis() < 0 ? retryMillis : last.parser().retryMillis();
+    long due =
+        last.nanos() + Math.min(MILLISECONDS.toNanos(retryMillis), deadline() - last.nanos());
+    boolean tooLate = due - deadline() >= 0 || System.nanoTime() - deadline() >= 0;
+    boolean mayReconnect = reconnects > 0 && !state.isKept() && !(tooLate && state.isLost());
+    if (!mayReconnect || loadEndsBefore(earlier(due, until))) {
+      finish(last.nanos(), state.isLost() ? state.failure() : null);
+    } else if (due - until > 0) {
+      return false;
+    } else if (tooLate) {
+      finish(deadline(), timedOut(limit));
+    } else {
+      reconnect(last);
+    }
+    return true;
+  }
+
+  /** Waits until an instant, and tells whether the load ended first. */
+  private boolean loadEndsBefore(long nanos) throws InterruptedException {
+    try {
+      return loadEnd.get(nanos - System.nanoTime(), NANOSECONDS);
+    } catch (TimeoutException | ExecutionException e) {
+      return false;
+    }
+  }
+
+  private void reconnect(End last) throws IOException, InterruptedException {
+    countIncomplete(last);
+    if (state.isLost()) {
+      recordStream(last.nanos(), state.failure());
+    }
+    reconnects--;
+    end = null;
+    finished = true; // if the call fails
+    connection.resume(last.parser().lastId());
+    finished = false;
+    if (endsWithLoad && loadEnd.isDone()) {
+      state.closed();
+    }
+  }
+
+  private void close() throws IOException {
+    if (finished) {
+      return;
+    }
+    End last = end;
+    if (last != null && state.isLost()) {
+      finished = true;
+      recordStream(last.nanos(), last.failure()); // the state throws it
+    } else {
+      long now = System.nanoTime();
+      finish(last != null ? last.nanos() : limit.isNormal() ? earlier(now, deadline()) : now, null);
+    }
+  }
+
+  /** Ends the stream, records its outcome, and throws that if it is a failure. */
+  private void finish(long nanos, @Nullable IOException cause) throws IOException {
+    finished = true;
+    connection.stop();
+    state.closed();
+    connection.reportFailure();
+    End last = end;
+    if (last != null) {
+      countIncomplete(last);
+    } else if (gaps.count() > 0) {
+      gaps.closed(state.recorder(), nanos);
+    }
+    failure =
+        cause == null && lacksEvents()
+            ? new EOFException(
+                state.name() + " had no event; call allowEmpty() if that is expected")
+            : cause;
+    recordStream(nanos, failure);
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  /** A user that joins just before the load ends may get no event from a healthy server. */
+  private boolean lacksEvents() {
+    boolean isCutShort = state.isKept() || (followsLoad && end == null);
+    return gaps.count() == 0 && !allowsEmpty && !isCutShort && !connection.hasOtherContent();
+  }
+
+  /** Records the stream's time, unless that only reflects the length of the load. */
+  private void recordStream(long nanos, @Nullable IOException cause) {
+    if (!followsLoad && !state.isKept()) {
+      state.iteration().forClient().timed(name + PART + "stream", begin, nanos, cause);
+    }
+  }
+
+  private void countIncomplete(End last) {
+    if (last.parser().isInEvent()) {
+      state.iteration().count("sse messages incomplete", 1);
+    }
+  }
+
+  /** Returns the failure of a stream that has reached a limit, if that is one. */
+  private @Nullable IOException timedOut(Limit reached) {
+    String time = Formats.duration(reached.time());
+    if (!reached.isNormal()) {
+      return new HttpTimeoutException(
+          described("did not end within " + time)
+              + "; raise timeout(...), or use endAfter(...) or endWithLoad()");
+    }
+    return lacksEvents()
+        ? new HttpTimeoutException(
+            "%s had no event within %s of the start of the call".formatted(state.name(), time))
+        : null;
+  }
+
+  String described(String what) {
+    return String.format(Locale.ROOT, "%s %s (events: %,d)", state.name(), what, gaps.count());
+  }
+
+  private long deadline() {
+    return begin + limit.time().toNanos();
+  }
+
+  private static long earlier(long one, long other) {
+    return one - other < 0 ? one : other;
+  }
+}
