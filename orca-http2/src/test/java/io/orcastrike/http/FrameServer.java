@@ -29,7 +29,9 @@ final class FrameServer implements AutoCloseable {
   static final int END_STREAM = 1;
   static final int END_HEADERS = 4;
   static final int MAX_FRAME = 16_384;
+  static final int INTERNAL_ERROR = 2;
   static final int REFUSED_STREAM = 7;
+  static final int ENHANCE_YOUR_CALM = 11;
 
   final AtomicInteger connections = new AtomicInteger();
 
@@ -194,7 +196,12 @@ final class FrameServer implements AutoCloseable {
     }
 
     void goAway(int lastStream) throws IOException {
-      send(GOAWAY, 0, 0, ByteBuffer.allocate(8).putInt(lastStream).putInt(0).array());
+      goAway(lastStream, 0, "");
+    }
+
+    void goAway(int lastStream, int code, String text) throws IOException {
+      ByteBuffer payload = ByteBuffer.allocate(8 + text.length()).putInt(lastStream).putInt(code);
+      send(GOAWAY, 0, 0, payload.put(text.getBytes(ISO_8859_1)).array());
     }
 
     /** Returns when the client has processed all that was sent. */

@@ -102,6 +102,20 @@ class Http2FaultsTest {
             ".* failed: HTTP/2 FRAME_SIZE_ERROR.*",
             (peer, stream) -> peer.send(HEADERS, 0, stream, new byte[MAX_FRAME + 1])),
         fault(
+            "an error, and then a graceful GOAWAY",
+            ".* \\(GOAWAY, ENHANCE_YOUR_CALM: too many pings\\)",
+            (peer, stream) -> {
+              peer.goAway(stream, FrameServer.ENHANCE_YOUR_CALM, "too\033many\npings\0");
+              peer.goAway(stream);
+            }),
+        fault(
+            "a graceful GOAWAY, and then an error with a long text",
+            ".* \\(GOAWAY, error 99: x{4096}\\)",
+            (peer, stream) -> {
+              peer.goAway(Integer.MAX_VALUE);
+              peer.goAway(stream, 99, "x".repeat(16_000));
+            }),
+        fault(
             "always going away",
             ".* closed the connection \\(GOAWAY, NO_ERROR\\); the request was not processed, .*",
             (peer, stream) -> peer.goAway(0)));
@@ -115,6 +129,23 @@ class Http2FaultsTest {
       assertThatThrownBy(() -> http.user(it).get("/"))
           .isInstanceOf(IOException.class)
           .hasMessageMatching(message);
+    }
+  }
+
+  @Test
+  void doesNotResendWhatTheServerHadAcceptedBeforeItFailed() throws Exception {
+    Script script =
+        peer -> {
+          peer.answer(peer.request().stream(), "");
+          peer.goAway(peer.request().stream(), FrameServer.INTERNAL_ERROR, "");
+          peer.socket.close();
+        };
+    try (FrameServer server = new FrameServer(script);
+        Http http = server.client().sharedConnections(1).open()) {
+      http.user(it).get("/");
+      assertThatThrownBy(() -> http.user(it).get("/"))
+          .hasMessageEndingWith("(GOAWAY, INTERNAL_ERROR)");
+      assertThat(server.connections).hasValue(1);
     }
   }
 

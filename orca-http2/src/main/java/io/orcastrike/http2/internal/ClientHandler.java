@@ -1,5 +1,7 @@
 package io.orcastrike.http2.internal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -34,6 +36,10 @@ final class ClientHandler extends Http2ConnectionHandler {
   /** Large, so that a slow reader does not hold up the other streams. */
   private static final int CONNECTION_WINDOW = 1 << 30;
 
+  /** More than reports show of an error, since half a secret would not be masked. */
+  private static final int MAX_DEBUG_BYTES = 4_096;
+
+  private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
   private static final Pattern STATUS = Pattern.compile("[1-9]\\d\\d");
 
   private final Http2Pool.Lease lease;
@@ -270,15 +276,31 @@ final class ClientHandler extends Http2ConnectionHandler {
     return error == null ? "error " + code : error.name();
   }
 
+  private static IOException goneAway(long code, ByteBuf debugData) {
+    int length = Math.min(debugData.readableBytes(), MAX_DEBUG_BYTES);
+    String sent = debugData.toString(debugData.readerIndex(), length, UTF_8);
+    String text = UNPRINTABLE.matcher(sent).replaceAll(" ").strip();
+    return new EOFException(
+        "the server closed the connection (GOAWAY, %s%s)"
+            .formatted(name(code), text.isEmpty() ? "" : ": " + text));
+  }
+
   private final class Streams extends Http2ConnectionAdapter {
     private int lastAccepted = Integer.MAX_VALUE;
+    private boolean serverFailed;
 
     @Override
     public void onGoAwayReceived(int lastStreamId, long code, ByteBuf debugData) {
       lastAccepted = lastStreamId;
-      failure =
-          new EOFException("the server closed the connection (GOAWAY, %s)".formatted(name(code)));
       lease.retire();
+      if (serverFailed) {
+        return; // the first error is the cause
+      }
+      failure = goneAway(code, debugData);
+      if (code != Http2Error.NO_ERROR.code()) {
+        serverFailed = true;
+        context().close(); // as the server must (RFC 9113, section 5.4.1)
+      }
     }
 
     @Override
@@ -292,7 +314,8 @@ final class ClientHandler extends Http2ConnectionHandler {
       } else if (stream.id() > lastAccepted) {
         close(state, reason(), lastAccepted > 0 ? Resend.MISSED : Resend.REFUSED);
       } else {
-        boolean isStale = state.reused && !(failure instanceof MalformedResponseException);
+        boolean isStale =
+            state.reused && !serverFailed && !(failure instanceof MalformedResponseException);
         close(state, reason(), isStale ? Resend.IF_IDEMPOTENT : Resend.NEVER);
       }
     }
