@@ -10,8 +10,13 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLServerSocket;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +60,38 @@ class Http2NegotiationTest {
         assertThat(http.user(it).get("/moved").text()).isEqualTo("HTTP/1.1");
       }
       assertThat(drone.setup("protocol")).contains("HTTP/1.1");
+    }
+  }
+
+  @Test
+  void showsTheAlertForAMissingClientCertificate() throws Exception {
+    try (ExecutorService threads = Executors.newSingleThreadExecutor();
+        SSLServerSocket server =
+            (SSLServerSocket)
+                context
+                    .getServerSocketFactory()
+                    .createServerSocket(0, 0, InetAddress.getLoopbackAddress());
+        Http http =
+            Http.to("https://localhost:" + server.getLocalPort())
+                .http2()
+                .trustAll()
+                .sharedConnections(1)
+                .open()) {
+      server.setNeedClientAuth(true);
+      for (int i = 0; i < 20; i++) { // the alert races with the request
+        threads.submit(() -> handshake(server));
+        assertThatThrownBy(() -> http.user(it).get("/"))
+            .hasMessageContaining("Received fatal alert");
+      }
+    }
+  }
+
+  private static Void handshake(SSLServerSocket server) throws IOException {
+    try (SSLSocket socket = (SSLSocket) server.accept()) {
+      socket.setTcpNoDelay(true);
+      socket.setHandshakeApplicationProtocolSelector((any, offered) -> "h2");
+      socket.startHandshake();
+      return null;
     }
   }
 

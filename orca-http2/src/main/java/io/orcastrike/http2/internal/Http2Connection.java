@@ -3,7 +3,6 @@ package io.orcastrike.http2.internal;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.orcastrike.http.internal.wire.Http2Connector;
 import io.orcastrike.http2.internal.Inbox.Resend;
@@ -48,7 +47,7 @@ final class Http2Connection {
 
   private void register() {
     try {
-      Channel channel = new NioSocketChannel(transport.channel());
+      Channel channel = new ReadToEndChannel(transport.channel());
       ClientHandler made = ClientHandler.create(lease, connector);
       if (transport.tls() != null) {
         channel.pipeline().addLast(new TlsHandler(transport.tls()));
