@@ -105,6 +105,9 @@ final class RedirectingExchange {
       } finally {
         parts.add(timings);
         user.http().count(Traffic.REQUESTS, 1L + timings.retried());
+        if (timings.unanswered() > 0) {
+          user.http().count(Traffic.UNANSWERED, timings.unanswered());
+        }
         user.http().count(Traffic.BYTES_RECEIVED, received == null ? 0 : received.bytesRead());
         int times = timings.deliveries() + (followed == 0 ? earlierRuns : 0);
         iteration.sent(isSafe, times, id -> mayContain(request, id));

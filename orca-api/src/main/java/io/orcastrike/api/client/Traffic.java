@@ -1,9 +1,15 @@
 package io.orcastrike.api.client;
 
-/** The counters that a client keeps of its traffic, and that reports show as totals. */
+/** The counters that a client keeps of its traffic, and that reports interpret. */
 public enum Traffic {
   /** HTTP requests that were sent or tried, including redirects, retries and page resources. */
   REQUESTS("http requests"),
+
+  /**
+   * HTTP requests that were retried because the server refused them, or ended their connection
+   * without an answer. Those that only missed a connection's graceful end are not included.
+   */
+  UNANSWERED("http requests unanswered"),
   /**
    * Bytes of HTTP response bodies that were read, before decompression. Event streams and upgraded
    * connections are not included.

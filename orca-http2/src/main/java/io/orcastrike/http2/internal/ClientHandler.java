@@ -312,7 +312,8 @@ final class ClientHandler extends Http2ConnectionHandler {
       if (state.inbox().isOver()) {
         close(state, null, Resend.NEVER);
       } else if (stream.id() > lastAccepted) {
-        close(state, reason(), lastAccepted > 0 ? Resend.MISSED : Resend.REFUSED);
+        Resend tooLate = serverFailed ? Resend.CUT_OFF : Resend.MISSED;
+        close(state, reason(), lastAccepted > 0 ? tooLate : Resend.REFUSED);
       } else {
         boolean isStale =
             state.reused && !serverFailed && !(failure instanceof MalformedResponseException);

@@ -74,7 +74,7 @@ final class Http2Pool implements Connections.Pool {
             switch (resend) {
               case NEVER -> false;
               case REFUSED -> ++refusals <= MAX_REFUSALS;
-              case MISSED -> ++misses <= MAX_MISSES;
+              case MISSED, CUT_OFF -> ++misses <= MAX_MISSES;
               case IF_IDEMPOTENT -> request.isRepeatable() && refusals++ == 0;
             };
         if (refusals > MAX_REFUSALS || misses > MAX_MISSES) {
@@ -85,7 +85,11 @@ final class Http2Pool implements Connections.Pool {
           throw e;
         }
         body = body == null ? null : exchange.bodyToResend(e);
-        timings.retry(resend != Resend.IF_IDEMPOTENT);
+        if (resend == Resend.MISSED) {
+          timings.retryMissed();
+        } else {
+          timings.retry(resend != Resend.IF_IDEMPOTENT);
+        }
         connector.settings().timeouts().requireTimeLeft(timings, connector.origin());
       }
     }

@@ -30,6 +30,8 @@ final class Inbox {
     REFUSED,
     /** It came too late for a connection that served others, and was not processed. */
     MISSED,
+    /** As {@link #MISSED}, but the server ended the connection with an error. */
+    CUT_OFF,
     /** A reused connection ended, and it may have been processed. */
     IF_IDEMPOTENT
   }

@@ -163,6 +163,7 @@ public final class RunEvaluator {
       warnings.addAll(Warnings.withoutSteps(run));
     }
     FailureCount.of(run).forEach(count -> count.warning().ifPresent(warnings::add));
+    Warnings.retries(run).ifPresent(warnings::add);
     // The warnings so far belong beside the verdict.
     List<Notice> reasons = new ArrayList<>(rules.reasons());
     reasons.addAll(warnings);

@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.verdict;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Workload;
 import io.orcastrike.api.client.Phase;
+import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.result.Distribution;
@@ -14,6 +15,7 @@ import io.orcastrike.result.Totals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -24,7 +26,32 @@ final class Warnings {
 
   private static final int MIN_ITERATIONS = 10;
 
+  /** Now and then, a healthy server closes an idle connection just as a request arrives. */
+  private static final int MIN_UNANSWERED = 5;
+
+  /** As errors, this share would break the default threshold. */
+  private static final double UNANSWERED_SHARE = 0.05;
+
   private Warnings() {}
+
+  /** Returns a warning if retries hid that the target left many requests unanswered. */
+  static Optional<Notice> retries(Measurements run) {
+    Map<String, Long> counters = run.whole().counters();
+    long requests = counters.getOrDefault(Traffic.REQUESTS.counter(), 0L);
+    long unanswered = counters.getOrDefault(Traffic.UNANSWERED.counter(), 0L);
+    if (unanswered < Math.max(MIN_UNANSWERED, UNANSWERED_SHARE * requests)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Notice.of(
+            Kind.TARGET,
+            String.format(
+                Locale.ROOT,
+                "%,d of %,d HTTP requests were retried because the target refused them or closed"
+                    + " the connection without an answer; retries are not errors, so check its log",
+                unanswered,
+                requests)));
+  }
 
   /** Returns a warning if most of the steps' time was spent in the client's own pool. */
   static Optional<Notice> poolWait(Measurements run) {

@@ -21,6 +21,7 @@ public final class PhaseTimings {
   private boolean http2;
   private int retried;
   private int refused;
+  private int missed;
   private int failedAddresses;
 
   /** Creates the timings for a call that begins now. */
@@ -70,6 +71,11 @@ public final class PhaseTimings {
   /** Returns how often the request was sent again. */
   public int retried() {
     return retried;
+  }
+
+  /** Returns how often it was sent again, except for missing a connection's graceful end. */
+  public int unanswered() {
+    return retried - missed;
   }
 
   /** Returns how often the target may have processed the request. */
@@ -133,5 +139,13 @@ public final class PhaseTimings {
   public void retry(boolean wasRefused) {
     retried++;
     refused += wasRefused ? 1 : 0;
+  }
+
+  /**
+   * Counts a resend, after an attempt that came too late for a connection that ended gracefully.
+   */
+  public void retryMissed() {
+    retry(true);
+    missed++;
   }
 }
