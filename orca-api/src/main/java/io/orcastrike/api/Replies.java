@@ -1,11 +1,15 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.api.internal.MessageWait;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
@@ -24,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * replies.deliver(record.key(), record.value()); // in the listener
- * String reply = replies.await(it, "order", key, ofSeconds(5), () -> producer.send(order));
+ * String reply = replies.step(it, "order").after(() -> producer.send(order)).await(key);
  * }</pre>
  *
  * <p>Replies that no iteration takes are added to three counters: {@code <name> late} if the wait
@@ -84,38 +88,9 @@ public final class Replies<K, V> implements AutoCloseable {
     this.sender = sender;
   }
 
-  /**
-   * Registers a key, sends a request and waits for its reply, as one step. The step begins before
-   * the sending and ends when the reply was {@linkplain #deliver delivered}.
-   *
-   * @param key should be new for each request, or a reply to an earlier one is taken for its reply
-   * @param timeout for sending and waiting together
-   * @param send runs on another thread, which is interrupted if the wait fails
-   * @throws TimeoutException if the sending did not finish or no reply arrived in time
-   * @throws IOException with the cause given to {@link #fail} or {@link #failAll}, or if closed
-   * @throws IllegalStateException if another iteration is waiting for the same key
-   * @throws IllegalArgumentException if the timeout is not positive or the key is an array
-   * @throws InterruptedException if the run is stopped early, or the grace period ends
-   * @throws Exception what {@code send} threw
-   */
-  public V await(Iteration it, String step, K key, Duration timeout, Iteration.Action send)
-      throws Exception {
-    Callable<K> sending =
-        () -> {
-          send.run();
-          return key;
-        };
-    return it.step(step, () -> exchange(it, register(checked(key), timeout), sending));
-  }
-
-  /**
-   * Sends a request whose key is known only afterwards, such as a JMS message id, and waits for its
-   * reply. A reply that overtakes the key is kept for it. Otherwise as the other {@code await}.
-   *
-   * @param send sends the request and returns its key
-   */
-  public V await(Iteration it, String step, Duration timeout, Callable<K> send) throws Exception {
-    return it.step(step, () -> exchange(it, register(null, timeout), send));
+  /** Begins to build a step that sends a request and waits for its reply. */
+  public Step step(Iteration it, String step) {
+    return new Step(it, step);
   }
 
   /**
@@ -181,9 +156,6 @@ public final class Replies<K, V> implements AutoCloseable {
   }
 
   private Waiter register(@Nullable K key, Duration timeout) throws IOException {
-    if (!timeout.isPositive()) {
-      throw new IllegalArgumentException("timeout must be positive, was " + timeout);
-    }
     synchronized (lock) {
       if (stopped != null) {
         throw cannotReceive();
@@ -307,6 +279,90 @@ public final class Replies<K, V> implements AutoCloseable {
     drone.count(name + " " + kind, 1);
   }
 
+  /**
+   * A step like a {@link Wait}, which recognizes its reply by a key. It begins before the sending
+   * and ends when the reply was {@linkplain Replies#deliver delivered}.
+   *
+   * <p>Used by one thread, once.
+   */
+  public final class Step {
+    private final Iteration it;
+    private final String step;
+    private final BuiltCall built;
+    private final List<Iteration.Action> triggers = new ArrayList<>(1);
+    private Duration timeout = MessageWait.DEFAULT_TIMEOUT;
+
+    private Step(Iteration it, String step) {
+      this.it = it;
+      this.step = step;
+      this.built = it.forClient().built(step);
+    }
+
+    /**
+     * Replaces the default timeout of 30 s. It covers sending and waiting together.
+     *
+     * @param limit 1 ms to 1 day
+     */
+    public Step timeout(Duration limit) {
+      timeout = MessageWait.requireTime("timeout", limit);
+      return this;
+    }
+
+    /**
+     * Adds a trigger: an action that sends the request. It runs at the start of the step on another
+     * thread, which is interrupted if the wait fails.
+     */
+    public Step after(Iteration.Action trigger) {
+      triggers.add(trigger);
+      return this;
+    }
+
+    /**
+     * Registers a key, runs the triggers and returns the reply with that key.
+     *
+     * @param key should be new for each request, or a reply to an earlier one is taken for its
+     *     reply
+     * @throws TimeoutException if the sending did not finish or no reply arrived in time
+     * @throws IOException with the cause given to {@link Replies#fail} or {@link Replies#failAll},
+     *     or if closed
+     * @throws UsageException if there is no trigger, since a reply that arrives before the step is
+     *     not kept
+     * @throws IllegalStateException if another iteration is waiting for the same key
+     * @throws IllegalArgumentException if the key is an array
+     * @throws InterruptedException if the run is stopped early, or the grace period ends
+     * @throws Exception what a trigger threw
+     */
+    public V await(K key) throws Exception {
+      if (triggers.isEmpty()) {
+        throw new UsageException(
+            "step \"%s\" would miss a fast reply; send the request in after(...)".formatted(step));
+      }
+      return run(checked(key), () -> key);
+    }
+
+    /**
+     * Sends a request whose key is known only afterwards, such as a JMS message id, and returns its
+     * reply. A reply that overtakes the key is kept for it. Otherwise as {@link #await}.
+     *
+     * @param send sends the request and returns its key; it runs as the last trigger
+     */
+    public V awaitReplyTo(Callable<K> send) throws Exception {
+      return run(null, send);
+    }
+
+    private V run(@Nullable K key, Callable<K> last) throws Exception {
+      built.sent();
+      Callable<K> send =
+          () -> {
+            for (Iteration.Action trigger : triggers) {
+              trigger.run();
+            }
+            return last.call();
+          };
+      return it.step(step, () -> exchange(it, register(key, timeout), send));
+    }
+  }
+
   private record Arrival<V>(V reply, long nanos) {}
 
   /** One wait. Its outcome is fixed once {@code done} is open. */
@@ -321,7 +377,7 @@ public final class Replies<K, V> implements AutoCloseable {
     boolean hadLateReply;
 
     Waiter(Duration timeout) {
-      timeoutNanos = TimeUnit.NANOSECONDS.convert(timeout);
+      timeoutNanos = timeout.toNanos();
     }
 
     void offer(Arrival<V> reply) {

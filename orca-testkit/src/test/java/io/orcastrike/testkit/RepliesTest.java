@@ -1,5 +1,6 @@
 package io.orcastrike.testkit;
 
+import static java.util.concurrent.TimeUnit.MICROSECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,9 +16,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -61,7 +66,7 @@ class RepliesTest {
     Scenario.Body body =
         real -> {
           long begin = System.nanoTime();
-          replies.await(real, "order", "a", LONG, send);
+          replies.step(real, "order").after(send).await("a");
           total.set(System.nanoTime() - begin);
         };
     Plan plan =
@@ -83,13 +88,13 @@ class RepliesTest {
           return "id";
         };
 
-    assertThat(replies.await(it, "order", LONG, send)).isEqualTo("first");
+    assertThat(replies.step(it, "order").awaitReplyTo(send)).isEqualTo("first");
     assertThat(drone.counters()).isEqualTo(Map.of("replies duplicate", 1L, "replies unknown", 1L));
   }
 
   @Test
   void countsLateDuplicateAndUnknownRepliesApart() throws Exception {
-    assertThatThrownBy(() -> direct.await(it, "order", "a", SHORT, () -> {}))
+    assertThatThrownBy(() -> direct.step(it, "order").timeout(SHORT).after(() -> {}).await("a"))
         .isInstanceOf(TimeoutException.class)
         .hasMessageStartingWith("no reply with key a in replies within 20 ms");
     for (String key : new String[] {"a", "a", "a", "b", "c", null}) {
@@ -99,7 +104,7 @@ class RepliesTest {
     assertThat(it.failedSteps()).containsExactly("order");
     assertThat(drone.counters())
         .isEqualTo(Map.of("replies late", 1L, "replies duplicate", 2L, "replies unknown", 3L));
-    assertThat(direct.await(it, "order", "a", LONG, () -> direct.deliver("a", "new")))
+    assertThat(direct.step(it, "order").after(() -> direct.deliver("a", "new")).await("a"))
         .isEqualTo("new");
   }
 
@@ -111,14 +116,20 @@ class RepliesTest {
           direct.deliver("a", "yes");
         };
 
-    assertThatThrownBy(() -> direct.await(it, "order", "a", SHORT, send))
+    assertThatThrownBy(() -> direct.step(it, "order").timeout(SHORT).after(send).await("a"))
         .isInstanceOf(TimeoutException.class);
     assertThat(drone.counters()).isEqualTo(Map.of("replies late", 1L));
   }
 
   @Test
   void timesOutWhileSendingBlocks() {
-    assertThatThrownBy(() -> replies.await(it, "order", "a", SHORT, new CountDownLatch(1)::await))
+    assertThatThrownBy(
+            () ->
+                replies
+                    .step(it, "order")
+                    .timeout(SHORT)
+                    .after(new CountDownLatch(1)::await)
+                    .await("a"))
         .isInstanceOf(TimeoutException.class)
         .hasMessageStartingWith("sending the request for replies did not finish within 20 ms");
   }
@@ -129,7 +140,8 @@ class RepliesTest {
     List<String> sent = new ArrayList<>();
     var queued = new Replies<String, String>(drone, "replies", queue::add);
 
-    assertThatThrownBy(() -> queued.await(it, "order", "a", SHORT, () -> sent.add("a")))
+    assertThatThrownBy(
+            () -> queued.step(it, "order").timeout(SHORT).after(() -> sent.add("a")).await("a"))
         .isInstanceOf(TimeoutException.class);
     queue.forEach(Runnable::run);
     assertThat(sent).isEmpty();
@@ -143,9 +155,10 @@ class RepliesTest {
           throw refused;
         };
 
-    assertThatThrownBy(() -> replies.await(it, "order", "a", LONG, throwing)).isSameAs(refused);
+    assertThatThrownBy(() -> replies.step(it, "order").after(throwing).await("a"))
+        .isSameAs(refused);
     assertThatThrownBy(
-            () -> replies.await(it, "order", "a", LONG, () -> replies.fail("a", refused)))
+            () -> replies.step(it, "order").after(() -> replies.fail("a", refused)).await("a"))
         .hasMessage("cannot send the request with key a")
         .hasCause(refused);
   }
@@ -154,9 +167,9 @@ class RepliesTest {
   void rejectsKeyInUseAndKeepsFirstWaiter() throws Exception {
     Future<String> first = waitFor("a");
 
-    assertThatThrownBy(() -> replies.await(it, "order", "a", LONG, () -> {}))
+    assertThatThrownBy(() -> replies.step(it, "order").after(() -> {}).await("a"))
         .hasMessageContaining("another iteration is waiting for key a");
-    assertThatThrownBy(() -> replies.await(it, "order", LONG, () -> "a"))
+    assertThatThrownBy(() -> replies.step(it, "order").awaitReplyTo(() -> "a"))
         .hasMessageContaining("another iteration is waiting for key a");
     replies.deliver("a", "yes");
     assertThat(first.get()).isEqualTo("yes");
@@ -173,10 +186,10 @@ class RepliesTest {
           return "b";
         };
 
-    assertThatThrownBy(() -> replies.await(it, "order", LONG, stuck)).hasCause(reset);
+    assertThatThrownBy(() -> replies.step(it, "order").awaitReplyTo(stuck)).hasCause(reset);
     assertThatThrownBy(present::get).hasRootCause(reset);
     replies.close();
-    assertThatThrownBy(() -> replies.await(it, "order", "c", LONG, () -> {}))
+    assertThatThrownBy(() -> replies.step(it, "order").after(() -> {}).await("c"))
         .hasMessage("cannot receive replies")
         .hasCause(reset);
   }
@@ -203,7 +216,7 @@ class RepliesTest {
           }
         };
 
-    assertThatThrownBy(() -> replies.await(it, "order", "a", LONG, send))
+    assertThatThrownBy(() -> replies.step(it, "order").after(send).await("a"))
         .isInstanceOf(InterruptedException.class);
     ended.await();
     replies.deliver("a", "yes");
@@ -220,10 +233,10 @@ class RepliesTest {
           assertThat(drone.counters()).isEqualTo(Map.of("replies unknown", 5L));
           return "early 5";
         };
-    direct.await(it, "order", LONG, flood);
+    direct.step(it, "order").awaitReplyTo(flood);
     for (int i = 0; i < 10_000; i++) {
       String key = "key " + i;
-      direct.await(it, "order", key, LONG, () -> direct.deliver(key, ""));
+      direct.step(it, "order").after(() -> direct.deliver(key, "")).await(key);
     }
     direct.deliver("early 5", "forgotten");
     direct.deliver("key 0", "remembered");
@@ -236,43 +249,47 @@ class RepliesTest {
   void rejectsInvalidArguments() {
     var ofBytes = new Replies<byte[], String>(drone, "replies");
 
-    assertThatThrownBy(() -> ofBytes.await(it, "order", new byte[1], LONG, () -> {}))
+    assertThatThrownBy(() -> ofBytes.step(it, "order").after(() -> {}).await(new byte[1]))
         .hasMessage("key must be a value such as a string, was an array");
-    assertThatThrownBy(() -> replies.await(it, "order", LONG, () -> null))
+    assertThatThrownBy(() -> replies.step(it, "order").awaitReplyTo(() -> null))
         .hasMessageEndingWith("was null");
-    assertThatThrownBy(() -> replies.await(it, "order", "a", Duration.ZERO, () -> {}))
-        .hasMessageStartingWith("timeout must be positive");
+    assertThatThrownBy(
+            () -> replies.step(it, "order").timeout(Duration.ZERO).after(() -> {}).await("a"))
+        .hasMessageStartingWith("timeout must be 1 ms to 1 day");
+    assertThatThrownBy(() -> replies.step(it, "order").await("a"))
+        .hasMessageEndingWith("send the request in after(...)");
   }
 
   @Test
   void accountsForEveryReplyWhenDeliveriesRaceWithTimeouts() throws Exception {
     Random random = new Random(40);
     List<Future<Boolean>> waits = new ArrayList<>();
-    int delivered = 0;
+    Queue<CompletableFuture<Void>> deliveries = new ConcurrentLinkedQueue<>();
     try (ExecutorService listener = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < 3_000; i++) {
         String key = "key " + i;
         int copies = 1 + random.nextInt(2);
         boolean isKeyKnown = random.nextBoolean();
-        Duration timeout =
-            random.nextBoolean() ? LONG : Duration.ofNanos(1 + random.nextInt(99_999));
+        Duration timeout = random.nextBoolean() ? LONG : Duration.ofMillis(1);
+        Executor delayed =
+            CompletableFuture.delayedExecutor(random.nextInt(2_000), MICROSECONDS, listener);
         Callable<String> send =
             () -> {
               for (int copy = 0; copy < copies; copy++) {
-                listener.execute(() -> direct.deliver(key, key));
+                deliveries.add(CompletableFuture.runAsync(() -> direct.deliver(key, key), delayed));
               }
               return key;
             };
-        delivered += copies;
         waits.add(threads.submit(() -> isAnswered(key, isKeyKnown, timeout, send)));
       }
       threads.close();
+      deliveries.forEach(CompletableFuture::join);
     }
 
     long late = waits.stream().filter(wait -> !wait.resultNow()).count();
     assertThat(drone.counters().getOrDefault("replies late", 0L)).isEqualTo(late);
     assertThat(drone.counters())
-        .containsEntry("replies duplicate", (long) delivered - waits.size())
+        .containsEntry("replies duplicate", (long) deliveries.size() - waits.size())
         .doesNotContainKey("replies unknown");
   }
 
@@ -281,8 +298,8 @@ class RepliesTest {
     try (FakeIteration own = new FakeIteration()) {
       String reply =
           isKeyKnown
-              ? direct.await(own, "order", key, timeout, send::call)
-              : direct.await(own, "order", timeout, send);
+              ? direct.step(own, "order").timeout(timeout).after(send::call).await(key)
+              : direct.step(own, "order").timeout(timeout).awaitReplyTo(send);
       assertThat(reply).isEqualTo(key);
       return true;
     } catch (TimeoutException e) {
@@ -294,7 +311,7 @@ class RepliesTest {
     CountDownLatch sent = new CountDownLatch(1);
     Future<String> reply =
         threads.submit(
-            () -> replies.await(new FakeIteration(), "order", key, LONG, sent::countDown));
+            () -> replies.step(new FakeIteration(), "order").after(sent::countDown).await(key));
     sent.await();
     return reply;
   }

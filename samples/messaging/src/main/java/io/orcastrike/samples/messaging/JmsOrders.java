@@ -88,7 +88,7 @@ public final class JmsOrders implements LoadTest {
 
   void buy(Iteration it) throws Exception {
     String order = "order " + it.number();
-    String reply = replies.await(it, "order", timeout, () -> send(order));
+    String reply = replies.step(it, "order").timeout(timeout).awaitReplyTo(() -> send(order));
     it.require("the order is confirmed", reply.equals("confirmed " + order));
   }
 

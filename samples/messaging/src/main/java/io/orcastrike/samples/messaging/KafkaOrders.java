@@ -81,7 +81,8 @@ public final class KafkaOrders implements LoadTest {
   void buy(Iteration it) throws Exception {
     String key = keyPrefix + it.number();
     String order = "order " + it.number();
-    String reply = replies.await(it, "order", key, timeout, () -> send(key, order));
+    String reply =
+        replies.step(it, "order").timeout(timeout).after(() -> send(key, order)).await(key);
     it.require("the order is confirmed", reply.equals("confirmed " + order));
   }
 
