@@ -15,6 +15,7 @@ import io.orcastrike.result.Verdict;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,7 @@ class DrainedDroneTest {
   private final CountDownLatch mayEnd = new CountDownLatch(1);
   private volatile Duration length = Duration.ofSeconds(1);
   private final ClassPathLoader loader = new ClassPathLoader(() -> parameters -> plan());
+  private volatile AutoCloseable state = () -> {};
   private SwarmDrone drone;
 
   private Plan plan() {
@@ -39,6 +41,7 @@ class DrainedDroneTest {
         .scenario(
             "scenario",
             it -> {
+              it.userState("state", () -> state);
               loading.countDown();
               mayEnd.await();
             })
@@ -114,5 +117,28 @@ class DrainedDroneTest {
         .map(Notice::toString)
         .containsExactly("drone a was lost: it was stopped");
     assertThat(report.totals().balanced()).isTrue();
+  }
+
+  @Test
+  void deliversItsLastResultsWhileClosingHangs() throws Exception {
+    Semaphore closing = new Semaphore(0);
+    CountDownLatch mayClose = new CountDownLatch(1);
+    state =
+        () -> {
+          closing.release();
+          mayClose.await();
+        };
+    mayEnd.countDown();
+    Run run = lead().start();
+    closing.acquire(20);
+
+    drone.close();
+    RunReport report = run.await();
+    mayClose.countDown();
+
+    assertThat(report.totals().succeeded()).isEqualTo(20);
+    assertThat(report.warnings())
+        .map(Notice::text)
+        .anyMatch(text -> text.contains("cleanup had not finished"));
   }
 }

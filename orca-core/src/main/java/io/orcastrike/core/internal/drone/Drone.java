@@ -33,6 +33,9 @@ public final class Drone implements Runnable, AutoCloseable {
   private static final Duration TICK = Duration.ofMillis(5);
   private static final long MAX_HANDOVER_NANOS = 5_000_000_000L;
 
+  /** The end of the handover is kept for the last results, even if the cleanup still runs. */
+  private static final long DELIVERY_NANOS = 2_000_000_000L;
+
   private final DroneSettings settings;
   private final Identity identity;
   private final String process;
@@ -180,7 +183,8 @@ public final class Drone implements Runnable, AutoCloseable {
         perform(machine.tick(now())); // usually finds the cause
         perform(machine.lapsed("its lease expired before an iteration was due", now()));
       }
-      if (current.isOver()) {
+      boolean mustDeliver = endsBy != 0 && settings.clock().nanos() >= endsBy - DELIVERY_NANOS;
+      if (current.isOver() || (mustDeliver && current.isLoadOver())) {
         run = null;
         MetricsSnapshot snapshot = current.lastSnapshot();
         Message.FinalReport last = current.last();

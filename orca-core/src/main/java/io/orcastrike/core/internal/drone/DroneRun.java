@@ -125,12 +125,17 @@ final class DroneRun {
     return Optional.of(snapshot);
   }
 
+  /** Tells whether the load has ended. The cleanup may still run. */
+  boolean isLoadOver() {
+    return cleanup != null;
+  }
+
   /** Tells whether the load has ended and all is cleaned up. */
   boolean isOver() {
     return cleanup != null && cleanup.isDone();
   }
 
-  /** Returns the last snapshot. Call once, when the run is over. */
+  /** Returns the last snapshot. Call once, when the load is over. */
   MetricsSnapshot lastSnapshot() {
     int end = (int) Math.max(cut + 1, (loadEnd - t0 + SECOND - 1) / SECOND);
     MetricsSnapshot snapshot =
@@ -149,7 +154,10 @@ final class DroneRun {
         .endless(load.endless())
         .setup(test.setup())
         .results(test.results())
-        .warnings(cleanup == null ? List.of() : cleanup.resultNow())
+        .warnings(
+            cleanup != null && cleanup.isDone()
+                ? cleanup.resultNow()
+                : List.of("cleanup had not finished when the drone was stopped"))
         .asked(List.copyOf(test.parameters().asked()))
         .unsent(recorder.unsent().names(test.mask()))
         .startSkewMicros(startSkewMicros)
