@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.recorder;
 
+import io.orcastrike.api.UsageException;
 import io.orcastrike.core.internal.metrics.ErrorSamples;
 import io.orcastrike.core.internal.metrics.MetricLimits;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
@@ -77,7 +78,9 @@ public final class ErrorRecorder {
       Group group = groups.get(key);
       boolean isFirst = group == null;
       if (group == null) {
-        if (groups.size() == MetricLimits.MAX_ERROR_GROUPS) {
+        // The leader must learn of a mistake in the test, since that ends the run.
+        int spare = key.type().equals(UsageException.class.getName()) ? 1 : 0;
+        if (groups.size() >= MetricLimits.MAX_ERROR_GROUPS + spare) {
           others++;
           return false;
         }

@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.recorder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.core.internal.metrics.ErrorAggregator;
 import io.orcastrike.core.internal.metrics.MetricLimits;
@@ -128,6 +129,20 @@ class ErrorRecorderTest {
     assertThat(groups.stream().mapToLong(MetricsSnapshot.Failures::count).sum()).isEqualTo(10_000);
     assertThat(groups.getLast())
         .isEqualTo(new MetricsSnapshot.Failures(ErrorKey.OTHER, 5_000, List.of(), ""));
+  }
+
+  @Test
+  void keepsOneMistakeInTheTestBeyondTheLimit() {
+    for (int i = 0; i < 200; i++) {
+      log.add("a", "", thrown(500, i), "", example(0));
+    }
+    log.cut();
+    log.add("a", "first", new UsageException("no such ledger"), "", example(0));
+    log.add("a", "second", new UsageException("nor this one"), "", example(0));
+
+    assertThat(log.cut())
+        .flatMap(MetricsSnapshot.Failures::samples)
+        .containsExactly("no such ledger");
   }
 
   @Test
