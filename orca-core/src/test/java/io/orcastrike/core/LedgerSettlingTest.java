@@ -1,6 +1,7 @@
 package io.orcastrike.core;
 
 import static io.orcastrike.api.LoadProfile.iterations;
+import static io.orcastrike.api.LoadProfile.users;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Ledger;
@@ -142,5 +143,24 @@ class LedgerSettlingTest {
     assertThat(report.verdict()).isEqualTo(Verdict.INTERRUPTED);
     assertThat(report.ledgers().getFirst().lost().count()).isEqualTo(1);
     assertThat(report.ledgers().getFirst().gap()).contains("the run was stopped");
+  }
+
+  @Test
+  void doesNotWaitIfTheLoadWasStopped() throws Exception {
+    CompletableFuture<String> written = new CompletableFuture<>();
+    Plan plan =
+        Plan.named("shop")
+            .load("buyers", users(1).pacing(Duration.ofSeconds(1)).hold(Duration.ofHours(1)))
+            .scenario("buy", it -> it.write(ENDLESS, written::complete))
+            .verify(ENDLESS, Duration.ZERO, all)
+            .build();
+    Run run = new Script().plan(parameters -> plan).run().start();
+    written.get();
+
+    run.stop(Verdict.INTERRUPTED, "Ctrl-C");
+
+    LedgerResult orders = run.await().ledgers().getFirst();
+    assertThat(orders.lost().ids()).contains(written.get());
+    assertThat(orders.gap()).contains("late duplicates are unknown");
   }
 }

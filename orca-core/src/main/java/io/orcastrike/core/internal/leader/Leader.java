@@ -303,6 +303,7 @@ public final class Leader {
             .verify(
                 runId,
                 clock,
+                reports.isEnding(),
                 () -> skipped.getAsBoolean() || control.hasEnding(),
                 this::publishSettling));
     control.reportEndings();

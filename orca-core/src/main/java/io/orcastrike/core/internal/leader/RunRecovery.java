@@ -105,7 +105,7 @@ public final class RunRecovery implements AutoCloseable {
     String reason = "partial result: the leader died";
     reports.ending(new StopReason(Verdict.NOT_COMPLETED, Notice.Kind.RUN, reason, true));
     if (load.isPresent()) {
-      reports.verified(load.get().verify(started.run(), clock, () -> true, left -> {}));
+      reports.verified(load.get().verify(started.run(), clock, true, () -> true, left -> {}));
     }
     RunReport report = reports.build(load);
     RunSinks sinks = new RunSinks(resultSinks, Optional.of(folder));

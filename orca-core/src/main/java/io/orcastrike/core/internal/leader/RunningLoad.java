@@ -141,14 +141,19 @@ final class RunningLoad {
   /**
    * Verifies the ledgers and runs the final checks.
    *
+   * @param endedEarly whether the load was stopped, so that no ledger is given time to settle
    * @param stopped once true, no more test code runs, and what is left is inconclusive
    * @param settling is told how long the leader still waits for a ledger to settle
    */
   Verified verify(
-      String runId, Clock clock, BooleanSupplier stopped, Consumer<Optional<Duration>> settling)
+      String runId,
+      Clock clock,
+      boolean endedEarly,
+      BooleanSupplier stopped,
+      Consumer<Optional<Duration>> settling)
       throws InterruptedException {
     return new Verifier(test, runId, results.writes(), machine::isContiguous)
-        .verify(clock, stopped, settling);
+        .verify(clock, endedEarly, stopped, settling);
   }
 
   Instant startedAt() {

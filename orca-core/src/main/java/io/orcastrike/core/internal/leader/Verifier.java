@@ -67,10 +67,15 @@ public final class Verifier {
    * Reads the ledgers in order, reads those with a settling time again, and runs the final checks.
    * The settling times overlap.
    *
+   * @param endedEarly whether the load was stopped, so that no ledger is given time to settle
    * @param stopped once true, no more test code runs, and what is left is inconclusive
    * @param waiting is told each second how long a ledger still settles, and then an empty value
    */
-  Verified verify(Clock clock, BooleanSupplier stopped, Consumer<Optional<Duration>> waiting)
+  Verified verify(
+      Clock clock,
+      boolean endedEarly,
+      BooleanSupplier stopped,
+      Consumer<Optional<Duration>> waiting)
       throws InterruptedException {
     Map<String, LedgerResult> ledgers = new LinkedHashMap<>();
     List<Settling> settling = new ArrayList<>();
@@ -84,9 +89,10 @@ public final class Verifier {
     }
     long now = clock.nanos();
     settling.sort(Comparator.comparingLong(each -> each.until - now));
+    BooleanSupplier skipped = () -> endedEarly || stopped.getAsBoolean();
     for (Settling each : settling) {
-      await(each.until, clock, stopped, waiting);
-      LedgerResult after = read(each.ledger, each.before.lost().count(), clock, stopped);
+      await(each.until, clock, skipped, waiting);
+      LedgerResult after = read(each.ledger, each.before.lost().count(), clock, skipped);
       ledgers.put(after.name(), settled(each.before, after));
     }
     return new Verified(List.copyOf(ledgers.values()), checks(stopped));
