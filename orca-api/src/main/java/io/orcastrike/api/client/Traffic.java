@@ -1,5 +1,7 @@
 package io.orcastrike.api.client;
 
+import java.util.stream.Stream;
+
 /** The counters that a client keeps of its traffic, and that reports interpret. */
 public enum Traffic {
   /** HTTP requests that were sent or tried, including redirects, retries and page resources. */
@@ -25,5 +27,10 @@ public enum Traffic {
   /** Returns the name of the counter, as thresholds and results use it. */
   public String counter() {
     return counter;
+  }
+
+  /** Tells whether a counter is one of these. */
+  public static boolean includes(String counter) {
+    return Stream.of(values()).anyMatch(each -> each.counter.equals(counter));
   }
 }

@@ -17,13 +17,10 @@ final class CustomMetricsSection {
           html, "checks-table", "Checks", RunTables.checks(report.checks(), MAX_ROWS, "more"));
       html.end();
     }
-    if (!report.counters().isEmpty() || !report.distributions().isEmpty()) {
+    var metrics = RunTables.customMetrics(report, 2 * MAX_ROWS);
+    if (!metrics.rows().isEmpty()) {
       html.section("own", "Custom metrics");
-      HtmlTable.write(
-          html,
-          "own-table",
-          "Custom counters and distributions",
-          RunTables.customMetrics(report, 2 * MAX_ROWS));
+      HtmlTable.write(html, "own-table", "Custom counters and distributions", metrics);
       html.end();
     }
   }

@@ -86,6 +86,8 @@ class ReportPageTest {
 
     assertThat(first(body(report), "totals").getTextContent())
         .contains("iterations, ", "steps, ", "1,260 HTTP requests", "12.3 MB of response bodies");
+    assertThat(body(report).getDocumentElement().getTextContent())
+        .doesNotContain("http requests", "http bytes received");
   }
 
   @Test

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The names that a test has recorded. They explain a threshold on a name that it has not.
@@ -25,8 +24,6 @@ import java.util.stream.Stream;
 public final class RecordedNames {
   private static final int MAX_SHOWN = 20;
   private static final String NO_UNIT = "; for the scenario's time, give the limit in ms or s";
-  private static final List<String> TRAFFIC =
-      Stream.of(Traffic.values()).map(Traffic::counter).toList();
 
   private final Map<String, Set<String>> stepsByScenario = new HashMap<>();
   private final Set<String> checks = new HashSet<>();
@@ -92,7 +89,7 @@ public final class RecordedNames {
    * traffic do not: every run with HTTP has them, and no single iteration.
    */
   private boolean mayBeTypo(String counter) {
-    return !TRAFFIC.contains(counter) && !TRAFFIC.containsAll(counters);
+    return !Traffic.includes(counter) && !counters.stream().allMatch(Traffic::includes);
   }
 
   private Optional<String> missing(Selector of) {

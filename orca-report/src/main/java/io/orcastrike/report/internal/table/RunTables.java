@@ -2,6 +2,7 @@ package io.orcastrike.report.internal.table;
 
 import static java.util.stream.Collectors.joining;
 
+import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
@@ -88,11 +89,12 @@ public final class RunTables {
         .detail();
   }
 
-  /** Returns the counters and then the distributions, by name. */
+  /** Returns the counters, except those of traffic, and then the distributions, by name. */
   public static Table<CustomMetric> customMetrics(RunReport report, int max) {
     List<CustomMetric> rows = new ArrayList<>();
     new TreeMap<>(report.counters())
         .forEach((name, count) -> rows.add(new CustomMetric(name, count, Optional.empty())));
+    rows.removeIf(counter -> Traffic.includes(counter.name()));
     new TreeMap<>(report.distributions())
         .forEach(
             (name, values) ->

@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.text;
 
+import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.report.internal.table.ThresholdList;
@@ -89,6 +90,13 @@ public record RunText(RunReport report) implements Summary {
     }
     if (report.rates().seconds() > 0) {
       lines.add(rates(report.rates()));
+    }
+    Long requests = report.counters().get(Traffic.REQUESTS.counter());
+    if (requests != null) {
+      long bytes = report.counters().getOrDefault(Traffic.BYTES_RECEIVED.counter(), 0L);
+      lines.add(
+          "  HTTP requests %s  response bodies %s"
+              .formatted(Formats.count(requests), Formats.bytes(bytes)));
     }
     return lines;
   }
