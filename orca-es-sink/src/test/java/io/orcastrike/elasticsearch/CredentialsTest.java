@@ -9,6 +9,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.read.ListAppender;
+import io.orcastrike.elasticsearch.internal.Credentials;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.testkit.ManualClock;
 import io.orcastrike.testkit.SampleReports;
@@ -187,5 +188,11 @@ class CredentialsTest {
 
   private static ElasticsearchSink.Builder settings(ElasticsearchAddress server) {
     return ElasticsearchSink.to(server).clock(new ManualClock());
+  }
+
+  @Test
+  void omitsSecretsFromStringForms() {
+    assertThat(new Credentials.ApiKey("s3cret").toString()).doesNotContain("s3cret");
+    assertThat(new Credentials.Login("ann", "s3cret").toString()).doesNotContain("s3cret");
   }
 }

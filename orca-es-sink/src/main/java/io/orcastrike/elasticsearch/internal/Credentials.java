@@ -2,11 +2,21 @@ package io.orcastrike.elasticsearch.internal;
 
 import io.orcastrike.spi.PluginSettings;
 
-/** The credentials for Elasticsearch and Kibana. Their string forms show secrets. */
+/** The credentials for Elasticsearch and Kibana. Their string forms omit secrets. */
 public sealed interface Credentials {
-  record ApiKey(String encoded) implements Credentials {}
+  record ApiKey(String encoded) implements Credentials {
+    @Override
+    public String toString() {
+      return "ApiKey[***]";
+    }
+  }
 
-  record Login(String user, String password) implements Credentials {}
+  record Login(String user, String password) implements Credentials {
+    @Override
+    public String toString() {
+      return "Login[***]";
+    }
+  }
 
   record None() implements Credentials {}
 
