@@ -2,6 +2,8 @@ package io.orcastrike.core.internal.drone;
 
 import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.core.internal.recorder.UnsentSteps;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,14 +17,11 @@ final class BuiltCalls {
    */
   private static final int MAX_UNSENT = 1_000;
 
-  private @Nullable Call newest;
-  private int unsent;
+  private final List<Call> unsent = new ArrayList<>(0);
   private boolean hasSent;
 
-  /** A linked list, since there is rarely more than one. */
   private final class Call implements BuiltCall {
     final String step;
-    @Nullable Call older;
 
     Call(String step) {
       this.step = step;
@@ -45,38 +44,20 @@ final class BuiltCalls {
 
   synchronized BuiltCall add(String step) {
     Call call = new Call(step);
-    if (unsent < MAX_UNSENT) {
-      call.older = newest;
-      newest = call;
-      unsent++;
+    if (unsent.size() < MAX_UNSENT) {
+      unsent.add(call);
     }
     return call;
   }
 
   private synchronized void remove(Call call) {
     hasSent = true;
-    Call newer = null;
-    for (Call each = newest; each != null; newer = each, each = each.older) {
-      if (each == call) {
-        if (newer == null) {
-          newest = call.older;
-        } else {
-          newer.older = call.older;
-        }
-        call.older = null;
-        unsent--;
-        return;
-      }
-    }
+    unsent.remove(call);
   }
 
   /** Records the calls that are left, and returns the iteration's failure if it has sent none. */
   synchronized @Nullable Throwable end(UnsentSteps steps) {
-    String oldest = null;
-    for (Call each = newest; each != null; each = each.older) {
-      steps.add(each.step);
-      oldest = each.step;
-    }
-    return oldest == null || hasSent ? null : new UnsentCallException(oldest);
+    unsent.forEach(call -> steps.add(call.step));
+    return unsent.isEmpty() || hasSent ? null : new UnsentCallException(unsent.getFirst().step);
   }
 }
