@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /**
@@ -26,8 +27,7 @@ public final class WriteRecorder {
 
   private final Map<String, Log> logs = new LinkedHashMap<>();
 
-  /** The logs for all ledgers, by whether they use UUIDs; empty if there is a plan. */
-  private final Map<Boolean, Log> undeclared;
+  private final Function<Ledger, Log> finder;
 
   /**
    * Creates a recorder.
@@ -36,11 +36,11 @@ public final class WriteRecorder {
    */
   public WriteRecorder(WriteIds ids, int drone) {
     ids.ledgers().forEach(ledger -> logs.put(ledger, new Log(ledger, ids.series(ledger, drone))));
-    this.undeclared = Map.of();
+    this.finder = ledger -> log(ledger.name());
   }
 
-  private WriteRecorder(Map<Boolean, Log> undeclared) {
-    this.undeclared = undeclared;
+  private WriteRecorder(Function<Ledger, Log> finder) {
+    this.finder = finder;
   }
 
   /** Returns a recorder that only hands out ids, for an iteration without a plan. */
@@ -48,13 +48,14 @@ public final class WriteRecorder {
     IdSeries plain = new IdSeries("write-" + iteration + "-", false);
     IdSeries uuids =
         WriteIds.of(plain.start(), List.of(Ledger.named("").usingUuids())).series("", 0);
-    return new WriteRecorder(Map.of(false, new Log("", plain), true, new Log("", uuids)));
+    Log ofPlain = new Log("", plain);
+    Log ofUuids = new Log("", uuids);
+    return new WriteRecorder(ledger -> ledger.usesUuids() ? ofUuids : ofPlain);
   }
 
   /** Returns the log of a ledger, as {@link #log(String)} does, but also without a plan. */
   public Log log(Ledger ledger) {
-    Log log = undeclared.get(ledger.usesUuids());
-    return log == null ? log(ledger.name()) : log;
+    return finder.apply(ledger);
   }
 
   /**
