@@ -185,14 +185,19 @@ final class ArtifactResolver {
       throws TestNotFoundException {
     for (DependencyNode each : classPath.nodes()) {
       if (!options.snapshots() && each.getArtifact().isSnapshot()) {
-        throw TestNotFoundException.of(
-                "%s depends on a snapshot, and snapshots are not allowed".formatted(wanted),
-                ClassPath.path(root, each.getArtifact()),
-                "snapshots change with every build, so they must be enabled explicitly",
-                "allow snapshots (--snapshots), here and on every drone, or use a release")
-            .withSetting(Setting.SNAPSHOTS);
+        throw snapshotRefused(
+            wanted + " depends on a snapshot", ClassPath.path(root, each.getArtifact()));
       }
     }
+  }
+
+  static TestNotFoundException snapshotRefused(String what, String where) {
+    return TestNotFoundException.of(
+            what + ", and snapshots are not allowed",
+            where,
+            "snapshots change with every build, so they must be enabled explicitly",
+            "allow snapshots (--snapshots), here and on every drone, or use a release")
+        .withSetting(Setting.SNAPSHOTS);
   }
 
   /** Fetches the test's jar, if the root is a test, and then its class path. */

@@ -7,7 +7,6 @@ import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
-import io.orcastrike.spi.TestNotFoundException.Setting;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -106,12 +105,8 @@ public final class MavenLoader implements TestLoader {
           "allow the group " + wanted.group());
     }
     if (wanted.isSnapshot() && !options.snapshots()) {
-      throw TestNotFoundException.of(
-              "%s is a snapshot, and snapshots are not allowed".formatted(wanted.withoutClass()),
-              "version " + wanted.version(),
-              "snapshots change with every build, so they must be enabled explicitly",
-              "allow snapshots (--snapshots), here and on every drone, or use a release")
-          .withSetting(Setting.SNAPSHOTS);
+      throw ArtifactResolver.snapshotRefused(
+          wanted.withoutClass() + " is a snapshot", "version " + wanted.version());
     }
   }
 
