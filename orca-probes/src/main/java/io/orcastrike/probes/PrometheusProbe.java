@@ -2,7 +2,7 @@ package io.orcastrike.probes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.orcastrike.probes.internal.prometheus.Endpoint;
+import io.orcastrike.probes.internal.prometheus.MetricsEndpoint;
 import io.orcastrike.probes.internal.prometheus.Scraper;
 import io.orcastrike.probes.internal.prometheus.SeriesSelector;
 import io.orcastrike.spi.Probe;
@@ -32,10 +32,10 @@ public final class PrometheusProbe implements Probe {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final String VARIABLES = "ORCA_METRICS_";
 
-  private final Endpoint endpoint;
+  private final MetricsEndpoint endpoint;
   private final List<SeriesSelector> series;
 
-  private PrometheusProbe(Endpoint endpoint, List<SeriesSelector> series) {
+  private PrometheusProbe(MetricsEndpoint endpoint, List<SeriesSelector> series) {
     this.endpoint = endpoint;
     this.series = series;
   }
@@ -46,7 +46,7 @@ public final class PrometheusProbe implements Probe {
    * @throws IllegalArgumentException if the URL is not HTTP or HTTPS, or contains credentials
    */
   public static PrometheusProbe of(String url) {
-    return new PrometheusProbe(Endpoint.of(url), List.of());
+    return new PrometheusProbe(MetricsEndpoint.of(url), List.of());
   }
 
   /**

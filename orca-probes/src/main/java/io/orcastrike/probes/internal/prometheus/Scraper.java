@@ -27,7 +27,7 @@ public final class Scraper implements AutoCloseable {
       "no answer in time; if the target is saturated, serve its metrics on a port of their own"
           + " (management.server.port in Spring Boot)";
 
-  private final Endpoint endpoint;
+  private final MetricsEndpoint endpoint;
   private final Recorder recorder;
   private final Duration interval;
   private final Duration timeout;
@@ -51,7 +51,7 @@ public final class Scraper implements AutoCloseable {
    * @param timeout for a whole page
    */
   public Scraper(
-      Endpoint endpoint,
+      MetricsEndpoint endpoint,
       List<SeriesSelector> named,
       Recorder recorder,
       Duration interval,
@@ -176,7 +176,7 @@ public final class Scraper implements AutoCloseable {
   }
 
   private static String explain(Throwable error) {
-    if (error instanceof Endpoint.UnusableAnswerException) {
+    if (error instanceof MetricsEndpoint.UnusableAnswerException) {
       return String.valueOf(error.getMessage());
     }
     return ConnectionError.of(error)

@@ -124,7 +124,8 @@ class ScraperTest {
   void givesUpOnUnfinishedPage() throws Exception {
     serve(exchange -> exchange.sendResponseHeaders(200, 100));
     Duration brief = Duration.ofMillis(100);
-    try (Scraper scraper = new Scraper(Endpoint.of(url), List.of(), recorder, brief, brief)) {
+    try (Scraper scraper =
+        new Scraper(MetricsEndpoint.of(url), List.of(), recorder, brief, brief)) {
       scraper.start();
     }
     assertThat(warnings).singleElement().asString().startsWith("no metrics: no answer in time");
@@ -218,7 +219,7 @@ class ScraperTest {
     assertThat(
             Stream.of(
                     "/actuator/prometheus", "/a/actuator/prometheus", "/m", "/m?key=1", "/m?key=2")
-                .map(path -> Endpoint.of("http://shop:8080" + path).source()))
+                .map(path -> MetricsEndpoint.of("http://shop:8080" + path).source()))
         .startsWith("shop:8080", "shop:8080/a", "shop:8080/m")
         .doesNotHaveDuplicates()
         .noneMatch(source -> source.contains("key"));
@@ -241,7 +242,11 @@ class ScraperTest {
         });
     try (Scraper scraper =
         new Scraper(
-            Endpoint.of(url), List.of(), recorder, Duration.ofMillis(10), Duration.ofSeconds(30))) {
+            MetricsEndpoint.of(url),
+            List.of(),
+            recorder,
+            Duration.ofMillis(10),
+            Duration.ofSeconds(30))) {
       scraper.start();
       done.await();
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Immutable.
  */
-public final class Endpoint {
+public final class MetricsEndpoint {
   private static final int MAX_MEGABYTES = 10;
   private static final String ACTUATOR = "/actuator/prometheus";
   private static final String ACCEPT =
@@ -50,14 +50,14 @@ public final class Endpoint {
   private final @Nullable String authorization;
   private final @Nullable SSLContext tls;
 
-  private Endpoint(URI url, @Nullable String authorization, @Nullable SSLContext tls) {
+  private MetricsEndpoint(URI url, @Nullable String authorization, @Nullable SSLContext tls) {
     this.url = url;
     this.authorization = authorization;
     this.tls = tls;
   }
 
   /** Parses a URL. Errors do not repeat it, since it may hold a password. */
-  public static Endpoint of(String text) {
+  public static MetricsEndpoint of(String text) {
     URI url;
     try {
       url = new URI(text);
@@ -74,7 +74,7 @@ public final class Endpoint {
     if (url.getHost() == null || url.getPort() > 65_535) {
       throw invalid("no valid host and port");
     }
-    return new Endpoint(url, null, null);
+    return new MetricsEndpoint(url, null, null);
   }
 
   private static IllegalArgumentException invalid(String reason) {
@@ -84,13 +84,13 @@ public final class Endpoint {
   }
 
   /** Returns a copy that sends this Authorization header. */
-  public Endpoint authorizedBy(String header) {
-    return new Endpoint(url, header, tls);
+  public MetricsEndpoint authorizedBy(String header) {
+    return new MetricsEndpoint(url, header, tls);
   }
 
   /** Returns a copy that uses this context for HTTPS. */
-  public Endpoint using(SSLContext context) {
-    return new Endpoint(url, authorization, context);
+  public MetricsEndpoint using(SSLContext context) {
+    return new MetricsEndpoint(url, authorization, context);
   }
 
   /** Returns the URL without its query, which may hold a token. */
