@@ -42,6 +42,14 @@ public class ElasticsearchUsageTest {
   }
 
   @Test
+  void showsARejectedAddressUnlessItMayBeASecret() {
+    refused("\"localhost:9200\"", run("elasticsearch:localhost:9200"));
+    refused("\"htps://second:9200\"", run("elasticsearch:https://first:9200,htps://second:9200"));
+    refused("Elasticsearch address must be", run("elasticsearch:elastic:" + SECRET));
+    assertThat(console.err()).doesNotContain(SECRET);
+  }
+
+  @Test
   void rejectsPasswordInUrlWithoutPrintingIt() {
     String address = "http://elastic:" + SECRET + "@es:9200";
     refused("must not contain credentials", run("elasticsearch:" + address));

@@ -5,6 +5,7 @@ import io.orcastrike.spi.PluginSettings;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.spi.SinkProvider;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Provides the sink for {@code elasticsearch:} followed by an {@link ElasticsearchAddress}. It
@@ -14,6 +15,10 @@ import java.util.Set;
 public final class ElasticsearchSinkProvider implements SinkProvider {
   private static final String SCHEME = "elasticsearch";
   private static final String NAMESPACE = "es-namespace";
+
+  /** Hosts with ports are no secret, even if their scheme is missing or mistyped. */
+  private static final Pattern ONLY_SERVERS =
+      Pattern.compile(SCHEME + ":(?:(?:\\w*:?/+)?[\\w.-]+:\\d{1,5}\\b[/,; ]*)++");
 
   /** Called by {@link java.util.ServiceLoader}. */
   public ElasticsearchSinkProvider() {}
@@ -25,7 +30,9 @@ public final class ElasticsearchSinkProvider implements SinkProvider {
 
   @Override
   public String shown(String address) {
-    server(address); // rejects an invalid address
+    if (!ONLY_SERVERS.matcher(address).matches()) {
+      server(address); // rejects an invalid address, which is then masked
+    }
     return Addresses.shown(address); // with the whole cloud ID, so that a run can be repeated
   }
 
