@@ -546,52 +546,9 @@
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
         </plugin>
-        <!-- Gives a module a private copy of Netty, in the package netty.package. -->
         <plugin>
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.2</version>
-          <executions>
-            <execution>
-              <goals>
-                <goal>shade</goal>
-              </goals>
-              <configuration>
-                <createDependencyReducedPom>${reduce.pom}</createDependencyReducedPom>
-                <minimizeJar>true</minimizeJar>
-                <artifactSet>
-                  <includes>io.netty:*</includes>
-                </artifactSet>
-                <filters>
-                  <!-- META-INF/maven stays, for vulnerability scanners. -->
-                  <filter>
-                    <artifact>io.netty:*</artifact>
-                    <excludes>META-INF/*,META-INF/native-image/**,META-INF/services/**,META-INF/versions/**</excludes>
-                  </filter>
-                </filters>
-                <relocations>
-                  <relocation>
-                    <pattern>io.netty</pattern>
-                    <shadedPattern>${netty.package}</shadedPattern>
-                  </relocation>
-                </relocations>
-                <!-- Netty's jars have no licence or notice that could be merged. -->
-                <transformers>
-                  <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
-                    <resource>META-INF/licenses/netty/NOTICE.txt</resource>
-                    <file>${maven.multiModuleProjectDirectory}/licenses/io.netty/NOTICE.txt</file>
-                  </transformer>
-                  <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
-                    <resource>META-INF/licenses/netty/LICENSES.txt</resource>
-                    <file>${maven.multiModuleProjectDirectory}/licenses/io.netty/LICENSES.txt</file>
-                  </transformer>
-                  <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
-                    <resource>META-INF/licenses/netty/RELOCATED.txt</resource>
-                    <file>${maven.multiModuleProjectDirectory}/licenses/io.netty/RELOCATED.txt</file>
-                  </transformer>
-                </transformers>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-antrun-plugin</artifactId>

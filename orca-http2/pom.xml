@@ -13,11 +13,10 @@
   <artifactId>orca-http2</artifactId>
 
   <name>Orca HTTP/2</name>
-  <description>HTTP/2 for Orca's HTTP client, with a private copy of Netty</description>
+  <description>HTTP/2 and WebSocket frames for Orca's clients, with a private copy of Netty</description>
 
   <properties>
     <module.name>io.orcastrike.http2</module.name>
-    <netty.package>io.orcastrike.shaded.netty</netty.package>
     <!-- Its only API is HttpBuilder.http2(). -->
     <japicmp.skip>true</japicmp.skip>
     <!-- Which tests of orca-http run again. -->
@@ -40,10 +39,6 @@
           <groupId>io.netty</groupId>
           <artifactId>netty-handler</artifactId>
         </exclusion>
-        <exclusion>
-          <groupId>io.netty</groupId>
-          <artifactId>netty-codec-compression</artifactId>
-        </exclusion>
       </exclusions>
     </dependency>
   </dependencies>
@@ -59,6 +54,48 @@
       </plugin>
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <createDependencyReducedPom>${reduce.pom}</createDependencyReducedPom>
+              <minimizeJar>true</minimizeJar>
+              <artifactSet>
+                <includes>io.netty:*</includes>
+              </artifactSet>
+              <filters>
+                <!-- META-INF/maven stays, for vulnerability scanners. -->
+                <filter>
+                  <artifact>io.netty:*</artifact>
+                  <excludes>META-INF/*,META-INF/native-image/**,META-INF/services/**,META-INF/versions/**</excludes>
+                </filter>
+              </filters>
+              <relocations>
+                <relocation>
+                  <pattern>io.netty</pattern>
+                  <shadedPattern>io.orcastrike.shaded.netty</shadedPattern>
+                </relocation>
+              </relocations>
+              <!-- Netty's jars have no licence or notice that could be merged. -->
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/licenses/netty/NOTICE.txt</resource>
+                  <file>${maven.multiModuleProjectDirectory}/licenses/io.netty/NOTICE.txt</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/licenses/netty/LICENSES.txt</resource>
+                  <file>${maven.multiModuleProjectDirectory}/licenses/io.netty/LICENSES.txt</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/licenses/netty/RELOCATED.txt</resource>
+                  <file>${maven.multiModuleProjectDirectory}/licenses/io.netty/RELOCATED.txt</file>
+                </transformer>
+              </transformers>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <!-- All tests run against the relocated jar, without the original Netty. -->
       <plugin>

@@ -13,11 +13,10 @@
   <artifactId>orca-websocket</artifactId>
 
   <name>Orca WebSocket</name>
-  <description>WebSocket and STOMP steps for load tests, with a private copy of Netty</description>
+  <description>WebSocket and STOMP steps for load tests</description>
 
   <properties>
     <module.name>io.orcastrike.http.websocket</module.name>
-    <netty.package>io.orcastrike.shaded.websocket.netty</netty.package>
     <spring.version>7.0.10</spring.version>
     <spring-graphql.version>2.0.0</spring-graphql.version>
   </properties>
@@ -27,33 +26,16 @@
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-http</artifactId>
     </dependency>
-    <!-- Relocated into the jar. Optional, so that other modules do not inherit the original. -->
+    <!-- For its event loops and its private copy of Netty. -->
     <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-http</artifactId>
-      <optional>true</optional>
-      <exclusions>
-        <exclusion>
-          <groupId>io.netty</groupId>
-          <artifactId>netty-handler</artifactId>
-        </exclusion>
-      </exclusions>
+      <groupId>io.orcastrike</groupId>
+      <artifactId>orca-http2</artifactId>
     </dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <!-- Or the relocated jar of an earlier build is relocated again. -->
-          <forceCreation>true</forceCreation>
-        </configuration>
-      </plugin>
-      <plugin>
-        <artifactId>maven-shade-plugin</artifactId>
-      </plugin>
-      <!-- All tests run against the relocated jar, without the original Netty. -->
+      <!-- The tests need the jar of orca-http2, which has Netty. -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <executions>
@@ -63,9 +45,10 @@
           </execution>
         </executions>
         <configuration>
-          <classesDirectory>${project.build.directory}/${project.build.finalName}.jar</classesDirectory>
-          <classpathDependencyExcludes>io.netty:*</classpathDependencyExcludes>
           <useModulePath>false</useModulePath>
+          <systemPropertyVariables>
+            <io.orcastrike.shaded.netty.leakDetection.level>paranoid</io.orcastrike.shaded.netty.leakDetection.level>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>
@@ -86,17 +69,6 @@
             <configuration>
               <legacyMode>true</legacyMode>
             </configuration>
-          </plugin>
-          <!-- Shading removes Netty from the POM, which is flattened afterwards. -->
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>flatten-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>flatten</id>
-                <phase>pre-integration-test</phase>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

@@ -10,7 +10,7 @@ The texts are beside this file:
 
 Orca's own jars contain some work of others:
 
-- orca-http2 and orca-websocket contain Netty: see io.netty.
+- orca-http2 contains Netty: see io.netty.
 - orca-http contains the Public Suffix List, unchanged, under the Mozilla Public License 2.0. Its
   source is effective_tld_names.dat in that jar, and at https://publicsuffix.org/list/.
 - orca-report and each HTML report contain uPlot, with its MIT licence.

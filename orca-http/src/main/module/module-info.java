@@ -19,7 +19,8 @@ module io.orcastrike.http {
   exports io.orcastrike.http.internal.tls to
       io.orcastrike.nativetls;
   exports io.orcastrike.http.internal.socket to
-      io.orcastrike.http2,
+      io.orcastrike.http2;
+  exports io.orcastrike.http.internal.json to
       io.orcastrike.http.websocket;
   exports io.orcastrike.http.internal.upgrade to
       io.orcastrike.http.websocket;

@@ -190,7 +190,7 @@ class ArchitectureTest {
         "com.fasterxml.jackson",
         "org.jsoup");
     usesOnly(Module.HTTP2.classes(), "http2 http.internal shaded", "javax.net.ssl", "io.netty");
-    usesOnly(Module.WEBSOCKET.classes(), "api http shaded", "javax.net.ssl", "io.netty");
+    usesOnly(Module.WEBSOCKET.classes(), "api http http2");
     usesOnly(
         Module.IMPORT.classes(),
         "importer",

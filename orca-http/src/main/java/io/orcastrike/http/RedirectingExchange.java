@@ -72,7 +72,7 @@ final class RedirectingExchange {
       requireAllowed(hop);
       WireRequest asked = request(hop, followed == 0);
       WireRequest request =
-          call.reader() instanceof Upgrade to ? asked.upgrading(to.fields()) : asked;
+          call.reader() instanceof Upgrade to ? asked.upgrading(to.fields(asked)) : asked;
       PhaseTimings timings = new PhaseTimings(begin);
       Origin origin = hop.origin();
       boolean isSafe = hop.isSafe();
@@ -154,8 +154,11 @@ final class RedirectingExchange {
    * it, and never from HTTPS to HTTP.
    */
   private @Nullable RedirectStep next(RedirectStep hop, WireResponse reply) throws IOException {
-    RedirectStep next =
-        call.redirects() == 0 ? null : hop.next(reply.status(), reply.head().first("Location"));
+    String location = call.redirects() == 0 ? null : reply.head().first("Location");
+    if (location != null && call.reader() instanceof Upgrade upgrade) {
+      location = upgrade.httpAddress(location);
+    }
+    RedirectStep next = hop.next(reply.status(), location);
     if (next != null && !settings.allows(next.origin()) && call.expects(reply.status())) {
       return null;
     }

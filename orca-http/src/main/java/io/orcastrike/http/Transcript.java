@@ -22,9 +22,13 @@ final class Transcript {
   /** How many characters are inspected to tell text from binary. */
   private static final int MAX_SCANNED = 1_000;
 
-  /** Matches authorization headers, whose encoded credentials would escape secret masking. */
+  /**
+   * Matches authorization headers, whose encoded credentials would escape secret masking, and
+   * subprotocols, in which browsers send tokens.
+   */
   private static final Pattern AUTHORIZATION =
-      Pattern.compile("(?im)^((?:Proxy-)?Authorization:(?: Basic| Bearer)?).*$");
+      Pattern.compile(
+          "(?im)^((?:Proxy-)?Authorization:(?: Basic| Bearer)?|Sec-WebSocket-Protocol:).*$");
 
   private Transcript() {}
 

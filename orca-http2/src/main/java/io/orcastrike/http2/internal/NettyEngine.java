@@ -15,11 +15,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * The event loops of one client. Their threads end when it is closed.
+ * The event loops of one HTTP/2 or WebSocket client. Their threads end when it is closed.
  *
  * <p>Safe for use by many threads.
  */
@@ -28,6 +29,7 @@ public final class NettyEngine implements Http2Engine {
 
   private final List<Thread> threads = new CopyOnWriteArrayList<>();
   private final AtomicInteger turn = new AtomicInteger();
+  private final AtomicBoolean closed = new AtomicBoolean();
   private final List<EventLoop> loops;
 
   /** Creates a loop for every two processors, since the users need the others. */
@@ -50,14 +52,14 @@ public final class NettyEngine implements Http2Engine {
   }
 
   private Thread newThread(Runnable task) {
-    Thread thread = new FastThreadLocalThread(task, "orca-http2 event loop");
+    Thread thread = new FastThreadLocalThread(task, "orca-http event loop");
     thread.setDaemon(true);
     thread.setContextClassLoader(NettyEngine.class.getClassLoader());
     threads.add(thread);
     return thread;
   }
 
-  private EventLoop nextLoop() {
+  EventLoop nextLoop() {
     return loops.get(Math.floorMod(turn.getAndIncrement(), loops.size()));
   }
 
@@ -79,7 +81,11 @@ public final class NettyEngine implements Http2Engine {
   @Override
   @SuppressWarnings("FutureReturnValueIgnored") // the threads are awaited instead
   public void close() {
-    loops.forEach(loop -> loop.shutdownGracefully(0, MAX_CLOSE.toSeconds(), TimeUnit.SECONDS));
+    if (!closed.getAndSet(true)) {
+      for (EventLoop loop : loops) { // as a task, so that goodbyes that are queued go out first
+        loop.execute(() -> loop.shutdownGracefully(0, MAX_CLOSE.toSeconds(), TimeUnit.SECONDS));
+      }
+    }
     try {
       for (Thread thread : threads) {
         thread.join(MAX_CLOSE.toMillis());

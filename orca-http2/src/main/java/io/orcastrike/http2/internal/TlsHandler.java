@@ -135,7 +135,7 @@ final class TlsHandler extends ChannelDuplexHandler {
   private final class Transport implements ClientSocket {
     @Override
     public int read(byte[] into, int from, int length) throws IOException {
-      throw new SSLException("the server renegotiates TLS, which HTTP/2 forbids");
+      throw new SSLException("the server renegotiates TLS while data is being sent");
     }
 
     @Override

@@ -2,16 +2,15 @@ package io.orcastrike.http.websocket;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.netty.handler.codec.http.websocketx.extensions.WebSocketExtension;
-import io.netty.handler.codec.http.websocketx.extensions.WebSocketExtensionData;
-import io.netty.handler.codec.http.websocketx.extensions.WebSocketExtensionUtil;
-import io.netty.handler.codec.http.websocketx.extensions.compression.PerMessageDeflateClientExtensionHandshaker;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.http.BodyReader;
 import io.orcastrike.http.internal.upgrade.Upgrade;
+import io.orcastrike.http.internal.wire.Http2Connector.Transport;
 import io.orcastrike.http.internal.wire.ResponseHead;
 import io.orcastrike.http.internal.wire.Switched;
+import io.orcastrike.http.internal.wire.WireRequest;
 import io.orcastrike.http.internal.wire.WireResponse;
+import io.orcastrike.http2.internal.Deflate;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ProtocolException;
@@ -22,6 +21,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,15 +32,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class Handshake implements BodyReader, Upgrade {
   private static final String GUID = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
+  private static final Pattern SCHEME = Pattern.compile("(?i)^ws(?=s?://)");
+  private static final String PROTOCOL = "Sec-WebSocket-Protocol";
 
-  private final WebSockets client;
   private final Settings settings;
   private final String path;
   private final String key;
-  private @Nullable WebSocket socket;
+  private List<String> offered = List.of();
+  private @Nullable Result result;
 
-  Handshake(WebSockets client, Settings settings, String path) {
-    this.client = client;
+  /** An upgraded connection, and what was agreed for it. */
+  record Result(
+      String name,
+      Transport transport,
+      String subprotocol,
+      @Nullable Deflate deflate,
+      Iteration iteration) {}
+
+  Handshake(Settings settings, String path) {
     this.settings = settings;
     this.path = path;
     byte[] nonce = new byte[16];
@@ -47,22 +57,34 @@ final class Handshake implements BodyReader, Upgrade {
     this.key = Base64.getEncoder().encodeToString(nonce);
   }
 
-  /** Returns the socket; null if the handshake has not succeeded. */
-  @Nullable WebSocket socket() {
-    return socket;
+  /** Returns null if the handshake has not succeeded. */
+  @Nullable Result result() {
+    return result;
   }
 
   @Override
-  public List<String> fields() {
+  public List<String> fields(WireRequest request) {
+    Stream<String> own =
+        request.values(PROTOCOL).stream().flatMap(value -> Stream.of(value.split(",")));
+    offered =
+        Stream.concat(own.map(String::strip), settings.subprotocols().stream())
+            .filter(name -> !name.isEmpty())
+            .distinct()
+            .toList();
     List<String> fields = new ArrayList<>(List.of("Upgrade", "websocket"));
     fields.addAll(List.of("Sec-WebSocket-Version", "13", "Sec-WebSocket-Key", key));
-    if (!settings.subprotocols().isEmpty()) {
-      fields.addAll(List.of("Sec-WebSocket-Protocol", String.join(", ", settings.subprotocols())));
+    if (!offered.isEmpty()) {
+      fields.addAll(List.of(PROTOCOL, String.join(", ", offered)));
     }
     if (settings.compression()) {
-      fields.addAll(List.of("Sec-WebSocket-Extensions", "permessage-deflate"));
+      fields.addAll(List.of("Sec-WebSocket-Extensions", Deflate.OFFER));
     }
     return fields;
+  }
+
+  @Override
+  public String httpAddress(String address) {
+    return SCHEME.matcher(address).replaceFirst("http");
   }
 
   @Override
@@ -79,31 +101,25 @@ final class Handshake implements BodyReader, Upgrade {
         || !expectedAnswer().equals(head.first("Sec-WebSocket-Accept"))) {
       throw failed(name, "the header Upgrade or Sec-WebSocket-Accept is missing or wrong");
     }
-    String chosen = Objects.requireNonNullElse(head.first("Sec-WebSocket-Protocol"), "");
-    List<String> offered = settings.subprotocols();
+    String chosen = Objects.requireNonNullElse(head.first(PROTOCOL), "");
     if (offered.isEmpty() ? !chosen.isEmpty() : !offered.contains(chosen)) {
       throw failed(
           name,
-          "the server chose %s, but subprotocols(...) offers %s"
-              .formatted(chosen.isEmpty() ? "no subprotocol" : chosen, offered));
+          settings.subprotocols().containsAll(offered) // any other may be a token
+              ? "the server chose %s, but subprotocols(...) offers %s"
+                  .formatted(chosen.isEmpty() ? "no subprotocol" : chosen, offered)
+              : "the server chose none of the subprotocols in the header " + PROTOCOL);
     }
-    WebSocketExtension deflate = extension(name, head);
-    socket = new WebSocket(client.start(name, switched.take(), deflate), chosen, iteration);
+    Deflate deflate = extension(name, head);
+    result = new Result(name, switched.take(), chosen, deflate, iteration);
   }
 
-  private @Nullable WebSocketExtension extension(String name, ResponseHead head)
-      throws ProtocolException {
+  private @Nullable Deflate extension(String name, ResponseHead head) throws ProtocolException {
     String header = String.join(",", head.all("Sec-WebSocket-Extensions"));
     if (header.isBlank()) {
       return null;
     }
-    List<WebSocketExtensionData> chosen = WebSocketExtensionUtil.extractExtensions(header);
-    WebSocketExtension deflate =
-        settings.compression() && chosen.size() == 1
-            ? new PerMessageDeflateClientExtensionHandshaker(
-                    6, false, 15, true, false, settings.maxMessage())
-                .handshakeExtension(chosen.getFirst())
-            : null;
+    Deflate deflate = settings.compression() ? Deflate.agreed(header, settings.maxMessage()) : null;
     if (deflate == null) {
       throw failed(name, "the server chose an extension that was not offered: " + header);
     }

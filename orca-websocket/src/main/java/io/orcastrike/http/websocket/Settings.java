@@ -2,6 +2,7 @@ package io.orcastrike.http.websocket;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of {@link WebSockets.Builder}. */
@@ -12,12 +13,5 @@ record Settings(
     @Nullable Duration pingInterval,
     int maxMessage,
     int bufferMessages,
-    long bufferBytes) {
-
-  static Duration requireTime(String name, Duration time) {
-    if (time.compareTo(Duration.ofMillis(1)) < 0 || time.compareTo(Duration.ofDays(1)) > 0) {
-      throw new IllegalArgumentException("%s must be 1 ms to 1 day, was %s".formatted(name, time));
-    }
-    return time;
-  }
-}
+    long bufferBytes,
+    Set<Integer> closeCodes) {}

@@ -2,16 +2,19 @@ package io.orcastrike.http.websocket;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.api.Conversation;
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Wait;
+import io.orcastrike.api.Wait.Condition;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A STOMP 1.2 session over a WebSocket, which it owns. Messages are buffered and awaited as on a
@@ -28,7 +31,7 @@ import java.util.regex.Pattern;
  *
  * <p>Safe for use by many threads that the iteration starts.
  */
-public final class Stomp implements AutoCloseable {
+public final class Stomp implements Conversation<StompFrame> {
   private static final Pattern HEART_BEAT = Pattern.compile(" *(\\d{1,9}) *, *(\\d{1,9}) *");
   private static final Duration PROBE_INTERVAL = Duration.ofMillis(200);
 
@@ -59,7 +62,7 @@ public final class Stomp implements AutoCloseable {
           headers(headers, "accept-version", "1.2", "host", "/", "heart-beat", "10000,10000"));
       return stomp;
     } catch (Exception e) {
-      socket.abort();
+      socket.connection().abort();
       throw e;
     }
   }
@@ -71,7 +74,7 @@ public final class Stomp implements AutoCloseable {
           "heart-beat must be milliseconds such as 10000,10000, was " + headers.get("heart-beat"));
     }
     Connection connection = socket.connection();
-    connection.receiveWith(new StompCodec(connection));
+    connection.speak(new StompCodec(connection, socket.codec()));
     StompFrame connected =
         socket
             .step("STOMP connect")
@@ -79,16 +82,17 @@ public final class Stomp implements AutoCloseable {
             .await(StompFrame.class, frame -> frame.is("CONNECTED"));
     Matcher broker = HEART_BEAT.matcher(connected.header("heart-beat").orElse("0,0"));
     if (!broker.matches()) {
-      throw new ProtocolException(connection.name + " sent an invalid STOMP heart-beat header");
+      throw new ProtocolException(
+          connection.state.name() + " sent an invalid STOMP heart-beat header");
     }
-    connection.keepAlive(
-        new Heartbeat(
-            "STOMP heartbeat",
-            agreed(own.group(1), broker.group(2)),
-            () -> FrameCodec.frame(true, new byte[] {'\n'}),
-            agreed(own.group(2), broker.group(1)).multipliedBy(MISSED)));
-    connection.inSession = true;
-    socket.beforeClose(this::disconnect);
+    Duration outgoing = agreed(own.group(1), broker.group(2));
+    if (outgoing.isPositive()) {
+      connection.channel.sendEvery(outgoing, new byte[] {'\n'});
+    }
+    Duration incoming = agreed(own.group(2), broker.group(1));
+    if (incoming.isPositive()) {
+      connection.limitSilence("STOMP heartbeat", incoming.multipliedBy(MISSED));
+    }
   }
 
   private static Duration agreed(String own, String broker) {
@@ -97,7 +101,18 @@ public final class Stomp implements AutoCloseable {
     return Duration.ofMillis(first == 0 || second == 0 ? 0 : Math.max(first, second));
   }
 
-  /** Starts a timed wait with the given step name. */
+  @Override
+  public boolean isOpen() {
+    return socket.isOpen();
+  }
+
+  /** {@inheritDoc} Listeners still get their messages. */
+  @Override
+  public void hold() throws IOException, InterruptedException {
+    socket.hold();
+  }
+
+  @Override
   public Step step(String name) {
     return new Step(socket.step(name));
   }
@@ -136,22 +151,60 @@ public final class Stomp implements AutoCloseable {
       throws IOException, InterruptedException {
     Map<String, String> all = headers(headers, "destination", destination);
     all.put("content-length", Integer.toString(body.length));
-    StompFrame frame = new StompFrame("SEND", all, body);
+    StompFrame frame = new StompFrame("SEND", all, body, socket.codec());
     socket.send(isText, StompCodec.encode(frame), frame);
   }
 
   private void send(String command, Map<String, String> headers)
       throws IOException, InterruptedException {
-    StompFrame frame = new StompFrame(command, headers, EMPTY);
+    StompFrame frame = new StompFrame(command, headers, EMPTY, socket.codec());
     socket.send(true, StompCodec.encode(frame), frame);
   }
 
+  /**
+   * Sends an object {@linkplain WebSocket#toJson as JSON}, by default as {@code application/json}.
+   */
+  public void sendJson(String destination, Object value, String... headers)
+      throws IOException, InterruptedException {
+    Stream<String> all =
+        Stream.concat(Stream.of("content-type", "application/json"), Stream.of(headers));
+    send(destination, socket.toJson(value), all.toArray(String[]::new));
+  }
+
+  /**
+   * Tells the broker that a message was consumed.
+   *
+   * @throws IllegalArgumentException if the broker expects no acknowledgment for it
+   */
+  public void ack(StompFrame message, String... headers) throws IOException, InterruptedException {
+    send("ACK", headers(headers, "id", ackId(message)));
+  }
+
+  /** Tells the broker that a message was not consumed; otherwise as {@link #ack}. */
+  public void nack(StompFrame message, String... headers) throws IOException, InterruptedException {
+    send("NACK", headers(headers, "id", ackId(message)));
+  }
+
+  private static String ackId(StompFrame message) {
+    String id = message.headers().get("ack");
+    if (id == null) {
+      throw new IllegalArgumentException(
+          "the message has no ack header; subscribe with \"ack\", \"client-individual\", on a"
+              + " broker that supports it");
+    }
+    return id;
+  }
+
   /** Gives matching messages to a listener, as {@link WebSocket#onText} does. */
-  public void onMessage(Predicate<StompFrame> which, WebSocket.Listener<StompFrame> listener) {
+  public void onMessage(
+      Condition<? super StompFrame> which, WebSocket.Listener<StompFrame> listener) {
     socket.listen(StompFrame.class, frame -> frame.is("MESSAGE") && which.test(frame), listener);
   }
 
-  /** Disconnects, and closes the socket as {@link WebSocket#close} does. */
+  /**
+   * Sends {@code DISCONNECT}, and waits until the broker confirms it or hangs up; otherwise as
+   * {@link WebSocket#close}. An {@code ERROR} frame still fails the session.
+   */
   @Override
   public void close() throws IOException {
     socket.close();
@@ -159,38 +212,6 @@ public final class Stomp implements AutoCloseable {
 
   WebSocket socket() {
     return socket;
-  }
-
-  /** Waits for the receipt, after which the broker has read all earlier frames. */
-  private void disconnect() throws IOException {
-    Connection connection = socket.connection();
-    connection.inSession = false;
-    if (connection.isEnded() || connection.isReader()) {
-      return;
-    }
-    String id = nextId();
-    try {
-      socket.listen(StompFrame.class, frame -> frame.is("MESSAGE"), frame -> {});
-      connection.send(
-          true, StompCodec.encode(new StompFrame("DISCONNECT", Map.of("receipt", id), EMPTY)));
-      Inbox.Message receipt =
-          connection.inbox.take(
-              message -> message.content() instanceof StompFrame frame && isReceipt(frame, id),
-              System.nanoTime() + connection.settings.timeout().toNanos());
-      if (receipt == null) {
-        connection.reportFailure();
-        throw new WebSocketException(
-            connection.name + " did not confirm STOMP DISCONNECT, so earlier frames may be lost",
-            0,
-            "");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private static boolean isReceipt(StompFrame frame, String id) {
-    return frame.is("RECEIPT") && id.equals(frame.headers().get("receipt-id"));
   }
 
   private String nextId() {
@@ -217,35 +238,44 @@ public final class Stomp implements AutoCloseable {
    *
    * <p>Used by one thread, once.
    */
-  public final class Step {
+  public final class Step implements Wait<StompFrame> {
     private final WebSocket.Step step;
 
     private Step(WebSocket.Step step) {
       this.step = step;
     }
 
-    /** Replaces the client's timeout, as {@link WebSocket.Step#timeout}. */
+    @Override
     public Step timeout(Duration limit) {
       step.timeout(limit);
       return this;
     }
 
-    /** Adds an action that causes the message, as {@link WebSocket.Step#after}. */
-    public Step after(Iteration.Action action) {
-      step.after(action);
+    @Override
+    public Step after(Iteration.Action trigger) {
+      step.after(trigger);
       return this;
     }
 
     /** Returns the oldest matching message of any subscription. */
-    public StompFrame await(Predicate<StompFrame> wanted) throws Exception {
+    @Override
+    public StompFrame await(Condition<? super StompFrame> wanted) throws Exception {
       return step.await(StompFrame.class, frame -> frame.is("MESSAGE") && wanted.test(frame));
     }
 
     /** Sends a text, and returns the first matching message that arrives afterwards. */
     public StompFrame request(
-        String destination, String body, Predicate<StompFrame> reply, String... headers)
+        String destination, String body, Condition<? super StompFrame> reply, String... headers)
         throws Exception {
       return after(() -> send(destination, body, headers)).await(reply);
+    }
+
+    /** Sends an object as {@link Stomp#sendJson} does; otherwise as {@link #request}. */
+    public StompFrame requestJson(
+        String destination, Object value, Condition<? super StompFrame> reply, String... headers)
+        throws Exception {
+      String text = socket.toJson(value); // outside the step's timing
+      return after(() -> sendJson(destination, text, headers)).await(reply);
     }
 
     /**
@@ -259,7 +289,7 @@ public final class Stomp implements AutoCloseable {
       Map<String, String> all = headers(headers, "id", receipt, "destination", destination);
       all.put("receipt", receipt);
       step.after(() -> send("SUBSCRIBE", all))
-          .await(StompFrame.class, frame -> isReceipt(frame, receipt));
+          .await(StompFrame.class, frame -> frame.isReceipt(receipt));
       return all.getOrDefault("id", receipt);
     }
 
@@ -274,11 +304,11 @@ public final class Stomp implements AutoCloseable {
     public String subscribeAndProbe(
         String destination,
         Iteration.Action probe,
-        Predicate<StompFrame> isProbe,
+        Condition<? super StompFrame> isProbe,
         String... headers)
         throws Exception {
       String id = Stomp.this.subscribe(destination, headers);
-      Predicate<StompFrame> arrived =
+      Condition<StompFrame> arrived =
           frame -> id.equals(frame.headers().get("subscription")) && isProbe.test(frame);
       step.repeating(PROBE_INTERVAL);
       after(probe).await(arrived);

@@ -2,9 +2,9 @@ package io.orcastrike.http.websocket;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
+import io.orcastrike.api.internal.MessageBuffer.Message;
+import io.orcastrike.http.JsonCodec;
+import io.orcastrike.http2.internal.WebSocketChannel;
 import java.net.ProtocolException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -16,15 +16,28 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Used by one thread.
  */
-final class StompCodec implements Connection.Receiver {
+final class StompCodec {
   private static final String SPECIAL = "\\:\n\r";
   private static final String ESCAPES = "\\cnr";
+  private static final String GOODBYE = "orca-disconnect";
+  private static final byte[] EMPTY = {};
 
   private final Connection connection;
-  private ByteBuf pending = Unpooled.EMPTY_BUFFER;
+  private final JsonCodec json;
 
-  StompCodec(Connection connection) {
+  /** Unparsed from the position on. */
+  private byte[] pending = EMPTY;
+
+  private int position;
+
+  StompCodec(Connection connection, JsonCodec json) {
     this.connection = connection;
+    this.json = json;
+  }
+
+  /** Returns the last frame. Its receipt is answered with the close frame. */
+  static byte[] disconnect() {
+    return ("DISCONNECT\nreceipt:" + GOODBYE + "\n\n\0").getBytes(UTF_8);
   }
 
   static byte[] encode(StompFrame frame) {
@@ -71,43 +84,55 @@ final class StompCodec implements Connection.Receiver {
     return plain.append(text, from, text.length()).toString();
   }
 
-  @Override
-  public void receive(Object content, int size, long arrived) {
+  void receive(Object content, long arrived) {
     byte[] bytes = content instanceof String text ? text.getBytes(UTF_8) : (byte[]) content;
-    pending =
-        pending.isReadable()
-            ? Unpooled.copiedBuffer(ByteBufUtil.getBytes(pending), bytes)
-            : Unpooled.wrappedBuffer(bytes);
+    pending = Arrays.copyOfRange(pending, position, pending.length + bytes.length);
+    System.arraycopy(bytes, 0, pending, pending.length - bytes.length, bytes.length);
+    position = 0;
     try {
       while (skipHeartbeats() && !connection.isEnded()) {
-        int start = pending.readerIndex();
+        int start = position;
         StompFrame frame = parse();
-        int length = (frame == null ? pending.writerIndex() : pending.readerIndex()) - start;
+        int length = (frame == null ? pending.length : position) - start;
         if (length > connection.settings.maxMessage()) {
           connection.tooBig();
         } else if (frame == null) {
-          pending.readerIndex(start);
+          position = start;
           return;
         } else if (frame.is("ERROR")) {
-          String why = frame.header("message").orElse("no message");
-          connection.end(0, "closed after a STOMP ERROR: " + why, frame.toString());
+          connection.stompError(frame);
+        } else if (frame.isReceipt(GOODBYE)) {
+          connection.channel.sendLast(null);
         } else {
-          connection.deliver(frame, length, arrived);
+          connection.listeners.deliver(new Message<>(frame, length, arrived));
         }
       }
-      pending = Unpooled.EMPTY_BUFFER;
+      pending = EMPTY;
+      position = 0;
     } catch (ProtocolException e) {
-      connection.end(
-          Connection.PROTOCOL_ERROR,
-          "closed because the server sent an invalid STOMP frame: " + e.getMessage(),
-          Inbox.text(content));
+      connection.invalid(
+          WebSocketChannel.PROTOCOL_ERROR,
+          "STOMP frame",
+          String.valueOf(e.getMessage()),
+          WebSocket.show(content));
     }
   }
 
   private boolean skipHeartbeats() {
-    int start = pending.forEachByte(each -> each == '\n' || each == '\r');
-    pending.readerIndex(start < 0 ? pending.writerIndex() : start);
-    return start >= 0;
+    while (position < pending.length && (pending[position] == '\n' || pending[position] == '\r')) {
+      position++;
+    }
+    return position < pending.length;
+  }
+
+  /** Returns how many bytes precede the next such byte; -1 if there is none. */
+  private int bytesBefore(char wanted) {
+    for (int at = position; at < pending.length; at++) {
+      if (pending[at] == wanted) {
+        return at - position;
+      }
+    }
+    return -1;
   }
 
   /** Reads a frame; null if it is incomplete. */
@@ -121,7 +146,7 @@ final class StompCodec implements Connection.Receiver {
     for (String line = line(); line != null; line = line()) {
       if (line.isEmpty()) {
         byte[] body = body(headers.get("content-length"));
-        return body == null ? null : new StompFrame(command, headers, body);
+        return body == null ? null : new StompFrame(command, headers, body, json);
       }
       int colon = line.indexOf(':');
       if (colon < 0) {
@@ -135,22 +160,23 @@ final class StompCodec implements Connection.Receiver {
   }
 
   private @Nullable String line() {
-    int length = pending.bytesBefore((byte) '\n');
+    int length = bytesBefore('\n');
     if (length < 0) {
       return null;
     }
-    String line = pending.readCharSequence(length, UTF_8).toString();
-    pending.skipBytes(1);
+    String line = new String(pending, position, length, UTF_8);
+    position += length + 1;
     return line.endsWith("\r") ? line.substring(0, line.length() - 1) : line;
   }
 
   private byte @Nullable [] body(@Nullable String declared) throws ProtocolException {
-    int length = declared == null ? pending.bytesBefore((byte) 0) : length(declared);
-    if (length < 0 || pending.readableBytes() <= length) {
+    int length = declared == null ? bytesBefore('\0') : length(declared);
+    if (length < 0 || pending.length - position <= length) {
       return null;
     }
-    byte[] body = new byte[length];
-    if (pending.readBytes(body).readByte() != 0) {
+    byte[] body = Arrays.copyOfRange(pending, position, position + length);
+    position += length;
+    if (pending[position++] != 0) {
       throw new ProtocolException("the body is longer than its content-length");
     }
     return body;

@@ -2,23 +2,26 @@ package io.orcastrike.http.websocket;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.http.JsonCodec;
+import io.orcastrike.http.JsonText;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A STOMP frame.
+ * A STOMP frame, whose body can be read as JSON.
  *
  * <p>Immutable.
  */
-public final class StompFrame {
+public final class StompFrame extends JsonText {
   private static final Pattern CREDENTIAL = Pattern.compile("(?i)passcode|.*authorization");
 
   private final String command;
   private final Map<String, String> headers;
   private final byte[] body;
 
-  StompFrame(String command, Map<String, String> headers, byte[] body) {
+  StompFrame(String command, Map<String, String> headers, byte[] body, JsonCodec codec) {
+    super(codec);
     this.command = command;
     this.headers = headers;
     this.body = body;
@@ -35,6 +38,7 @@ public final class StompFrame {
   }
 
   /** Returns the body, decoded as UTF-8. */
+  @Override
   public String text() {
     return new String(body, UTF_8);
   }
@@ -54,6 +58,10 @@ public final class StompFrame {
 
   boolean is(String name) {
     return command.equals(name);
+  }
+
+  boolean isReceipt(String id) {
+    return is("RECEIPT") && id.equals(headers.get("receipt-id"));
   }
 
   /** Returns the frame as text, with credentials masked. */

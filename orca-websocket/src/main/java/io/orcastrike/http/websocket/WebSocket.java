@@ -2,15 +2,18 @@ package io.orcastrike.http.websocket;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.api.Conversation;
 import io.orcastrike.api.Iteration;
-import io.orcastrike.api.client.BuiltCall;
-import io.orcastrike.api.internal.Formats;
-import java.io.Closeable;
+import io.orcastrike.api.Wait;
+import io.orcastrike.api.Wait.Condition;
+import io.orcastrike.api.internal.MessageWait;
+import io.orcastrike.http.JsonCodec;
+import io.orcastrike.http.JsonText;
+import io.orcastrike.http.internal.json.Json;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An open WebSocket. Messages are buffered from the handshake on, each with its arrival time. A
@@ -21,39 +24,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Safe for use by many threads that the iteration starts.
  */
-public final class WebSocket implements AutoCloseable {
+public final class WebSocket implements Conversation<String> {
+  private static final int SHOWN_BYTES = 64;
+
   private final Connection connection;
   private final String subprotocol;
-  private final UserSockets owner;
-  private volatile Iteration iteration;
-  private volatile boolean kept;
-  private volatile boolean expired;
-  private volatile Closeable beforeClose = () -> {};
+  private final JsonCodec codec;
 
-  WebSocket(Connection connection, String subprotocol, Iteration iteration) {
+  WebSocket(Connection connection, String subprotocol, JsonCodec codec) {
     this.connection = connection;
     this.subprotocol = subprotocol;
-    this.iteration = iteration;
-    this.owner = UserSockets.of(iteration);
-    owner.open.add(this);
-    iteration.forClient().onEnd(this::closeUnlessKept);
-  }
-
-  private void closeUnlessKept() throws IOException {
-    if (!kept) {
-      try {
-        close();
-      } finally {
-        expired = true;
-      }
-    }
-  }
-
-  private void requireCurrent() {
-    if (expired && !connection.isReader()) {
-      throw new IllegalStateException(
-          connection.name + " was closed with its iteration; use WebSockets.keep to carry it over");
-    }
+    this.codec = codec;
   }
 
   /** Returns the subprotocol that the server chose, or an empty string if none was offered. */
@@ -61,21 +42,27 @@ public final class WebSocket implements AutoCloseable {
     return subprotocol;
   }
 
-  /** Tells whether the socket is still open. Buffered messages can be awaited even if it is not. */
+  @Override
   public boolean isOpen() {
-    return !connection.isEnded();
+    return connection.state.isOpen();
   }
 
-  /** Starts a timed wait with the given step name. */
+  @Override
   public Step step(String name) {
-    requireCurrent();
     return new Step(name);
   }
 
+  /** {@inheritDoc} Listeners still get their messages. */
+  @Override
+  public void hold() throws IOException, InterruptedException {
+    connection.state.hold();
+  }
+
   /**
-   * Sends a text message, which is counted but is no step.
+   * Sends a text message, which is counted but is no step. This waits only if about 64 KiB are
+   * unsent.
    *
-   * @throws WebSocketException if the socket has ended, or the server does not read in time
+   * @throws IOException if the socket has ended, or the server does not read in time
    */
   public void send(String text) throws IOException, InterruptedException {
     send(true, text.getBytes(UTF_8), text);
@@ -83,85 +70,113 @@ public final class WebSocket implements AutoCloseable {
 
   /** Sends a binary message, as {@link #send(String)}. */
   public void send(byte[] bytes) throws IOException, InterruptedException {
-    send(false, bytes, bytes);
+    byte[] copy = bytes.clone();
+    send(false, copy, copy);
   }
 
   void send(boolean isText, byte[] bytes, Object shown) throws IOException, InterruptedException {
-    requireCurrent();
+    Iteration iteration =
+        connection.listeners.isCurrentThread() ? null : connection.state.iteration();
     connection.send(isText, bytes);
-    if (!connection.isReader()) {
-      iteration.forClient().exchange(() -> "sent to " + connection.name + "\n" + Inbox.text(shown));
+    if (iteration != null) {
+      iteration
+          .forClient()
+          .exchange(() -> "sent to " + connection.state.name() + "\n" + show(shown));
     }
+  }
+
+  /** Sends an object {@linkplain #toJson as JSON}, in a text message. */
+  public void sendJson(Object value) throws IOException, InterruptedException {
+    send(toJson(value));
+  }
+
+  /**
+   * Returns an object as {@link io.orcastrike.http.HttpCall#json(Object)} would send it. A string
+   * is taken to be JSON already.
+   *
+   * @throws IllegalArgumentException if it cannot be written as JSON
+   */
+  public String toJson(Object value) {
+    return value instanceof CharSequence text
+        ? text.toString()
+        : new String(Json.of(value, codec::write), UTF_8);
+  }
+
+  /** Returns a message, or a part of one, for reading as JSON. It is checked only when read. */
+  public JsonText parse(String text) {
+    return new JsonText(codec) {
+      @Override
+      public String text() {
+        return text;
+      }
+
+      @Override
+      public String toString() {
+        return text;
+      }
+    };
+  }
+
+  /** Shows a message. Bytes are percent-encoded, a form in which secrets are still masked. */
+  static String show(Object content) {
+    if (!(content instanceof byte[] bytes)) {
+      return content.toString();
+    }
+    StringBuilder text =
+        new StringBuilder(String.format(Locale.ROOT, "(%,d bytes of binary data) ", bytes.length));
+    for (int i = 0; i < Math.min(bytes.length, SHOWN_BYTES); i++) {
+      boolean isPlain = bytes[i] >= ' ' && bytes[i] <= '~' && bytes[i] != '%';
+      text.append(
+          isPlain ? Character.toString(bytes[i]) : String.format(Locale.ROOT, "%%%02X", bytes[i]));
+    }
+    return text + (bytes.length > SHOWN_BYTES ? "…" : "");
   }
 
   /**
    * Gives matching text messages to a listener instead of the buffer, starting with those that are
    * already buffered. If several listeners match, the first one gets the message.
    */
-  public void onText(Predicate<String> which, Listener<String> listener) {
+  public void onText(Condition<? super String> which, Listener<String> listener) {
     listen(String.class, which, listener);
   }
 
   /** Gives matching binary messages to a listener, as {@link #onText}. */
-  public void onBinary(Predicate<byte[]> which, Listener<byte[]> listener) {
+  public void onBinary(Condition<? super byte[]> which, Listener<byte[]> listener) {
     listen(byte[].class, which, listener);
   }
 
-  <M> void listen(Class<M> type, Predicate<M> which, Listener<M> listener) {
-    connection.inbox.listen(
-        content -> type.isInstance(content) && which.test(type.cast(content)),
-        content -> {
-          try {
-            listener.accept(type.cast(content));
-          } catch (Exception e) {
-            if (e instanceof InterruptedException && !connection.isReader()) {
-              Thread.currentThread().interrupt();
-            }
-            connection.listenerFailed(e);
-          }
-        });
+  <M> void listen(Class<M> type, Condition<? super M> which, Listener<M> listener) {
+    connection.listeners.add(only(type, which), content -> listener.accept(type.cast(content)));
+  }
+
+  private static <M> Condition<Object> only(Class<M> type, Condition<? super M> wanted) {
+    return content -> type.isInstance(content) && wanted.test(type.cast(content));
   }
 
   /**
-   * Closes the socket with code 1000, and waits until the server confirms it.
+   * Closes the socket with code 1000, and waits until the server has answered or hung up, and the
+   * listeners have got all messages. An interrupted thread does not wait.
    *
-   * @throws WebSocketException if the socket has failed and no other method has thrown for that
+   * @throws WebSocketException if that times out, or if the socket was lost and no other method has
+   *     thrown for that
    */
   @Override
   public void close() throws IOException {
-    if (owner.open.remove(this)) {
-      try {
-        beforeClose.close();
-      } finally {
-        connection.close();
-      }
-    }
-    connection.reportFailure();
+    connection.state.close();
   }
 
   Connection connection() {
     return connection;
   }
 
-  void abort() {
-    owner.open.remove(this);
-    connection.abort();
-  }
-
-  /** Keeps the socket open beyond this iteration, which fails if the socket does. */
-  void continueIn(Iteration next) {
-    kept = true;
-    iteration = next;
-    next.forClient().onEnd(connection::reportFailure);
-  }
-
-  void beforeClose(Closeable action) {
-    beforeClose = action;
+  JsonCodec codec() {
+    return codec;
   }
 
   /**
-   * Handles messages as they arrive, on a thread that reads many sockets. It may send, but must not
-   * wait or use an iteration; {@link io.orcastrike.api.DroneContext} takes its metrics.
+   * Handles a socket's messages one by one, in order, on a virtual thread. While it runs, later
+   * messages reach neither listeners nor waits. It may send, but must not use an iteration; {@link
+   * io.orcastrike.api.DroneContext} takes its metrics.
    *
    * @param <M> the type of the messages
    */
@@ -179,111 +194,67 @@ public final class WebSocket implements AutoCloseable {
    *
    * <p>Used by one thread, once.
    */
-  public final class Step {
-    private final String name;
-    private final BuiltCall built;
-    private Duration timeout = connection.settings.timeout();
-    private Iteration.@Nullable Action trigger;
-    private @Nullable Duration repeat;
+  public final class Step implements Wait<String> {
+    private final MessageWait<Object> wait;
 
     private Step(String name) {
-      this.name = name;
-      this.built = iteration.forClient().built(name);
+      wait =
+          new MessageWait<>(connection.state, name, WebSocket::show)
+              .timeout(connection.settings.timeout());
     }
 
-    /** Replaces the client's timeout. It counts from the start of the step. */
+    @Override
     public Step timeout(Duration limit) {
-      timeout = Settings.requireTime("timeout", limit);
+      wait.timeout(limit);
       return this;
     }
 
-    /**
-     * Adds an action that causes the message, such as an HTTP call. It runs at the start of the
-     * step, and only messages that arrive from then on can match.
-     */
-    public Step after(Iteration.Action action) {
-      Iteration.Action earlier = trigger;
-      trigger =
-          earlier == null
-              ? action
-              : () -> {
-                earlier.run();
-                action.run();
-              };
+    @Override
+    public Step after(Iteration.Action trigger) {
+      wait.after(trigger);
       return this;
     }
 
     /** Sends a text message, and returns the first matching text that arrives afterwards. */
-    public String request(String text, Predicate<String> reply) throws Exception {
+    public String request(String text, Condition<? super String> reply) throws Exception {
       return after(() -> send(text)).await(reply);
     }
 
     /** Sends a binary message, and returns the first matching one that arrives afterwards. */
-    public byte[] request(byte[] bytes, Predicate<byte[]> reply) throws Exception {
+    public byte[] request(byte[] bytes, Condition<? super byte[]> reply) throws Exception {
       return after(() -> send(bytes)).awaitBinary(reply);
     }
 
-    /** Returns the oldest matching text. Without a trigger, a buffered one takes no time. */
-    public String await(Predicate<String> wanted) throws Exception {
+    /** Sends an object as JSON, and awaits the reply as {@link #awaitJson} does. */
+    public JsonText requestJson(Object value, Condition<? super JsonText> reply) throws Exception {
+      String text = toJson(value); // outside the step's timing
+      return after(() -> send(text)).awaitJson(reply);
+    }
+
+    @Override
+    public String await(Condition<? super String> wanted) throws Exception {
       return await(String.class, wanted);
     }
 
-    /** Returns the oldest matching binary message, as {@link #await}. */
-    public byte[] awaitBinary(Predicate<byte[]> wanted) throws Exception {
+    <M> M await(Class<M> type, Condition<? super M> wanted) throws Exception {
+      return type.cast(wait.await(only(type, wanted)));
+    }
+
+    /**
+     * Returns the oldest matching text. The step fails if the condition reads one that is not JSON.
+     */
+    public JsonText awaitJson(Condition<? super JsonText> wanted) throws Exception {
+      return parse(await(text -> wanted.test(parse(text))));
+    }
+
+    /** Returns the oldest matching binary message. */
+    public byte[] awaitBinary(Condition<? super byte[]> wanted) throws Exception {
       return await(byte[].class, wanted);
     }
 
     /** Runs the trigger again at this interval while there is no match. */
-    Step repeating(Duration interval) {
-      repeat = interval;
-      return this;
-    }
-
-    <M> M await(Class<M> type, Predicate<M> wanted) throws Exception {
-      built.sent();
-      Iteration current = iteration;
-      return current.step(
-          name,
-          () -> {
-            long begin = System.nanoTime();
-            Inbox.Message match = take(begin, type, wanted);
-            Object content = match.content();
-            current
-                .forClient()
-                .exchange(() -> "received from " + connection.name + "\n" + Inbox.text(content));
-            long now = System.nanoTime();
-            current
-                .forClient()
-                .stepEnded(Duration.ofNanos(Math.min(now - match.arrived(), now - begin)));
-            return type.cast(content);
-          });
-    }
-
-    private <M> Inbox.Message take(long begin, Class<M> type, Predicate<M> wanted)
-        throws Exception {
-      long deadline = begin + timeout.toNanos();
-      Predicate<Inbox.Message> matches =
-          message ->
-              (trigger == null || message.arrived() - begin >= 0)
-                  && message.arrived() - deadline <= 0
-                  && type.isInstance(message.content())
-                  && wanted.test(type.cast(message.content()));
-      do {
-        if (trigger != null) {
-          trigger.run();
-        }
-        long until = repeat == null ? deadline : System.nanoTime() + repeat.toNanos();
-        Inbox.Message match =
-            connection.inbox.take(matches, until - deadline < 0 ? until : deadline);
-        if (match != null) {
-          return match;
-        }
-        if (connection.isEnded()) {
-          throw connection.failure();
-        }
-      } while (System.nanoTime() - deadline < 0);
-      throw connection.inbox.timedOut(
-          "wait on %s timed out after %s".formatted(connection.name, Formats.duration(timeout)));
+    void repeating(Duration interval) {
+      wait.repeating(interval);
     }
   }
 }

@@ -1,23 +1,22 @@
 package io.orcastrike.http.websocket;
 
-import io.netty.handler.codec.http.websocketx.extensions.WebSocketExtension;
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.internal.MessageWait;
+import io.orcastrike.api.internal.UserConversations;
 import io.orcastrike.http.HttpCall;
 import io.orcastrike.http.HttpUser;
-import io.orcastrike.http.internal.socket.PollerPool;
-import io.orcastrike.http.internal.wire.Http2Connector;
+import io.orcastrike.http.Response;
+import io.orcastrike.http2.internal.NettyEngine;
+import io.orcastrike.http2.internal.WebSocketChannel;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,32 +30,18 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>It adds to the counters {@code websocket messages sent}, {@code websocket messages received},
- * {@code websocket connections failed} and {@code websocket reconnects}.
+ * <p>Reports and counters call its connections {@code websocket}, with or without STOMP.
  *
  * <p>Safe for use by many threads.
  */
 public final class WebSockets implements AutoCloseable {
-  /** How often heartbeats and the deadlines of writes are checked. */
-  static final Duration TICK = Duration.ofMillis(100);
-
   private final Settings settings;
-  private final DroneContext drone;
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
-  private final PollerPool pollers = new PollerPool();
-  private final Thread timer;
+  private final NettyEngine engine = new NettyEngine();
   private volatile boolean closed;
 
-  private WebSockets(Settings settings, DroneContext drone) {
+  private WebSockets(Settings settings) {
     this.settings = settings;
-    this.drone = drone;
-    // Netty keeps stack traces and, before Java 24, the access control context of the thread that
-    // initializes it. Those of a new virtual thread hold none of a test's classes.
-    CompletableFuture.runAsync(
-            () -> new FrameCodec(null, null, 1, new ArrayDeque<>()).close(),
-            Thread::startVirtualThread)
-        .join();
-    this.timer = Thread.ofPlatform().daemon().name("orca-websocket timer").start(this::watch);
   }
 
   /** Starts building a client. */
@@ -74,7 +59,8 @@ public final class WebSockets implements AutoCloseable {
 
   /**
    * Opens a socket. The handshake is an HTTP/1.1 call on a new connection, with the user's cookies
-   * and the HTTP client's headers, timeouts, proxy and TLS settings.
+   * and the HTTP client's headers, timeouts, proxy, TLS and JSON settings. A header {@code
+   * Sec-WebSocket-Protocol} offers subprotocols ahead of those of this client.
    *
    * @param handshake a call that has not been sent, such as {@code user.step("join").bearer(token)}
    * @param path as for {@link HttpCall#send}, or a {@code ws://} or {@code wss://} URL
@@ -86,22 +72,29 @@ public final class WebSockets implements AutoCloseable {
     if (closed) {
       throw new IOException("the WebSocket client is closed");
     }
-    boolean isUrl = path.startsWith("ws://") || path.startsWith("wss://");
-    Handshake upgrade = new Handshake(this, settings, withoutQuery(path));
-    boolean opened = false;
+    Handshake upgrade = new Handshake(settings, withoutQuery(path));
+    WebSocketChannel channel = null;
     try {
-      handshake.streaming(upgrade).get(isUrl ? "http" + path.substring(2) : path, values);
-      WebSocket socket = upgrade.socket();
-      if (socket == null) { // the call accepted an error status
+      Response response = handshake.streaming(upgrade).get(upgrade.httpAddress(path), values);
+      Handshake.Result agreed = upgrade.result();
+      if (agreed == null) { // the call accepted an error status
         throw new IOException(
             "handshake of WebSocket %s was rejected".formatted(withoutQuery(path)));
       }
-      opened = true;
-      return socket;
+      channel =
+          WebSocketChannel.open(
+              engine, agreed.transport(), agreed.deflate(), settings.maxMessage());
+      Connection connection =
+          new Connection(agreed.name(), channel, settings, agreed.iteration(), connections);
+      connection.start();
+      if (closed) {
+        connection.abort();
+      }
+      return new WebSocket(connection, agreed.subprotocol(), response.jsonCodec());
     } finally {
-      WebSocket unwanted = upgrade.socket();
-      if (!opened && unwanted != null) {
-        unwanted.abort();
+      Handshake.Result unwanted = upgrade.result();
+      if (channel == null && unwanted != null) {
+        unwanted.transport().release();
       }
     }
   }
@@ -117,53 +110,29 @@ public final class WebSockets implements AutoCloseable {
    *
    * @param name tells the user's sockets apart
    * @param opener opens and prepares the socket: on first use, and again after it has ended
-   * @throws WebSocketException if the socket has failed unnoticed; the next call opens a new one
-   * @throws Exception what the opener threw; the sockets that it opened are then closed
+   * @throws WebSocketException if the socket was lost unnoticed; the next call opens a new one
+   * @throws Exception what the opener threw; the sockets that it opened are closed with the
+   *     iteration
    */
   public WebSocket keep(Iteration iteration, String name, Callable<WebSocket> opener)
       throws Exception {
-    return UserSockets.of(iteration)
-        .keep(iteration, new Key(this, name, false), opener, Function.identity());
+    return UserConversations.keep(
+        iteration, new Key(this, name, false), opener, socket -> socket.connection().state);
   }
 
   /** Returns a STOMP session that the user keeps across iterations, as {@link #keep} does. */
   public Stomp keepStomp(Iteration iteration, String name, Callable<Stomp> opener)
       throws Exception {
-    return UserSockets.of(iteration)
-        .keep(iteration, new Key(this, name, true), opener, Stomp::socket);
+    return UserConversations.keep(
+        iteration, new Key(this, name, true), opener, stomp -> stomp.socket().connection().state);
   }
 
-  /** Closes all sockets at once. Waiting or sending threads get an exception. */
+  /** Closes all sockets at once, which is no loss. Waiting or sending threads get an exception. */
   @Override
   public void close() {
     closed = true;
     connections.forEach(Connection::abort);
-    pollers.close();
-    LockSupport.unpark(timer);
-    try {
-      timer.join(Duration.ofSeconds(5).toMillis());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // it ends by itself
-    }
-  }
-
-  Connection start(
-      String name, Http2Connector.Transport transport, @Nullable WebSocketExtension deflate) {
-    Connection connection = new Connection(name, transport, deflate, settings, drone, pollers);
-    connection.start();
-    connections.add(connection);
-    if (closed) {
-      connection.abort();
-    }
-    return connection;
-  }
-
-  private void watch() {
-    while (!closed) {
-      long now = System.nanoTime();
-      connections.removeIf(connection -> !connection.tick(now));
-      LockSupport.parkNanos(TICK.toNanos());
-    }
+    engine.close();
   }
 
   private record Key(WebSockets client, String name, boolean isStomp) {}
@@ -175,8 +144,9 @@ public final class WebSockets implements AutoCloseable {
    */
   public static final class Builder {
     private List<String> subprotocols = List.of();
+    private final Set<Integer> closeCodes = new HashSet<>();
     private boolean compression;
-    private Duration timeout = Duration.ofSeconds(30);
+    private Duration timeout = MessageWait.DEFAULT_TIMEOUT;
     private @Nullable Duration pingInterval;
     private int maxMessage = 4 << 20;
     private int bufferMessages = 1_000;
@@ -196,24 +166,44 @@ public final class WebSockets implements AutoCloseable {
       return this;
     }
 
+    /**
+     * Adds close codes with which the server may end a socket without it counting as lost. By
+     * default, that is only 1000, and none in a STOMP session.
+     *
+     * @param codes 1000 to 4999. 1005 stands for a close frame without a code. 1006, a connection
+     *     that ends without a close frame, cannot be accepted
+     */
+    public Builder acceptCloseCodes(int... codes) {
+      for (int code : codes) {
+        if (code < 1000 || code > 4999 || code == WebSocketChannel.LOST) {
+          throw new IllegalArgumentException(
+              "close code must be 1000 to 4999 and not 1006, was " + code);
+        }
+        closeCodes.add(code);
+      }
+      return this;
+    }
+
     /** Offers permessage-deflate, as browsers do. It takes about 300 KB for each socket. */
     public Builder compression() {
       compression = true;
       return this;
     }
 
-    /** Limits each wait, each stalled write and the closing handshake. The default is 30 s. */
+    /**
+     * Limits each wait, each send that has to wait, and the closing handshake. The default is 30 s.
+     */
     public Builder timeout(Duration limit) {
-      timeout = Settings.requireTime("timeout", limit);
+      timeout = MessageWait.requireTime("timeout", limit);
       return this;
     }
 
     /**
-     * Sends pings in the background, at most ten per second. A socket fails if nothing arrives for
-     * the interval plus the timeout. By default, pings are only answered, as in browsers.
+     * Sends pings in the background. A socket fails if nothing arrives for the interval plus the
+     * timeout. By default, pings are only answered, as in browsers.
      */
     public Builder pingEvery(Duration interval) {
-      pingInterval = Settings.requireTime("ping interval", interval);
+      pingInterval = MessageWait.requireTime("ping interval", interval);
       return this;
     }
 
@@ -226,7 +216,7 @@ public final class WebSockets implements AutoCloseable {
 
     /**
      * Limits the messages that no wait has taken. A socket fails if it exceeds either limit. The
-     * defaults are 1,000 messages and 16 MiB.
+     * defaults are 1,000 messages and 16 MiB. If as much is waiting for listeners, reading pauses.
      */
     public Builder buffer(int messages, long bytes) {
       requirePositive("buffered messages", messages);
@@ -236,7 +226,9 @@ public final class WebSockets implements AutoCloseable {
       return this;
     }
 
-    /** Returns the client. The drone counts its messages, and closes it at the end of the run. */
+    /**
+     * Returns the client. The drone watches its event loops, and closes it at the end of the run.
+     */
     public WebSockets open(DroneContext drone) {
       Objects.requireNonNull(drone, "drone");
       Settings settings =
@@ -247,8 +239,12 @@ public final class WebSockets implements AutoCloseable {
               pingInterval,
               maxMessage,
               bufferMessages,
-              bufferBytes);
-      return drone.closeAtEnd(new WebSockets(settings, drone));
+              bufferBytes,
+              Set.copyOf(closeCodes));
+      WebSockets client = drone.closeAtEnd(new WebSockets(settings));
+      WebSocketChannel.warmUp(client.engine);
+      client.engine.eventLoops().forEach(drone.forClient()::watchEventLoop);
+      return client;
     }
 
     private static void requirePositive(String name, long value) {

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.InstanceOfAssertFactories.COLLECTION;
 
 import io.orcastrike.http.Http;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -15,12 +15,16 @@ import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import java.util.zip.Inflater;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A server that sends given bytes together with its handshake, and then neither reads nor writes.
@@ -29,6 +33,7 @@ class BrokenServerTest {
   private final ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
   private final List<Socket> accepted = new CopyOnWriteArrayList<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
+  private String headers = "";
 
   BrokenServerTest() throws IOException {}
 
@@ -59,6 +64,7 @@ class BrokenServerTest {
     String reply =
         "HTTP/1.1 101 OK\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Accept: "
             + Base64.getEncoder().encodeToString(hash)
+            + headers
             + "\r\n\r\n"
             + new String(HexFormat.of().parseHex(hex), ISO_8859_1);
     socket.getOutputStream().write(reply.getBytes(ISO_8859_1));
@@ -125,7 +131,7 @@ class BrokenServerTest {
       Client.awaitEnd(socket);
 
       assertThatThrownBy(socket::close).hasMessageContaining("buffer is full");
-      assertThat(socket.connection()).extracting("decoded", COLLECTION).isEmpty();
+      assertThat(client.iteration.counters()).containsEntry("websocket messages received", 2L);
     }
   }
 
@@ -190,7 +196,6 @@ class BrokenServerTest {
           .isEqualTo("orca-1");
       assertThatThrownBy(() -> stomp.step("b").timeout(ofMillis(50)).subscribe("/b"))
           .hasMessageContaining("timed out");
-      stomp.socket().abort();
     }
   }
 
@@ -205,11 +210,10 @@ class BrokenServerTest {
   }
 
   @Test
-  void failsSessionWhoseDisconnectIsNotConfirmed() throws Exception {
+  void acceptsCloseInPlaceOfTheReceiptForDisconnect() throws Exception {
     try (Client client = new Client(serve(""))) {
       Stomp stomp = connected(client);
       Socket broker = accepted.getFirst();
-      broker.getInputStream().skipNBytes(broker.getInputStream().available());
       FutureTask<?> close =
           new FutureTask<>(
               () -> {
@@ -219,8 +223,93 @@ class BrokenServerTest {
       Thread.startVirtualThread(close);
       assertThat(broker.getInputStream().read()).isEqualTo(0x81);
       broker.getOutputStream().write(HexFormat.of().parseHex("880203e8"));
-      assertThatThrownBy(close::get).hasMessageContaining("did not confirm STOMP DISCONNECT");
+      assertThat(close.get()).isEqualTo(true);
     }
+  }
+
+  @Test
+  void acknowledgesMessagesAndSendsJson() throws Exception {
+    try (Client client = new Client(serve(""))) {
+      Stomp stomp = connected(client);
+      accepted
+          .getFirst()
+          .getOutputStream()
+          .write(text("MESSAGE\nack:a7\n\n{\"n\":1}\0").getBytes(ISO_8859_1));
+      StompFrame frame = stomp.step("x").await(each -> each.json("/n", int.class) == 1);
+      stomp.ack(frame);
+      stomp.nack(frame, "requeue", "false");
+      stomp.sendJson("/a", Map.of("n", 2));
+      assertThat(read(0x81)).isEqualTo("ACK\nid:a7\n\n\0");
+      assertThat(read(0x81)).isEqualTo("NACK\nid:a7\nrequeue:false\n\n\0");
+      assertThat(read(0x81)).contains("content-type:application/json\n").endsWith("{\"n\":2}\0");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void sendsCloseFrameWhenRunIsStopped(boolean interrupts) throws Exception {
+    try (Client client = new Client(serve(""))) {
+      WebSocket socket = client.open("/");
+      if (interrupts) {
+        Thread.currentThread().interrupt();
+        socket.close();
+        assertThat(Thread.interrupted()).isTrue();
+      } else {
+        client.sockets.close();
+      }
+      assertThat(read(0x88)).isEqualTo("\3\350");
+      assertThat(client.iteration.lostConnections()).isEmpty();
+    }
+  }
+
+  /** Random bytes shrink only by references to their repetition. */
+  @ParameterizedTest
+  @CsvSource({"100, true", "1025, false"})
+  void compressesWithinTheWindowThatTheServerChose(int period, boolean shrinks) throws Exception {
+    headers = "\r\nSec-WebSocket-Extensions: permessage-deflate; client_max_window_bits=10";
+    byte[] noise = new byte[period];
+    new Random(1).nextBytes(noise);
+    byte[] message = new String(noise, ISO_8859_1).repeat(3).getBytes(ISO_8859_1);
+    Inflater inflater = new Inflater(true);
+    try (Client client = new Client(serve(""), WebSockets.builder().compression())) {
+      WebSocket socket = client.open("/");
+      for (int i = 0; i < 5; i++) {
+        socket.send(message);
+        String packed = read(0xc2);
+        assertThat(packed.length() < message.length).isEqualTo(shrinks);
+        inflater.setInput((packed + "\0\0\377\377").getBytes(ISO_8859_1));
+        byte[] plain = new byte[message.length + 1];
+        assertThat(inflater.inflate(plain)).isEqualTo(message.length);
+        assertThat(plain).startsWith(message);
+      }
+    } finally {
+      inflater.end();
+    }
+  }
+
+  @Test
+  void namesServerThatSpeaksOnlyHttp2() throws Exception {
+    try (Client client = new Client("http://127.0.0.1:" + listener.getLocalPort())) {
+      FutureTask<WebSocket> open = new FutureTask<>(() -> client.open("/"));
+      Thread.startVirtualThread(open);
+      accepted.add(listener.accept());
+      accepted.getFirst().getOutputStream().write(HexFormat.of().parseHex("000000040000000000"));
+      assertThatThrownBy(open::get).hasMessageContaining("speaks only HTTP/2");
+    }
+  }
+
+  /** Returns the payload of the client's next frame, which has less than 64 KiB. */
+  private String read(int firstByte) throws IOException {
+    DataInputStream in = new DataInputStream(accepted.getFirst().getInputStream());
+    assertThat(in.read()).isEqualTo(firstByte);
+    int length = in.read() & 0x7f;
+    byte[] payload = new byte[length == 126 ? in.readUnsignedShort() : length];
+    byte[] mask = in.readNBytes(4);
+    in.readFully(payload);
+    for (int i = 0; i < payload.length; i++) {
+      payload[i] ^= mask[i % 4];
+    }
+    return new String(payload, ISO_8859_1);
   }
 
   private Stomp connected(Client client) throws Exception {
@@ -228,7 +317,7 @@ class BrokenServerTest {
     FutureTask<Stomp> connect = new FutureTask<>(() -> Stomp.connect(socket));
     Thread.startVirtualThread(connect);
     Socket broker = accepted.getFirst();
-    assertThat(broker.getInputStream().read()).isEqualTo(0x81);
+    assertThat(read(0x81)).startsWith("CONNECT");
     broker.getOutputStream().write(text("CONNECTED\n\n\0").getBytes(ISO_8859_1));
     return connect.get();
   }
@@ -239,7 +328,7 @@ class BrokenServerTest {
       WebSocket socket = client.open("/");
       Client.awaitEnd(socket);
       assertThatThrownBy(client.iteration::close).cause().hasMessageContaining("code 1011");
-      assertThatThrownBy(() -> socket.step("x")).hasMessageContaining("use WebSockets.keep");
+      assertThatThrownBy(() -> socket.step("x")).hasMessageContaining("keep(...)");
     }
   }
 }

@@ -54,8 +54,10 @@ final class Client implements AutoCloseable {
   }
 
   /** Waits until a socket has ended, without telling the test why. */
-  static void awaitEnd(WebSocket socket) throws InterruptedException {
-    socket.connection().inbox.take(message -> false, System.nanoTime() + ofSeconds(30).toNanos());
+  static void awaitEnd(WebSocket socket) throws Exception {
+    try (var cursor = socket.connection().state.buffer().cursor()) {
+      cursor.take(message -> false, System.nanoTime() + ofSeconds(30).toNanos());
+    }
   }
 
   @Override

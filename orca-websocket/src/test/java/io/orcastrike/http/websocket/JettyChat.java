@@ -65,6 +65,10 @@ public final class JettyChat {
               sessions.forEach(each -> send(each, "order new"));
             }
             response.setStatus(request.getHttpURI().getPath().equals("/private") ? 403 : 200);
+            if (request.getHttpURI().getPath().equals("/moved")) {
+              response.setStatus(307);
+              response.getHeaders().add("Location", request.getHttpURI().getQuery());
+            }
             response.getHeaders().add("Set-Cookie", "session=ann");
             done.succeeded();
             return true;

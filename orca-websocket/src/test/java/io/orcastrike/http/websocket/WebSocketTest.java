@@ -12,13 +12,17 @@ import io.orcastrike.core.DebugRun;
 import io.orcastrike.core.Orca;
 import io.orcastrike.http.HttpStatusException;
 import io.orcastrike.testkit.FreePort;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -116,7 +120,8 @@ class WebSocketTest {
       assertThatThrownBy(() -> chat.step("more").await("more"::equals))
           .isInstanceOfSatisfying(
               WebSocketException.class, e -> assertThat(e.status()).isEqualTo(4001))
-          .hasMessageEndingWith("closed by the server with code 4001: kicked");
+          .hasMessageEndingWith(
+              "code 4001: kicked; if that is a normal end, add acceptCloseCodes(4001)");
     }
   }
 
@@ -179,7 +184,7 @@ class WebSocketTest {
       Client.awaitEnd(chat);
       assertThatThrownBy(chat::close).hasMessageContaining(error);
       assertThatThrownBy(() -> chat.send("more")).hasMessageContaining(error);
-      assertThat(client.drone.counters()).containsEntry("websocket connections failed", 1L);
+      assertThat(client.iteration.lostConnections()).hasSize(1);
     }
   }
 
@@ -205,6 +210,90 @@ class WebSocketTest {
       chat.onText("b"::equals, Integer::parseInt);
       assertThatThrownBy(() -> chat.step("x").request("three", "a2"::equals))
           .hasMessageContaining("a listener failed: java.lang.NumberFormatException");
+    }
+  }
+
+  @Test
+  void runsListenersInOrderWithoutHoldingUpOtherSockets() throws Exception {
+    List<String> sent = IntStream.range(0, 200).mapToObj(Integer::toString).toList();
+    List<String> heard = new CopyOnWriteArrayList<>();
+    CountDownLatch released = new CountDownLatch(1);
+    try (Client client = new Client(server.url(), WebSockets.builder().buffer(5, 1_000))) {
+      try (WebSocket chat = client.open("/chat")) {
+        chat.step("early").await("welcome"::equals);
+        chat.onText(
+            text -> Thread.currentThread().isVirtual() && released.await(30, TimeUnit.SECONDS),
+            heard::add);
+        for (String each : sent) {
+          chat.send(each);
+        }
+        client.open("/chat").step("other").request("x", "x"::equals);
+        released.countDown();
+      }
+      assertThat(heard).isEqualTo(sent);
+    }
+  }
+
+  @Test
+  void reportsFailureOfListenerThatIsAddedAfterAcceptedClose() throws Exception {
+    try (Client client = new Client(server.url(), WebSockets.builder().acceptCloseCodes(4001))) {
+      WebSocket chat = client.open("/chat");
+      chat.send("fail");
+      Client.awaitEnd(chat);
+      chat.onText(any -> true, Integer::parseInt);
+      assertThatThrownBy(chat::close).hasMessageContainingAll("a listener failed", "welcome");
+      assertThat(client.iteration.endedConnections()).containsExactly("close code 4001");
+    }
+  }
+
+  record Order(int id, List<String> items) {}
+
+  @Test
+  void sendsAndReadsJson() throws Exception {
+    Order order = new Order(7, List.of("tea"));
+    try (Client client = new Client(server.url());
+        WebSocket chat = client.open("/chat")) {
+      chat.step("early").await("welcome"::equals);
+      var reply = chat.step("order").requestJson(order, each -> each.json("/id", int.class) == 7);
+      assertThat(reply.text()).isEqualTo("{\"id\":7,\"items\":[\"tea\"]}");
+      assertThat(reply.json(Order.class)).isEqualTo(order);
+    }
+  }
+
+  @Test
+  void offersSubprotocolsOfTheCallWithoutShowingThem() throws Exception {
+    String header = "sec-websocket-protocol";
+    try (Client client = new Client(server.url(), WebSockets.builder().subprotocols("x"))) {
+      WebSocket chat =
+          client.sockets.open(client.user.step("a").header(header, "chat,t0ken"), "/chat");
+      assertThat(chat.subprotocol()).isEqualTo("chat");
+      assertThatThrownBy(
+              () -> client.sockets.open(client.user.step("b").header(header, "t0ken"), "/chat"))
+          .hasMessageContaining("chose none")
+          .hasMessageNotContaining("t0ken");
+      assertThat(client.transcript()).noneMatch(text -> text.contains("t0ken"));
+      assertThat(chat.step("headers").request("headers", text -> text.contains("Host")))
+          .contains("chat, t0ken, x")
+          .containsOnlyOnce("t0ken");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"http", "https"})
+  void followsRedirectToWebSocketAddress(String scheme) throws Exception {
+    try (Client client = new Client(server.url());
+        WebSocket chat =
+            client.open("/moved?" + server.url(scheme).replace("http", "ws") + "/chat")) {
+      chat.step("early").await("welcome"::equals);
+    }
+  }
+
+  @Test
+  void showsTheFirstBytesOfBinaryMessage() throws Exception {
+    try (Client client = new Client(server.url());
+        WebSocket chat = client.open("/chat")) {
+      chat.step("echo").request(new byte[] {8, -1, 'o', 'k'}, any -> true);
+      assertThat(client.transcript().getLast()).endsWith("(4 bytes of binary data) %08%FFok");
     }
   }
 
@@ -240,7 +329,7 @@ class WebSocketTest {
         client.sockets.close();
       }
       assertThatThrownBy(() -> wait.get(10, TimeUnit.SECONDS))
-          .hasCauseInstanceOf(interrupts ? InterruptedException.class : WebSocketException.class);
+          .hasCauseInstanceOf(interrupts ? InterruptedException.class : IOException.class);
     }
   }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A reused TCP connection. The waiting thread parks while a {@link Poller} reads the response. That
  * costs one system call for the request, one for the response, and a share of the poller's.
  */
-public final class PolledSocket implements ClientSocket, Poller.Handler {
+public final class PolledSocket implements ClientSocket {
   private static final int NOTHING = 0;
   private static final int TO_READ = SelectionKey.OP_READ;
   private static final int TO_WRITE = SelectionKey.OP_WRITE;
@@ -37,7 +37,11 @@ public final class PolledSocket implements ClientSocket, Poller.Handler {
   public PolledSocket(SocketChannel channel, Poller poller) throws IOException {
     this.channel = channel;
     channel.configureBlocking(false);
-    key = poller.register(channel, this);
+    key = poller.register(this);
+  }
+
+  SocketChannel channel() {
+    return channel;
   }
 
   @Override
@@ -97,8 +101,7 @@ public final class PolledSocket implements ClientSocket, Poller.Handler {
   }
 
   /** Serves the waiting thread. The poller may call this before the key field is assigned. */
-  @Override
-  public void serve(SelectionKey ready) {
+  void serve(SelectionKey ready) {
     int operations = ready.readyOps();
     if ((operations & wanted) == 0) {
       leave(ready, operations);

@@ -6,45 +6,31 @@ import java.nio.channels.CancelledKeyException;
 import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
 
 /**
- * A thread that waits for data on many connections. They stay registered with the operating system,
- * whereas the JDK registers a socket again for every wait.
+ * A virtual thread that waits for data on many connections. They stay registered with the operating
+ * system, whereas the JDK registers a socket again for every wait.
  */
 public final class Poller implements AutoCloseable {
   private final Selector selector = Selector.open();
 
-  private final Thread thread;
-
-  /** Is called on the poller's thread when its channel is ready, and must not block. */
-  public interface Handler {
-    void serve(SelectionKey ready);
-  }
-
-  private Poller(Thread.Builder builder) throws IOException {
-    thread = builder.name("orca-http poller").unstarted(this::poll);
-  }
+  private Poller() throws IOException {}
 
   /** Starts a poller that runs until it is closed. */
-  static Poller start(boolean isVirtual) throws IOException {
-    Poller poller = new Poller(isVirtual ? Thread.ofVirtual() : Thread.ofPlatform().daemon());
-    poller.thread.start();
+  static Poller start() throws IOException {
+    Poller poller = new Poller();
+    Thread.ofVirtual().name("orca-http poller").start(poller::poll);
     return poller;
   }
 
-  boolean isCurrentThread() {
-    return Thread.currentThread().equals(thread);
-  }
-
   /**
-   * Registers a non-blocking channel to be called when data arrives.
+   * Registers a socket to be called when data arrives.
    *
    * @throws IOException if it has ended
    */
-  public SelectionKey register(SocketChannel channel, Handler handler) throws IOException {
+  SelectionKey register(PolledSocket socket) throws IOException {
     try {
-      SelectionKey key = channel.register(selector, SelectionKey.OP_READ, handler);
+      SelectionKey key = socket.channel().register(selector, SelectionKey.OP_READ, socket);
       selector.wakeup();
       return key;
     } catch (ClosedSelectorException e) {
@@ -74,7 +60,7 @@ public final class Poller implements AutoCloseable {
 
   private static void serve(SelectionKey key) {
     try {
-      ((Handler) key.attachment()).serve(key);
+      ((PolledSocket) key.attachment()).serve(key);
     } catch (CancelledKeyException e) {
       // just closed; any waiter already knows
     }

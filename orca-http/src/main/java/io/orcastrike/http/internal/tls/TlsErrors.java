@@ -14,7 +14,13 @@ public final class TlsErrors {
 
   /** Returns an exception that has only the reason as its message, or the same one. */
   public static SSLException readable(SSLException failure) {
-    Matcher reason = REASON.matcher(String.valueOf(failure.getMessage()));
+    String message = String.valueOf(failure.getMessage());
+    if (message.toLowerCase(Locale.ROOT).contains("no_application_protocol")) { // also the JDK's
+      return new SSLException(
+          "Received fatal alert: no_application_protocol; if the server speaks only HTTP/2, calls"
+              + " need http2(), and a WebSocket needs HTTP/1.1");
+    }
+    Matcher reason = REASON.matcher(message);
     if (!reason.find()) {
       return failure;
     }

@@ -2,6 +2,7 @@ package io.orcastrike.http.internal.upgrade;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.http.internal.wire.Switched;
+import io.orcastrike.http.internal.wire.WireRequest;
 import io.orcastrike.http.internal.wire.WireResponse;
 import java.io.IOException;
 import java.util.List;
@@ -11,8 +12,11 @@ import java.util.List;
  * asks for the switch, and the reader takes over the connection.
  */
 public interface Upgrade {
-  /** Returns the request's additional header names, each followed by its value. */
-  List<String> fields();
+  /** Returns the header names to set in a request, each followed by its value. */
+  List<String> fields(WireRequest request);
+
+  /** Returns an address with HTTP's scheme in place of the other protocol's. */
+  String httpAddress(String address);
 
   /**
    * Receives the final response within the call's step, unless its status has failed the call. If

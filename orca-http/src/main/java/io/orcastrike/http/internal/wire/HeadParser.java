@@ -60,12 +60,20 @@ final class HeadParser {
       } else if (next == '\r' && at + 1 == to) {
         scanned = at - from; // the next byte decides
         return false;
+      } else if (at == from && isHttp2Frame(bytes, from, to)) {
+        throw new MalformedResponseException(
+            "the server speaks only HTTP/2; calls need http2(), and a WebSocket needs HTTP/1.1");
       } else if (next == 0 || (next == '\r' && bytes[at + 1] != '\n')) {
         throw malformed("bare CR or NUL in header line", bytes, from + line, at);
       }
     }
     scanned = to - from;
     return false;
+  }
+
+  /** Recognizes the start of a short SETTINGS or GOAWAY frame (RFC 9113, section 4.1). */
+  private static boolean isHttp2Frame(byte[] bytes, int from, int to) {
+    return to - from > 3 && bytes[from] == 0 && (bytes[from + 3] == 4 || bytes[from + 3] == 7);
   }
 
   /** Returns how many bytes a complete head has, with the empty line. */

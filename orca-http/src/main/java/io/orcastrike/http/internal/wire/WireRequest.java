@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,13 +54,26 @@ public final class WireRequest {
   public WireRequest upgrading(List<String> upgradeFields) {
     List<String> all = new ArrayList<>();
     for (int i = 0; i < fields.size(); i += 2) {
-      if (!fields.get(i).equalsIgnoreCase("Connection")) {
+      String name = fields.get(i);
+      if (!name.equalsIgnoreCase("Connection") && values(upgradeFields, name).isEmpty()) {
         all.addAll(fields.subList(i, i + 2));
       }
     }
     all.addAll(List.of("Connection", "Upgrade"));
     all.addAll(upgradeFields);
     return new WireRequest(method, target, all, body, true);
+  }
+
+  /** Returns the values of a header, whatever the case of its name. */
+  public List<String> values(String name) {
+    return values(fields, name);
+  }
+
+  private static List<String> values(List<String> fields, String name) {
+    return IntStream.iterate(0, i -> i < fields.size(), i -> i + 2)
+        .filter(i -> fields.get(i).equalsIgnoreCase(name))
+        .mapToObj(i -> fields.get(i + 1))
+        .toList();
   }
 
   boolean isUpgrade() {
