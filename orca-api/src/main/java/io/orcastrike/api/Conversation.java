@@ -23,6 +23,11 @@ public interface Conversation<M> extends AutoCloseable {
    * time is excluded like a {@linkplain Iteration#pause pause}. Messages that arrive meanwhile are
    * counted and timed, but not buffered.
    *
+   * <p>The load ends for a user with its workload, when a ramp down removes the user, or when the
+   * run is stopped. With fixed iterations, it ends when all workloads with users or an arrival rate
+   * have ended, if the plan has any, and at the latest after the maximum duration (10 minutes by
+   * default). In {@code orca check --once} it ends after one second.
+   *
    * @throws IOException as soon as the connection is lost
    */
   void hold() throws IOException, InterruptedException;

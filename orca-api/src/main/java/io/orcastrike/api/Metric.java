@@ -97,6 +97,20 @@ public sealed interface Metric {
     return new ErrorRate(Selector.scenario(scenario));
   }
 
+  /**
+   * Returns the share of {@linkplain Conversation sockets and streams} that were lost, 0 to 1. If a
+   * protocol has a higher share and at least three losses, overall or in one scenario, that share
+   * counts. Not available in windows.
+   */
+  static LostConnections lostConnections() {
+    return new LostConnections(Selector.ALL);
+  }
+
+  /** Returns a scenario's share of {@linkplain #lostConnections() lost connections}. */
+  static LostConnections lostConnections(String scenario) {
+    return new LostConnections(Selector.scenario(scenario));
+  }
+
   /** Returns the share of checks that passed, 0 to 1, over all checks of that name. */
   static CheckRate checkRate(String check) {
     return new CheckRate(check);
@@ -226,6 +240,7 @@ public sealed interface Metric {
       case Dropped dropped -> Threshold.Kind.DROPPED;
       case FailedTime failedTime -> Threshold.Kind.FAILED_TIME;
       case ErrorRate errorRate -> Threshold.Kind.ERROR_RATE;
+      case LostConnections lost -> Threshold.Kind.LOST_CONNECTIONS;
       case CheckRate checkRate -> Threshold.Kind.CHECK_RATE;
       case Counter counter -> Threshold.Kind.COUNTER;
       case Distribution distribution -> Threshold.Kind.DISTRIBUTION;
@@ -243,6 +258,7 @@ public sealed interface Metric {
       case Dropped dropped -> Optional.empty();
       case FailedTime failedTime -> Optional.empty();
       case ErrorRate errorRate -> errorRate.of().step();
+      case LostConnections lost -> Optional.empty();
       case CheckRate checkRate -> Optional.of(checkRate.check());
       case Counter counter -> Optional.of(counter.name());
       case Distribution distribution -> Optional.of(distribution.name());
@@ -281,27 +297,38 @@ public sealed interface Metric {
     }
   }
 
+  /** A share of something unwanted, 0 to 1. */
+  sealed interface Share extends Metric {
+    /** Passes if the metric is below the given share: 0.01 is 1%, and 1 is rejected. */
+    default Threshold below(double share) {
+      return Threshold.below(this, share);
+    }
+
+    /** Passes if the metric is at most the given share, 0 to 1. With 1, everything is allowed. */
+    default Threshold atMost(double share) {
+      return Threshold.of(this, Threshold.Comparison.AT_MOST, share);
+    }
+  }
+
   /** The share of failed iterations, or of a step's failures. */
-  record ErrorRate(Selector of) implements Metric {
+  record ErrorRate(Selector of) implements Share {
 
     /** Narrows this metric to the named step, in the selected scenario or else in all. */
     public ErrorRate step(String step) {
       return new ErrorRate(of.step(step));
     }
 
-    /** Passes if the metric is below the given share: 0.01 is 1%, and 1 is rejected. */
-    public Threshold below(double share) {
-      return Threshold.below(this, share);
-    }
-
-    /** Passes if the metric is at most the given share, 0 to 1. With 1, everything may fail. */
-    public Threshold atMost(double share) {
-      return Threshold.of(this, Threshold.Comparison.AT_MOST, share);
-    }
-
     @Override
     public String toString() {
       return "errorRate" + of;
+    }
+  }
+
+  /** The share of sockets and streams that were lost, in one scenario or else in all. */
+  record LostConnections(Selector of) implements Share {
+    @Override
+    public String toString() {
+      return "lostConnections" + of;
     }
   }
 
@@ -353,17 +380,7 @@ public sealed interface Metric {
    *
    * @param workload empty: all workloads
    */
-  record Dropped(Optional<String> workload) implements Metric {
-
-    /** Passes if the metric is below the given share: 0.01 is 1%, and 1 is rejected. */
-    public Threshold below(double share) {
-      return Threshold.below(this, share);
-    }
-
-    /** Passes if the metric is at most the given share, 0 to 1. With 1, all may be dropped. */
-    public Threshold atMost(double share) {
-      return Threshold.of(this, Threshold.Comparison.AT_MOST, share);
-    }
+  record Dropped(Optional<String> workload) implements Share {
 
     @Override
     public String toString() {
@@ -372,17 +389,7 @@ public sealed interface Metric {
   }
 
   /** The share of a workload's user time that was spent in failed iterations. */
-  record FailedTime(String workload) implements Metric {
-    /** Passes if the metric is below the given share: 0.01 is 1%, and 1 is rejected. */
-    public Threshold below(double share) {
-      return Threshold.below(this, share);
-    }
-
-    /** Passes if the metric is at most the given share, 0 to 1. With 1, it always passes. */
-    public Threshold atMost(double share) {
-      return Threshold.of(this, Threshold.Comparison.AT_MOST, share);
-    }
-
+  record FailedTime(String workload) implements Share {
     @Override
     public String toString() {
       return "failedTime(" + workload + ")";

@@ -40,6 +40,8 @@ public record Threshold(
     FAILED_TIME(Unit.SHARE),
     /** The share of iterations or steps that failed. */
     ERROR_RATE(Unit.SHARE),
+    /** The share of sockets and streams that were lost. */
+    LOST_CONNECTIONS(Unit.SHARE),
     /** The share of checks that passed. */
     CHECK_RATE(Unit.SHARE),
     /** A custom counter. */
@@ -68,7 +70,7 @@ public record Threshold(
     public boolean hasWindows() {
       return switch (this) {
         case LATENCY, THROUGHPUT, DROPPED, ERROR_RATE, CHECK_RATE, COUNTER, DISTRIBUTION -> true;
-        case SLOWDOWN, FAILED_TIME, TARGET, LEDGER, FINAL_CHECK -> false;
+        case SLOWDOWN, FAILED_TIME, LOST_CONNECTIONS, TARGET, LEDGER, FINAL_CHECK -> false;
       };
     }
 
@@ -76,7 +78,15 @@ public record Threshold(
     public boolean measuresSpeed() {
       return switch (this) {
         case LATENCY, THROUGHPUT, SLOWDOWN, DROPPED, FAILED_TIME -> true;
-        case ERROR_RATE, CHECK_RATE, COUNTER, DISTRIBUTION, TARGET, LEDGER, FINAL_CHECK -> false;
+        case ERROR_RATE,
+            LOST_CONNECTIONS,
+            CHECK_RATE,
+            COUNTER,
+            DISTRIBUTION,
+            TARGET,
+            LEDGER,
+            FINAL_CHECK ->
+            false;
       };
     }
   }

@@ -102,6 +102,10 @@ final class ThresholdParser {
         check("%", Comparison.BELOW);
         yield new Metric.ErrorRate(selector());
       }
+      case "lostConnections" -> {
+        check("%", Comparison.BELOW);
+        yield new Metric.LostConnections(selector());
+      }
       case "checkRate" -> {
         check("%", Comparison.ABOVE);
         yield new Metric.CheckRate(name());
@@ -138,7 +142,7 @@ final class ThresholdParser {
           throw wrong(
               "unknown metric; expected p50, p95, p99.9, mean, max, errorRate, checkRate,"
                   + " throughput, dropped, failedTime, slowdown, counter, targetMax, targetMean,"
-                  + " lost, duplicated or unexpected");
+                  + " lostConnections, lost, duplicated or unexpected");
     };
   }
 

@@ -51,6 +51,11 @@ final class ThresholdRules {
         checkSelector(latency.of());
       }
       case Metric.ErrorRate errorRate -> checkSelector(errorRate.of());
+      case Metric.LostConnections lost -> {
+        checkSelector(lost.of());
+        mistakes.rule(
+            lost.of().step().isEmpty(), "lostConnections applies to scenarios; remove the step");
+      }
       case Metric.Throughput throughput -> checkSelector(throughput.of());
       case Metric.CheckRate checkRate -> mistakes.checkName("check", checkRate.check());
       case Metric.Distribution distribution -> {

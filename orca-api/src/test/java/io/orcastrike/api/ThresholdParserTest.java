@@ -52,6 +52,8 @@ class ThresholdParserTest {
         Metric.checkRate(name).atLeast(0),
         Metric.failedTime(name).below(0.2),
         Metric.failedTime(name).atMost(1),
+        Metric.lostConnections().below(0.01),
+        Metric.lostConnections(name).atMost(1),
         Metric.slowdown().below(2),
         Metric.slowdown(name).below(1.5),
         Metric.counter(name).above(-5),

@@ -300,7 +300,7 @@ class ArchitectureTest {
             AffectedWrites ExampleWrite Period CheckResult Delivery Distribution Bucket \
             DistributionBuilder DroneLoss Example ErrorKey GeneratorDelay LockedFile Notice Steering \
             SeriesKey SteeringEvent TargetMetric TargetSeries TimeSeries Point TimeShare Totals Dropped \
-            Step Check Exchange Trace Pause Write Count Value\
+            Step Check Exchange Trace Pause Write Count Value Connection Reason\
             """
                 .split(" "));
     assertThat(all.that(resideInAnyPackage(ORCA + "report.capacity", ORCA + "report.compare")))

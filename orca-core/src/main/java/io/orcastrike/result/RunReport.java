@@ -64,6 +64,9 @@ public interface RunReport {
   /** Returns the checks, in the order of the plan's scenarios and then of their names. */
   List<CheckResult> checks();
 
+  /** Returns the sockets and streams, sorted by scenario and protocol. */
+  List<ConnectionResult> connections();
+
   /** Returns the custom counters, summed over the swarm, excluding warm-up. */
   Map<String, Long> counters();
 

@@ -58,6 +58,7 @@ final class StreamRecorder {
     if (!ended) {
       ended = true;
       recordSilence();
+      recorder.closed();
     }
   }
 

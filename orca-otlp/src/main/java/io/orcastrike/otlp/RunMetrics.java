@@ -7,6 +7,7 @@ import io.opentelemetry.sdk.metrics.data.MetricData;
 import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.resources.ResourceBuilder;
 import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -42,6 +43,7 @@ final class RunMetrics {
     run.totals(report.totals());
     report.series().stream().filter(series -> !series.key().warmUp()).forEach(run::series);
     report.checks().forEach(run::check);
+    report.connections().forEach(run::connections);
     run.custom(report);
     report.thresholds().forEach(run::threshold);
     report.targetSeries().forEach(run::target);
@@ -106,6 +108,13 @@ final class RunMetrics {
     Attributes its = with(with(plan, "scenario", check.scenario()), "check", check.name());
     metrics.count("checks", "{check}", with(its, "outcome", "passed"), check.passed());
     metrics.count("checks", "{check}", with(its, "outcome", "failed"), check.failed());
+  }
+
+  private void connections(ConnectionResult result) {
+    Attributes its = with(with(plan, "scenario", result.scenario()), "protocol", result.protocol());
+    metrics.count("connections.opened", "{connection}", its, result.opened());
+    metrics.count("connections.ended", "{connection}", its, result.ended());
+    metrics.count("connections.lost", "{connection}", its, result.lost());
   }
 
   /** Their names are attributes, since OpenTelemetry allows few characters in a metric's name. */

@@ -16,6 +16,7 @@ import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.internal.ConnectionResultData;
 import io.orcastrike.result.internal.FindingData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.RunReportDataBuilder;
@@ -155,12 +156,15 @@ class OtlpSinkTest extends ResultSinkContract {
         export(
             RunReportData.toBuilder(REPORT)
                 .checks(List.of(new CheckResult("buy", "has total", 7, 2)))
+                .connections(List.of(new ConnectionResultData("buy", "sse", 9, 1, 4, List.of())))
                 .counters(Map.of("orders placed", 12L)));
 
     assertThat(request.values("orca.checks", Map.of("check", "has total", "outcome", "failed")))
         .containsExactly(2.0);
     assertThat(request.values("orca.custom.counter", Map.of("name", "orders placed")))
         .containsExactly(12.0);
+    assertThat(request.values("orca.connections.lost", Map.of("protocol", "sse")))
+        .containsExactly(4.0);
     assertThat(REPORT.thresholds()).isNotEmpty();
     for (ThresholdResult threshold : REPORT.thresholds()) {
       Map<String, String> its =

@@ -115,6 +115,9 @@ public interface ClientIteration {
    * Returns a stage that completes when the load ends for this user: at the end of its workload,
    * when a ramp down removes the user, or when the run is stopped. It may never complete once the
    * iteration has ended. Dependent actions must not block.
+   *
+   * <p>Call it only to wait for that end. From then on the iteration is measured once the warm-up
+   * is over, even if it began earlier, and its grace period is at least 10 seconds.
    */
   CompletionStage<?> loadEnd();
 }

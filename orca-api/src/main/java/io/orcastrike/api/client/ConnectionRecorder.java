@@ -31,8 +31,7 @@ public interface ConnectionRecorder {
   void timed(String name, long beginNanos, long endNanos, @Nullable Throwable failure);
 
   /**
-   * Counts a normal end that the test did not ask for. Only a connection's first end counts, and
-   * one that the test asked for is not reported at all.
+   * Counts a normal end that the test did not ask for. Only a connection's first end counts.
    *
    * @param reason a few words by which ends are grouped, such as {@code close code 1000}
    */
@@ -40,4 +39,10 @@ public interface ConnectionRecorder {
 
   /** Counts the loss of the connection; otherwise as {@link #ended}. */
   void lost(String reason);
+
+  /**
+   * Reports an end that the test asked for. It is not counted, but a connection that ends within
+   * the warm-up is left out of those that were opened.
+   */
+  void closed();
 }

@@ -136,6 +136,9 @@ public final class ConversationState<M> {
   }
 
   private void finish(End first) {
+    if (recorder != null) {
+      recorder().closed(); // does nothing if the end has been counted
+    }
     if (end.complete(first)) {
       buffer.end();
     }

@@ -7,6 +7,7 @@ import java.util.function.BiConsumer;
 public final class ResultRecords {
   private static final List<Class<? extends Record>> ALL =
       List.of(
+          ConnectionResultData.class,
           DroneHealthData.class,
           DroneIntervalData.class,
           DroneResultData.class,

@@ -1,6 +1,7 @@
 package io.orcastrike.result.internal;
 
 import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneLoss;
@@ -46,6 +47,7 @@ public record RunReportData(
     List<ErrorGroup> errors,
     List<SlowIteration> slowest,
     List<CheckResult> checks,
+    List<ConnectionResult> connections,
     Map<String, Long> counters,
     Map<String, Distribution> distributions,
     List<DroneResult> drones,
@@ -69,6 +71,7 @@ public record RunReportData(
     errors = List.copyOf(errors);
     slowest = List.copyOf(slowest);
     checks = List.copyOf(checks);
+    connections = List.copyOf(connections);
     counters = inOrder(counters);
     distributions = inOrder(distributions);
     drones = List.copyOf(drones);

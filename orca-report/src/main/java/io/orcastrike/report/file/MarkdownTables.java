@@ -5,6 +5,7 @@ import static io.orcastrike.report.internal.format.MarkdownFormatter.row;
 
 import io.orcastrike.report.internal.table.Cell;
 import io.orcastrike.report.internal.table.Column;
+import io.orcastrike.report.internal.table.ConnectionTables;
 import io.orcastrike.report.internal.table.ErrorTable;
 import io.orcastrike.report.internal.table.LedgerTable;
 import io.orcastrike.report.internal.table.RunTables;
@@ -21,6 +22,7 @@ import java.util.List;
 record MarkdownTables(RunReport report) {
   private static final int MAX_ERRORS = 10;
   private static final int MAX_SLOWEST = 5;
+  private static final int MAX_CONNECTIONS = 10;
 
   String thresholds() {
     if (report.thresholds().isEmpty()) {
@@ -61,6 +63,11 @@ record MarkdownTables(RunReport report) {
 
   String errors() {
     return table(ErrorTable.messages(report.errors(), MAX_ERRORS));
+  }
+
+  String connections() {
+    return table(ConnectionTables.counts(report.connections(), MAX_CONNECTIONS))
+        + table(ConnectionTables.reasons(report.connections(), MAX_CONNECTIONS));
   }
 
   String load() {

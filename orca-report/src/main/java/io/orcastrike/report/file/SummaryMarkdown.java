@@ -62,6 +62,7 @@ public final class SummaryMarkdown implements ResultSink {
     document.append(timeBreakdown(report));
     document.append(tables.slowest());
     document.append(tables.errors());
+    document.append(tables.connections());
     addTexts(document, "Warnings", report.otherWarnings().stream().map(Notice::toString).toList());
     addTexts(
         document, "Sinks", report.deliveries().stream().map(SummaryMarkdown::delivery).toList());

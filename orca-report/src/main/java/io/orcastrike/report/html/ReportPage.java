@@ -91,6 +91,7 @@ public final class ReportPage {
     ChartsSection.write(html, report, rows, earlier);
     SlowestSection.write(html, report);
     ErrorsSection.write(html, report.errors(), report.series(), report.info());
+    ConnectionsSection.write(html, report.connections());
     CustomMetricsSection.write(html, report);
     DronesSection.write(html, report);
     RerunSection.write(html, report.info());

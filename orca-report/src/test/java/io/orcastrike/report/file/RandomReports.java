@@ -3,6 +3,7 @@ package io.orcastrike.report.file;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.ConnectionResult.Reason;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
@@ -25,6 +26,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.TimeSeries;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.ConnectionResultData;
 import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.ErrorGroupData;
@@ -90,6 +92,16 @@ final class RandomReports {
         .thresholds(list(this::threshold))
         .errors(list(full ? max : few(), this::error))
         .slowest(list(full ? max : few(), this::slow))
+        .connections(
+            list(
+                () ->
+                    new ConnectionResultData(
+                        text(),
+                        text(),
+                        whole(),
+                        whole(),
+                        whole(),
+                        list(() -> new Reason(true, text(), whole())))))
         .checks(list(() -> new CheckResult(text(), text(), whole(), whole())))
         .counters(map(random::nextLong))
         .distributions(map(this::distribution))

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.drone;
 
+import io.orcastrike.api.Iterations;
 import io.orcastrike.core.internal.load.Assignment;
 import io.orcastrike.core.internal.load.AssignmentTable;
 import io.orcastrike.core.internal.load.Partition;
@@ -25,6 +26,9 @@ import java.util.function.Consumer;
 public final class DroneLoad {
   /** How long an interrupted iteration may take to notice. */
   private static final long MAX_UNWINDING = 2_000_000_000L;
+
+  /** An iteration that holds a connection only begins to close it when the load has ended. */
+  private static final long MIN_GRACE_OF_HOLDS = 10_000_000_000L;
 
   private final List<Part> parts = new ArrayList<>();
   private final Partition partition;
@@ -154,14 +158,29 @@ public final class DroneLoad {
   public void tick(long now) {
     probe.recordOverdue(now);
     parts.forEach(part -> tick(part, now));
+    if (now >= timedEnd()) {
+      parts.forEach(part -> part.run.loadEnd().end());
+    }
     if (isDone()) {
       probe.stop();
     }
   }
 
+  /** Returns when the last workload with a duration ends. Fixed iterations hold until then. */
+  private long timedEnd() {
+    return parts.stream()
+        .filter(part -> !(part.plan.profile() instanceof Iterations))
+        .mapToLong(part -> part.run.end())
+        .max()
+        .orElse(Long.MAX_VALUE);
+  }
+
   private void tick(Part part, long now) {
     if (part.done) {
       return;
+    }
+    if (!part.run.warmConnections().isEmpty() && !part.run.isWarmUp(now)) {
+      part.run.warmConnections().forEach(OpenConnection::leaveWarmUp);
     }
     if (now >= part.run.end()) {
       part.driver.end();
@@ -176,7 +195,7 @@ public final class DroneLoad {
       part.run.inFlight().close();
       cut(part, IterationRun::abort, now);
     } else if (part.stoppedAt != 0 && now - part.stoppedAt >= grace(part)) {
-      cut(part, iteration -> iteration.cutOff(part.stoppedAt), now);
+      cutOff(part, now);
     } else if (stoppedEarly) {
       part.run.inFlight().running().filter(IterationRun::isPolling).forEach(IterationRun::abort);
     }
@@ -185,6 +204,17 @@ public final class DroneLoad {
       part.run.inFlight().abandonRunning();
     }
     part.done = part.stoppedAt != 0 && (endless || part.run.inFlight().isEmpty());
+  }
+
+  private static void cutOff(Part part, long now) {
+    InFlight inFlight = part.run.inFlight();
+    Consumer<IterationRun> cutOff = iteration -> iteration.cutOff(part.stoppedAt);
+    if (now - part.stoppedAt < MIN_GRACE_OF_HOLDS
+        && inFlight.running().anyMatch(IterationRun::holds)) {
+      inFlight.running().filter(iteration -> !iteration.holds()).forEach(cutOff);
+    } else {
+      cut(part, cutOff, now);
+    }
   }
 
   private static void cut(Part part, Consumer<IterationRun> cut, long now) {

@@ -116,9 +116,11 @@ final class InFlight {
     return running().anyMatch(IterationRun::isOwnThread);
   }
 
-  /** Returns when the longest-running iteration was due, or now. */
+  /** Returns when the longest-running iteration was due, or now. Holds do not count. */
   long oldestDue(long now) {
-    return Math.min(now, running().mapToLong(IterationRun::due).min().orElse(now));
+    return Math.min(
+        now,
+        running().filter(each -> !each.holds()).mapToLong(IterationRun::due).min().orElse(now));
   }
 
   /** Returns the iterations that are running. */

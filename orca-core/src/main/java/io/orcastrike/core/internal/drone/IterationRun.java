@@ -22,10 +22,7 @@ import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -56,6 +53,7 @@ public final class IterationRun implements Iteration, ClientIteration {
   private final BuiltCalls calls = new BuiltCalls();
   private final AtomicBoolean ended = new AtomicBoolean();
   private final IterationTimer timer;
+  private final IterationInputs inputs;
   private volatile @Nullable Thread thread;
   private volatile long start;
 
@@ -70,11 +68,6 @@ public final class IterationRun implements Iteration, ClientIteration {
 
   /** Null until the first write, so that other iterations do not pay for it. */
   private volatile @Nullable IterationWrites writes;
-
-  private @Nullable RandomGenerator random;
-
-  /** Caches the rows requested, so that asking again does not advance a per-drone feeder. */
-  private @Nullable Map<Feeder<?>, Object> rows;
 
   IterationRun(WorkloadRun workload, long number, User user, long due) {
     this(workload, number, user, due, null);
@@ -95,6 +88,7 @@ public final class IterationRun implements Iteration, ClientIteration {
     this.scenario = workload.schedule().scenario(place);
     this.recorder = workload.recorder(place);
     this.timer = new IterationTimer(workload.clock());
+    this.inputs = new IterationInputs(workload.schedule(), number, user.number());
     this.listener = listener;
   }
 
@@ -207,8 +201,9 @@ public final class IterationRun implements Iteration, ClientIteration {
     return due;
   }
 
+  /** One that holds a connection spans the load, so it leaves the warm-up when the load does. */
   boolean isWarmUp() {
-    return workload.isWarmUp(due);
+    return workload.isWarmUp(holds ? workload.clock().nanos() : due);
   }
 
   private Times times() {
@@ -260,16 +255,10 @@ public final class IterationRun implements Iteration, ClientIteration {
 
   @Override
   public RandomGenerator random() {
-    RandomGenerator generator = random;
-    if (generator == null) {
-      generator = new SplittableRandom(workload.schedule().seedOf(number));
-      random = generator;
-    }
-    return generator;
+    return inputs.random();
   }
 
   @Override
-  @SuppressWarnings("unchecked") // a feeder's rows are of its type
   public <T> T row(Feeder<T> feeder) {
     if (!scenario.feeders().contains(feeder)) {
       UsageException mistake =
@@ -278,12 +267,7 @@ public final class IterationRun implements Iteration, ClientIteration {
       recordError("", mistake, ""); // the body may catch it
       throw mistake;
     }
-    if (rows == null) {
-      rows = new HashMap<>();
-    }
-    return (T)
-        rows.computeIfAbsent(
-            feeder, asked -> workload.schedule().row(asked, number, user.number()));
+    return inputs.row(feeder);
   }
 
   @Override
@@ -480,7 +464,7 @@ public final class IterationRun implements Iteration, ClientIteration {
 
   @Override
   public ConnectionRecorder opened(String protocol) {
-    return new OpenConnection(workload, protocol, number, user.number(), listener);
+    return new OpenConnection(workload, protocol, number, user.number(), counted, listener);
   }
 
   @Override

@@ -4,8 +4,10 @@ import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.ConnectionRecorder;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.recorder.Arguments;
+import io.orcastrike.core.internal.recorder.CountedErrors;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
 import io.orcastrike.result.IterationEvent;
+import io.orcastrike.result.IterationEvent.Connection;
 import io.orcastrike.result.IterationEvent.Connection.State;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
@@ -22,6 +24,9 @@ final class OpenConnection implements ConnectionRecorder {
   private final WorkloadRun workload;
   private final ScenarioRecorder recorder;
   private final String protocol;
+  private final String sent;
+  private final String received;
+  private final CountedErrors counted;
   private final long iteration;
   private final long user;
   private final @Nullable IterationListener listener;
@@ -33,6 +38,7 @@ final class OpenConnection implements ConnectionRecorder {
       String protocol,
       long iteration,
       long user,
+      CountedErrors counted,
       @Nullable IterationListener listener) {
     Arguments.checkName("protocol", protocol);
     this.workload = workload;
@@ -41,17 +47,27 @@ final class OpenConnection implements ConnectionRecorder {
     this.iteration = iteration;
     this.user = user;
     this.listener = listener;
-    record(State.OPENED, "");
+    this.sent = protocol + " messages sent";
+    this.received = protocol + " messages received";
+    this.counted = counted;
+    if (isWarmUp()) {
+      workload.warmConnections().add(this);
+    } else {
+      recorder.connection(opened());
+    }
+    if (listener != null) {
+      listener.happened(opened());
+    }
   }
 
   @Override
   public void sent() {
-    count(protocol + " messages sent");
+    count(sent);
   }
 
   @Override
   public void received() {
-    count(protocol + " messages received");
+    count(received);
   }
 
   @Override
@@ -65,7 +81,7 @@ final class OpenConnection implements ConnectionRecorder {
   }
 
   private void count(String counter) {
-    if (!workload.isWarmUp(workload.clock().nanos())) {
+    if (!isWarmUp()) {
       workload.count(counter, 1);
     }
     if (listener != null) {
@@ -79,7 +95,7 @@ final class OpenConnection implements ConnectionRecorder {
     Arguments.checkStep(name, took);
     long end = workload.clock().nanos() - Math.max(0, Clock.system().nanos() - endNanos);
     recorder.step(name, Shortage.outcomeOf(failure), workload.isWarmUp(end), end, took);
-    if (failure != null) {
+    if (failure != null && counted.isNew(failure)) {
       recorder.error(name, failure, "", iteration, user);
     }
     if (listener != null) {
@@ -95,21 +111,48 @@ final class OpenConnection implements ConnectionRecorder {
 
   @Override
   public void ended(String reason) {
-    if (ended.compareAndSet(false, true)) {
-      record(State.ENDED, reason);
-    }
+    end(new Connection(protocol, State.ENDED, reason));
   }
 
   @Override
   public void lost(String reason) {
+    end(new Connection(protocol, State.LOST, reason));
+  }
+
+  @Override
+  public void closed() {
+    ended.set(true);
+    leaveWarmUp();
+  }
+
+  private void end(Connection event) {
     if (ended.compareAndSet(false, true)) {
-      record(State.LOST, reason);
+      if (leaveWarmUp()) {
+        recorder.connection(event);
+      }
+      if (listener != null) {
+        listener.happened(event);
+      }
     }
   }
 
-  private void record(State state, String reason) {
-    if (listener != null) {
-      listener.happened(new IterationEvent.Connection(protocol, state, reason));
+  /**
+   * Decides whether a connection from the warm-up counts as opened: it does if it has outlasted the
+   * warm-up. Tells whether that is over.
+   */
+  boolean leaveWarmUp() {
+    boolean isMeasured = !isWarmUp();
+    if (workload.warmConnections().remove(this) && isMeasured) {
+      recorder.connection(opened());
     }
+    return isMeasured;
+  }
+
+  private Connection opened() {
+    return new Connection(protocol, State.OPENED, "");
+  }
+
+  private boolean isWarmUp() {
+    return workload.isWarmUp(workload.clock().nanos());
   }
 }

@@ -11,6 +11,8 @@ import io.orcastrike.core.internal.recorder.UnsentSteps;
 import io.orcastrike.core.internal.recorder.WorkloadRecorder;
 import io.orcastrike.spi.Clock;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The state shared by all iterations of a workload on one drone.
@@ -29,6 +31,7 @@ public final class WorkloadRun {
   private final List<ScenarioRecorder> scenarios;
   private final InFlight inFlight = new InFlight();
   private final LoadEnd loadEnd = new LoadEnd();
+  private final Set<OpenConnection> warmConnections = ConcurrentHashMap.newKeySet();
 
   public WorkloadRun(
       Schedule schedule,
@@ -96,6 +99,11 @@ public final class WorkloadRun {
 
   LoadEnd loadEnd() {
     return loadEnd;
+  }
+
+  /** Returns the open connections from the warm-up that have not been counted yet. */
+  Set<OpenConnection> warmConnections() {
+    return warmConnections;
   }
 
   InFlight inFlight() {

@@ -98,6 +98,12 @@ final class MessageLimits {
       text("check name", check.name(), MAX_NAME_LENGTH);
       count("check count", check.passed(), check.failed());
     }
+    for (MetricsSnapshot.Connections connections : snapshot.connections()) {
+      names.requireScenario(connections.scenario());
+      text("protocol", connections.event().protocol(), MAX_NAME_LENGTH);
+      text("reason", connections.event().reason(), MAX_NAME_LENGTH);
+      count("connections", connections.count());
+    }
     snapshot.counters().forEach(counter -> text("counter name", counter.name(), MAX_NAME_LENGTH));
     snapshot
         .distributions()

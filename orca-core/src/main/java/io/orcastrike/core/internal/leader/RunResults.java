@@ -232,6 +232,7 @@ public final class RunResults {
         .errors(aggregation.errorGroups())
         .slowest(aggregation.slowest())
         .checks(order.checks(aggregation.checks()))
+        .connections(run.whole().connections())
         .counters(aggregation.counters())
         .distributions(aggregation.distributions())
         .drones(drones)

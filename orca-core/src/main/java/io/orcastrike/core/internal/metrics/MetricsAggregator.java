@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.metrics;
 
 import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.ErrorGroup;
@@ -34,6 +35,7 @@ public final class MetricsAggregator {
   private final Map<String, Long> counters = new TreeMap<>();
   private final Map<String, DistributionBuilder> values = new TreeMap<>();
   private final ErrorAggregator errors = new ErrorAggregator();
+  private final ConnectionAggregator connections = new ConnectionAggregator();
   private final SlowIterationAggregator slow = new SlowIterationAggregator();
   private final Map<ScenarioKey, Long> longest = new HashMap<>();
   private DelayHistory.Delay delay = DelayHistory.Delay.NONE;
@@ -59,6 +61,7 @@ public final class MetricsAggregator {
         .counters()
         .forEach(counter -> counters.merge(counter.name(), counter.amount(), Long::sum));
     snapshot.distributions().forEach(part -> values(part.name()).add(part.distribution()));
+    snapshot.connections().forEach(connections::add);
     errors.add(snapshot);
     slow.add(snapshot);
     snapshot
@@ -139,6 +142,7 @@ public final class MetricsAggregator {
                         new MetricsSnapshot.CustomDistribution(
                             value.getKey(), value.getValue().build()))
                 .toList())
+        .connections(connections.sums())
         .errors(errors.failures())
         .slowest(slow.slowest())
         .drone(MetricsSnapshot.DroneStats.inFlight(inFlight))
@@ -215,6 +219,11 @@ public final class MetricsAggregator {
     return checks.values().stream()
         .sorted(Comparator.comparing(CheckResult::scenario).thenComparing(CheckResult::name))
         .toList();
+  }
+
+  /** Returns the sockets and streams, by scenario and protocol. */
+  public List<ConnectionResult> connections() {
+    return connections.results();
   }
 
   /** Returns the custom counters. */

@@ -6,6 +6,7 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.Totals;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
  * @param longest the longest successful iteration of each scenario
  * @param unfinished iterations that were cut off at the end of a grace period; not in the series
  * @param checks check results, excluding warm-up
+ * @param connections sockets and streams, excluding those that ended within the warm-up
  * @param counters custom counters, excluding warm-up
  * @param distributions custom distributions, excluding warm-up
  * @param errors by group
@@ -45,6 +47,7 @@ public record MetricsSnapshot(
     List<LongestSuccess> longest,
     List<Unfinished> unfinished,
     List<CheckResult> checks,
+    List<Connections> connections,
     List<Counter> counters,
     List<CustomDistribution> distributions,
     List<Failures> errors,
@@ -70,6 +73,7 @@ public record MetricsSnapshot(
     longest = List.copyOf(longest);
     unfinished = List.copyOf(unfinished);
     checks = List.copyOf(checks);
+    connections = List.copyOf(connections);
     counters = List.copyOf(counters);
     distributions = List.copyOf(distributions);
     errors = List.copyOf(errors);
@@ -83,6 +87,9 @@ public record MetricsSnapshot(
 
   /** The length of a scenario's longest successful iteration, pauses and warm-up included. */
   public record LongestSuccess(String workload, String scenario, long micros) {}
+
+  /** How often the same happened to a scenario's sockets or streams. */
+  public record Connections(String scenario, IterationEvent.Connection event, long count) {}
 
   /** What was added to a counter. */
   public record Counter(String name, long amount) {}
@@ -205,6 +212,7 @@ public record MetricsSnapshot(
             longest,
             unfinished,
             checks,
+            connections,
             counters,
             distributions,
             errors,
@@ -224,6 +232,7 @@ public record MetricsSnapshot(
             .longest(first(longest))
             .unfinished(first(unfinished))
             .checks(first(checks))
+            .connections(first(connections))
             .counters(first(counters))
             .distributions(first(distributions))
             .errors(first(errors))
@@ -239,6 +248,7 @@ public record MetricsSnapshot(
             .longest(second(longest))
             .unfinished(second(unfinished))
             .checks(second(checks))
+            .connections(second(connections))
             .counters(second(counters))
             .distributions(second(distributions))
             .errors(second(errors))

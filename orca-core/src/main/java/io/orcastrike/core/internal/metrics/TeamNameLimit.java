@@ -26,6 +26,7 @@ final class TeamNameLimit {
   private final NameLimit checks;
   private final NameLimit counters;
   private final NameLimit values;
+  private final ConnectionLimit connections;
   private final FairQuota<ErrorKey> errors;
   private final FairQuota<Object> distributions;
 
@@ -41,6 +42,7 @@ final class TeamNameLimit {
     checks = new NameLimit(MetricLimits.MAX_NAMES, team, reserved);
     counters = new NameLimit(MetricLimits.MAX_NAMES, team, reserved);
     values = new NameLimit(MetricLimits.MAX_NAMES, team, reserved);
+    connections = new ConnectionLimit(team);
     errors = new FairQuota<>(MetricLimits.MAX_ERROR_GROUPS, team);
     distributions = new FairQuota<>(memory / SHARE, team);
   }
@@ -78,10 +80,16 @@ final class TeamNameLimit {
                             counters.admit(drone, part.name()), part.amount()))
                 .toList())
         .distributions(snapshot.distributions().stream().map(part -> limited(drone, part)).toList())
+        .connections(snapshot.connections().stream().map(part -> limited(drone, part)).toList())
         .errors(limited(drone, snapshot.errors()))
         .slowest(snapshot.slowest())
         .drone(snapshot.drone())
         .build();
+  }
+
+  private MetricsSnapshot.Connections limited(int drone, MetricsSnapshot.Connections part) {
+    return new MetricsSnapshot.Connections(
+        part.scenario(), connections.admit(drone, part.event()), part.count());
   }
 
   private SeriesStats limited(int drone, SeriesStats part) {

@@ -1,6 +1,8 @@
 package io.orcastrike.core.internal.recorder;
 
 import io.orcastrike.core.internal.ledger.WriteRecorder;
+import io.orcastrike.core.internal.metrics.ConnectionAggregator;
+import io.orcastrike.core.internal.metrics.ConnectionLimit;
 import io.orcastrike.core.internal.metrics.DroneStatsBuilder;
 import io.orcastrike.core.internal.metrics.MetricLimits;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
@@ -12,6 +14,7 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.IterationEvent.Connection;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import java.util.ArrayList;
@@ -48,6 +51,8 @@ public final class MetricsRecorder {
   private final Map<ScenarioKey, LongAccumulator> longest = new ConcurrentHashMap<>();
   private final UnfinishedRecorder unfinished = new UnfinishedRecorder();
   private final UnsentSteps unsent = new UnsentSteps();
+  private final ConnectionLimit connectionNames = new ConnectionLimit(1);
+  private final ConnectionAggregator connections = new ConnectionAggregator();
   private final ErrorReader reader;
   private final ErrorRecorder errors;
   private final WriteRecorder writes;
@@ -205,6 +210,7 @@ public final class MetricsRecorder {
             .longest(cutLongest())
             .unfinished(unfinished.cut())
             .checks(cutChecks())
+            .connections(connections.cut())
             .counters(cutCounters())
             .distributions(cutValues(second))
             .errors(errors.cut())
@@ -262,6 +268,13 @@ public final class MetricsRecorder {
             new CheckKey(scenario, checkNames.admit(name(name))),
             key -> new CheckCell(new LongAdder(), new LongAdder()));
     (passed ? cell.passed : cell.failed).increment();
+  }
+
+  void connection(String scenario, Connection event) {
+    Connection masked =
+        new Connection(
+            withoutSecrets(event.protocol()), event.state(), withoutSecrets(event.reason()));
+    connections.add(new MetricsSnapshot.Connections(scenario, connectionNames.admit(0, masked), 1));
   }
 
   /** Returns the microseconds from the start of the run to an instant. */

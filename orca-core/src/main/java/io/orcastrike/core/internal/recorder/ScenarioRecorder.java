@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.recorder;
 
 import io.orcastrike.result.ErrorGroup;
+import io.orcastrike.result.IterationEvent;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.internal.SlowIterationDataBuilder;
@@ -143,6 +144,11 @@ public final class ScenarioRecorder {
     if (!warm) {
       recorder.check(scenario, name, passed);
     }
+  }
+
+  /** Counts what happened to a socket or stream. */
+  public void connection(IterationEvent.Connection event) {
+    recorder.connection(scenario, event);
   }
 
   /** Tells whether an iteration is among the slowest; those of a warm-up are not. */

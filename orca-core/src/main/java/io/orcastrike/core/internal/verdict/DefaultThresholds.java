@@ -26,8 +26,8 @@ import java.util.function.Predicate;
  */
 record DefaultThresholds(Plan plan) {
   /**
-   * The share of a scenario's iterations that may fail, or of a workload's arrivals that may be
-   * dropped.
+   * The share of a scenario's iterations that may fail, of connections that may be lost, or of a
+   * workload's arrivals that may be dropped.
    */
   private static final double MAX_SHARE = 0.05;
 
@@ -43,6 +43,9 @@ record DefaultThresholds(Plan plan) {
   private static final double NEARLY_ALWAYS = 0.98;
 
   private static final double HARDLY_EVER = 0.02;
+
+  /** The default for a run that turns out to open sockets or streams. */
+  static final Threshold LOST_CONNECTIONS = Metric.lostConnections().below(MAX_SHARE);
 
   /** Returns the defaults that are known before the run. */
   List<Threshold> all() {
@@ -64,8 +67,16 @@ record DefaultThresholds(Plan plan) {
           case Metric.FailedTime time ->
               Selection.workload(plan, time.workload()).profile() instanceof Iterations;
           case Metric.ErrorRate rate -> threshold.bound() >= MAX_UNSEEN && reading.value() < 1;
+          case Metric.LostConnections lost -> true;
           default -> false;
         };
+  }
+
+  /** Tells whether the default on lost connections applies to a scenario. */
+  boolean limitsLosses(String scenario) {
+    return bound(
+            metric -> metric instanceof Metric.LostConnections lost && lost.of().covers(scenario))
+        .isEmpty();
   }
 
   private Optional<Threshold> errorRate(String scenario) {

@@ -40,6 +40,11 @@ record GeneratorLag(Second second, Duration maxLag, Map<SeriesKey, Long> doubtfu
     return maxLag.compareTo(CATCH_UP) > 0 ? 0 : load.dropped().generator() + load.dropped().late();
   }
 
+  /** Returns the longest single freeze of a drone that can still show, in microseconds. */
+  long frozen() {
+    return during(0).wakeUp();
+  }
+
   /** Returns for how many microseconds the drones stalled in this second. */
   long stalled() {
     return last(1).stalled();

@@ -150,14 +150,15 @@ public final class RunEvaluator {
     Totals measured = run.whole().totals(workload -> true, false);
     long ended = measured.succeeded() + measured.failed();
     double failed = mostSucceed.reading(run).map(MetricReading::low).orElse(0.0) * ended;
-    boolean mostFailed = (failed - ValidityCheck.unresolved(run.drones())) * 2 > measured.started();
+    long started = Math.max(measured.started(), measured.ended()); // holds can begin in the warm-up
+    boolean mostFailed = (failed - ValidityCheck.unresolved(run.drones())) * 2 > started;
     VerdictRules rules = new VerdictRules(end, outOfTime, ended, mostFailed, invalid, results);
 
     Optional<Notice> poolWait = Warnings.poolWait(run);
     List<Notice> warnings = new ArrayList<>();
     stalls.warnings(run).forEach(text -> warnings.add(Notice.of(Notice.Kind.TARGET, text)));
     if (end.isRegular() && invalid.isEmpty()) {
-      warnings.addAll(Warnings.interrupted(run));
+      warnings.addAll(Warnings.interrupted(run, unfinished));
     }
     if (end.isRegular() && end.complete()) {
       warnings.addAll(Warnings.withoutSteps(run));

@@ -22,6 +22,7 @@ record ThresholdEvaluators(Plan plan, Slowdowns slowdowns, StallDetector stalls)
     plan.thresholds().stream()
         .filter(each -> each.metric().kind() != Threshold.Kind.LEDGER)
         .forEach(each -> all.add(of(each, Origin.PLAN)));
+    all.add(of(DefaultThresholds.LOST_CONNECTIONS, Origin.DEFAULT)); // first: losses cause errors
     new DefaultThresholds(plan).all().forEach(each -> all.add(of(each, Origin.DEFAULT)));
     all.add(new FailureCountEvaluator());
     plan.verifications().forEach(each -> all.addAll(of(each.ledger())));
@@ -54,6 +55,7 @@ record ThresholdEvaluators(Plan plan, Slowdowns slowdowns, StallDetector stalls)
       case Metric.Distribution values ->
           bySecond.apply(new StatisticReader(threshold, values.statistic()));
       case Metric.ErrorRate errorRate -> bySecond.apply(new ErrorRateReader(errorRate.of()));
+      case Metric.LostConnections lost -> bySecond.apply(reader(lost, origin));
       case Metric.CheckRate checkRate -> bySecond.apply(new CheckRateReader(checkRate.check()));
       case Metric.Dropped dropped -> bySecond.apply(new DroppedReader(dropped.workload()));
       case Metric.FailedTime time -> bySecond.apply(new FailedTimeReader(time.workload(), stalls));
@@ -72,5 +74,11 @@ record ThresholdEvaluators(Plan plan, Slowdowns slowdowns, StallDetector stalls)
     return origin == Origin.DEFAULT
         ? new SlowdownReader(slowdowns, new DefaultThresholds(plan)::slowdownAllowance)
         : SlowdownReader.of(slowdowns, slowdown.of());
+  }
+
+  /** The default leaves out the scenarios for which the plan has a limit. */
+  private MetricReader reader(Metric.LostConnections lost, Origin origin) {
+    return new LostConnectionsReader(
+        origin == Origin.DEFAULT ? new DefaultThresholds(plan)::limitsLosses : lost.of()::covers);
   }
 }

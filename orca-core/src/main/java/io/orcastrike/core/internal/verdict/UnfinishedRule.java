@@ -26,6 +26,7 @@ final class UnfinishedRule {
   /** By workload and scenario, the slowest success without the drones' delays, in microseconds. */
   private final Map<List<String>, Long> slowestWithoutLag = new HashMap<>();
 
+  private final Map<List<String>, Long> notStuck = new HashMap<>();
   private Map<SeriesKey, Long> doubtful = new HashMap<>();
 
   /** Notes the successes of a second. */
@@ -45,6 +46,9 @@ final class UnfinishedRule {
   long failed(RunPlan plan, Unfinished iterations, GeneratorLag lag) {
     add(lag);
     SeriesKey key = iterations.iterations().key();
+    if (iterations.step().isEmpty()) {
+      notStuck.merge(scenario(key), iterations.count(), Long::sum);
+    }
     Schedule workload = Selection.workload(plan, key.workload());
     long grace = workload.profile().bounds().grace().toNanos() / 1_000;
     Distribution ages = iterations.ages();
@@ -72,6 +76,11 @@ final class UnfinishedRule {
     }
     doubtful.merge(key.with(IterationOutcome.FAILED, key.warmUp()), failed - certain, Long::sum);
     return failed;
+  }
+
+  /** Returns how many iterations were cut off without being stuck in a step, warm-up included. */
+  long notStuck(String workload, String scenario) {
+    return notStuck.getOrDefault(List.of(workload, scenario), 0L);
   }
 
   /** Returns the failures since the last call that the drones may have caused, by series. */

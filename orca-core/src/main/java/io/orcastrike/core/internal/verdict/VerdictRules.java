@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Iterations;
+import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Notice.Kind;
@@ -98,11 +99,15 @@ record VerdictRules(
                   String.join(", ", end.lost()),
                   end.totals().undelivered())));
     }
-    if (measured == 0 && reasons.isEmpty()) {
+    List<ThresholdResult> relevant =
+        thresholds.stream()
+            .filter(each -> measured > 0 || Verified.decides(each) || isLoss(each))
+            .toList();
+    if (measured == 0 && reasons.isEmpty() && relevant.stream().noneMatch(VerdictRules::isLoss)) {
       reasons.add(
           Notice.of(Kind.TEST, "nothing was measured: no iteration ended after the warm-up"));
     }
-    for (ThresholdResult threshold : measured == 0 ? finalThresholds() : thresholds) {
+    for (ThresholdResult threshold : relevant) {
       switch (threshold.state()) {
         case PASSED -> {}
         case FAILED -> reasons.add(explain(threshold, "failed"));
@@ -121,6 +126,11 @@ record VerdictRules(
               Kind.DRONE, "for a conclusive result, give the drones more CPU or reduce the load"));
     }
     return reasons;
+  }
+
+  /** Connections can be lost although no iteration ends. */
+  private static boolean isLoss(ThresholdResult threshold) {
+    return threshold.kind() == Threshold.Kind.LOST_CONNECTIONS && threshold.state() == State.FAILED;
   }
 
   /** Returns a reason such as {@code threshold failed: errorRate was 66% (default limit 5%)}. */

@@ -80,11 +80,16 @@ final class Warnings {
   }
 
   /** Returns a warning for each workload in which most iterations did not finish. */
-  static List<Notice> interrupted(Measurements run) {
+  static List<Notice> interrupted(Measurements run, UnfinishedRule unfinished) {
     List<Notice> warnings = new ArrayList<>();
     for (Workload workload : run.plan().plan().workloads()) {
       Totals totals = run.whole().totals(workload.name()::equals, false);
-      if (totals.interrupted() * 2 > totals.ended()) {
+      List<Notice> advice =
+          workload.scenarios().stream()
+              .flatMap(each -> notHeld(run, unfinished, workload.name(), each.name()).stream())
+              .toList();
+      warnings.addAll(advice);
+      if (advice.isEmpty() && totals.interrupted() * 2 > totals.ended()) {
         warnings.add(
             Notice.of(
                 Kind.TEST,
@@ -98,6 +103,34 @@ final class Warnings {
       }
     }
     return warnings;
+  }
+
+  /** Returns advice if a scenario opens connections, and most of its iterations were cut off. */
+  private static Optional<Notice> notHeld(
+      Measurements run, UnfinishedRule unfinished, String workload, String scenario) {
+    long cut = unfinished.notStuck(workload, scenario);
+    long all =
+        run.whole()
+            .count(
+                key ->
+                    key.isIteration()
+                        && key.workload().equals(workload)
+                        && key.scenario().equals(scenario));
+    if (cut * 2 <= all
+        || run.whole().connections().stream().noneMatch(each -> each.scenario().equals(scenario))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Notice.of(
+            Kind.TEST,
+            String.format(
+                Locale.ROOT,
+                "%,d of %,d iterations of scenario \"%s\" were cut off at the end; call hold() on a"
+                    + " socket or stream to stay connected until the load ends, or raise grace(...)"
+                    + " to let them finish",
+                cut,
+                all,
+                scenario)));
   }
 
   /** Returns a warning for each scenario that did not run after the warm-up. */

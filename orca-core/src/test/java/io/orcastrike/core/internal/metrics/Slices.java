@@ -10,6 +10,8 @@ import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.IterationEvent.Connection;
+import io.orcastrike.result.IterationEvent.Connection.State;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
@@ -32,6 +34,7 @@ public final class Slices {
   private final List<MetricsSnapshot.LongestSuccess> longest = new ArrayList<>();
   private final List<Unfinished> unfinished = new ArrayList<>();
   private final List<CheckResult> checks = new ArrayList<>();
+  private final List<MetricsSnapshot.Connections> connections = new ArrayList<>();
   private final List<MetricsSnapshot.Counter> counters = new ArrayList<>();
   private final List<MetricsSnapshot.CustomDistribution> values = new ArrayList<>();
   private final List<MetricsSnapshot.Failures> errors = new ArrayList<>();
@@ -167,6 +170,20 @@ public final class Slices {
     return this;
   }
 
+  public Slices opened(String scenario, String protocol, long count) {
+    connections.add(
+        new MetricsSnapshot.Connections(
+            scenario, new Connection(protocol, State.OPENED, ""), count));
+    return this;
+  }
+
+  public Slices lost(String scenario, String protocol, long count, String reason) {
+    connections.add(
+        new MetricsSnapshot.Connections(
+            scenario, new Connection(protocol, State.LOST, reason), count));
+    return this;
+  }
+
   public Slices counter(String name, long amount) {
     counters.add(new MetricsSnapshot.Counter(name, amount));
     return this;
@@ -218,6 +235,7 @@ public final class Slices {
         .longest(longest)
         .unfinished(unfinished)
         .checks(checks)
+        .connections(connections)
         .counters(counters)
         .distributions(values)
         .errors(errors)

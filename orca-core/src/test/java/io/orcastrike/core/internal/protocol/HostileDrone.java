@@ -12,6 +12,8 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.IterationEvent.Connection;
+import io.orcastrike.result.IterationEvent.Connection.State;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
@@ -131,6 +133,13 @@ final class HostileDrone {
         .longest(
             some(() -> new MetricsSnapshot.LongestSuccess(name("shoppers"), name("pay"), any(7))))
         .unfinished(some(this::unfinished))
+        .connections(
+            some(
+                () ->
+                    new MetricsSnapshot.Connections(
+                        name("pay"),
+                        new Connection(anyName(), State.values()[random.nextInt(3)], anyName()),
+                        any(1))))
         .checks(some(() -> new CheckResult(name("pay"), anyName(), any(1), any(1))))
         .counters(some(() -> new MetricsSnapshot.Counter(anyName(), any(1))))
         .distributions(

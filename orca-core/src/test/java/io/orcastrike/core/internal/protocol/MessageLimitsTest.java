@@ -17,6 +17,8 @@ import io.orcastrike.core.internal.metrics.Unfinished;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
+import io.orcastrike.result.IterationEvent.Connection;
+import io.orcastrike.result.IterationEvent.Connection.State;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.internal.SeriesStatsData;
 import java.time.Duration;
@@ -194,5 +196,19 @@ class MessageLimitsTest {
       Writes all = Slices.writes(kind, 0, 0, Long.MAX_VALUE);
       assertRejected(writes(all, Slices.writes(kind, 0), all), "must be ascending");
     }
+  }
+
+  @Test
+  void rejectsImpossibleConnections() {
+    assertRejected(lost("steal", "reset", 1), "unknown scenario");
+    assertRejected(lost("pay", "x".repeat(501), 1), "length of reason");
+    assertRejected(lost("pay", "reset", -1), "connections");
+  }
+
+  private static Message.Batch lost(String scenario, String reason, long count) {
+    Connection loss = new Connection("sse", State.LOST, reason);
+    return batch(
+        snapshot ->
+            snapshot.connections(List.of(new MetricsSnapshot.Connections(scenario, loss, count))));
   }
 }

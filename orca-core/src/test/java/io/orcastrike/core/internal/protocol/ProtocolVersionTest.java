@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class ProtocolVersionTest {
   /** The fingerprint of each version. Not a golden file, so that no tool can update it. */
   private static final Map<Integer, String> FINGERPRINTS =
-      Map.ofEntries(entry(2, "3d2c9a1005bae5e2"));
+      Map.ofEntries(entry(2, "3d2c9a1005bae5e2"), entry(3, "44768ac647d5dd2d"));
 
   @Test
   void formatChangesOnlyWithVersion() throws Exception {

@@ -13,6 +13,8 @@ import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.Interval;
+import io.orcastrike.result.IterationEvent.Connection;
+import io.orcastrike.result.IterationEvent.Connection.State;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
@@ -70,6 +72,10 @@ final class Slices {
         .longest(List.of(new MetricsSnapshot.LongestSuccess("shoppers", "pay", 900_000_000)))
         .unfinished(List.of(unfinished(hostile, micros(6, 8)), unfinished("", micros(9))))
         .checks(List.of(new CheckResult("pay", hostile, 4, 1)))
+        .connections(
+            List.of(
+                new MetricsSnapshot.Connections(
+                    "pay", new Connection(hostile, State.LOST, hostile), 2)))
         .counters(List.of(new MetricsSnapshot.Counter(hostile, -3)))
         .distributions(
             List.of(

@@ -8,6 +8,8 @@ import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.core.internal.recorder.WorkloadRecorder.Cause;
 import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.IterationEvent.Connection;
+import io.orcastrike.result.IterationEvent.Connection.State;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
@@ -254,5 +256,26 @@ class MetricsRecorderTest {
   void usesOneRecorderPerWorkload() {
     assertThat(recorder.workload("load")).isSameAs(load);
     assertThat(List.of(recorder.workload("b"))).doesNotContain(load);
+  }
+
+  @Test
+  void masksAndLimitsReasonsWithoutLosingCounts() {
+    MetricsRecorder masking =
+        new MetricsRecorder(T0, Set.of(), text -> text.replace("s3cret", "***"));
+    for (int i = 0; i < 1_000; i++) {
+      masking
+          .scenario("load", "a")
+          .connection(new Connection("sse", State.LOST, i + "s3cret".repeat(100)));
+    }
+
+    List<MetricsSnapshot.Connections> cut =
+        masking.cutAll(1, DroneHealthData.UNKNOWN).connections();
+
+    assertThat(cut)
+        .hasSize(51)
+        .allSatisfy(
+            each -> assertThat(each.event().reason()).hasSizeLessThan(201).doesNotContain("s3"));
+    assertThat(cut.stream().mapToLong(MetricsSnapshot.Connections::count).sum()).isEqualTo(1_000);
+    assertThat(masking.cutAll(2, DroneHealthData.UNKNOWN).connections()).isEmpty();
   }
 }

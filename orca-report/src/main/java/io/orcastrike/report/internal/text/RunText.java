@@ -36,6 +36,8 @@ public record RunText(RunReport report) implements Summary {
     page.section("load", load());
     page.section("latency in ms (successful only)", tables.latency());
     page.section("errors", tables.errors());
+    page.section("connections", tables.connections());
+    page.section("why connections ended", tables.connectionEnds());
     page.section("checks", tables.checks());
     page.section("custom metrics", tables.customMetrics());
     page.section("drones", tables.drones());

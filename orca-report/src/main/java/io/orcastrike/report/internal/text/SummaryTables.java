@@ -1,6 +1,7 @@
 package io.orcastrike.report.internal.text;
 
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.report.internal.table.ConnectionTables;
 import io.orcastrike.report.internal.table.ErrorTable;
 import io.orcastrike.report.internal.table.LedgerTable;
 import io.orcastrike.report.internal.table.RunTables;
@@ -21,6 +22,7 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
   private static final int MAX_ERRORS = 10;
   private static final int MAX_DRONES = 10;
   private static final int MAX_CHECKS = 20;
+  private static final int MAX_CONNECTIONS = 10;
   private static final int MAX_COLUMNS = 94;
   private static final int MAX_NAME = 36;
 
@@ -43,6 +45,22 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
           table.row(TextStyle.PLAIN, "  " + text.message());
           text.more().forEach(line -> table.row(TextStyle.DIM, "  " + line));
         });
+  }
+
+  List<String> connections() {
+    return TextTable.layOut(
+        ConnectionTables.counts(report.connections(), MAX_CONNECTIONS),
+        capabilities,
+        MAX_NAME,
+        each -> each.lost() > 0 ? TextStyle.DOUBTFUL : TextStyle.PLAIN);
+  }
+
+  List<String> connectionEnds() {
+    return TextTable.layOut(
+        ConnectionTables.reasons(report.connections(), MAX_CONNECTIONS),
+        capabilities,
+        MAX_COLUMNS / 2,
+        end -> TextStyle.PLAIN);
   }
 
   List<String> ledgers() {

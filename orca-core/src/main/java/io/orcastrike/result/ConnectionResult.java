@@ -1,0 +1,41 @@
+package io.orcastrike.result;
+
+import java.util.List;
+
+/**
+ * The sockets or streams of one protocol that a scenario opened, excluding those that ended within
+ * the warm-up. Those that were neither ended nor lost were closed by the test or by the end of the
+ * run.
+ *
+ * <p>Immutable.
+ */
+public interface ConnectionResult {
+  /** Returns the scenario that opened them. */
+  String scenario();
+
+  /** Returns the protocol, such as {@code websocket}, {@code sse} or {@code grpc}. */
+  String protocol();
+
+  /** Returns how many were opened. */
+  long opened();
+
+  /** Returns how many the server ended normally. */
+  long ended();
+
+  /** Returns how many were lost. */
+  long lost();
+
+  /**
+   * Returns why they were lost and then why they ended, each with the most frequent first. A run
+   * keeps up to 50 reasons of each kind; the rest are counted last, as {@link SeriesKey#OTHER}.
+   */
+  List<Reason> reasons();
+
+  /**
+   * Connections that ended in the same way.
+   *
+   * @param lost whether they were lost, or else ended normally
+   * @param text at most 200 characters, which may come from the server
+   */
+  record Reason(boolean lost, String text, long count) {}
+}

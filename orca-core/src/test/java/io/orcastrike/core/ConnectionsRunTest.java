@@ -1,0 +1,56 @@
+package io.orcastrike.core;
+
+import static io.orcastrike.api.LoadProfile.iterations;
+import static io.orcastrike.api.LoadProfile.users;
+import static java.time.Duration.ofHours;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.client.ConnectionRecorder;
+import io.orcastrike.result.ConnectionResult.Reason;
+import io.orcastrike.result.IterationEvent.Connection;
+import io.orcastrike.result.IterationEvent.Connection.State;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.ConnectionResultData;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class ConnectionsRunTest {
+  @Test
+  void failsForLossesAfterLastIteration() throws Exception {
+    Script script =
+        new Script()
+            .load(
+                iterations(3),
+                it -> {
+                  ConnectionRecorder connection = it.forClient().opened("mqtt");
+                  AutoCloseable goodbye = () -> connection.lost("no answer");
+                  it.userState(it.number(), () -> goodbye);
+                });
+
+    RunReport report = script.run().start().await();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(report.connections())
+        .containsExactly(
+            new ConnectionResultData(
+                "scenario", "mqtt", 3, 0, 3, List.of(new Reason(true, "no answer", 3))));
+  }
+
+  @Test
+  void debugRunEndsHoldAndListsLoss() throws Exception {
+    Script script =
+        new Script()
+            .load(
+                users(1).hold(ofHours(1)),
+                it -> {
+                  it.forClient().opened("mqtt").lost("reset");
+                  it.forClient().pauseUntil(it.forClient().loadEnd().toCompletableFuture());
+                });
+
+    assertThat(DebugRun.of(script.run()).results().getFirst().events())
+        .contains(new Connection("mqtt", State.LOST, "reset"));
+  }
+}

@@ -1,0 +1,124 @@
+package io.orcastrike.core.internal.verdict;
+
+import static io.orcastrike.api.LoadProfile.users;
+import static io.orcastrike.api.Metric.lostConnections;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.Threshold;
+import io.orcastrike.core.internal.metrics.Slices;
+import io.orcastrike.result.ConnectionResult;
+import io.orcastrike.result.ConnectionResult.Reason;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Verdict;
+import org.junit.jupiter.api.Test;
+
+class LostConnectionsTest {
+  private static ScriptedRun losing(long lost, long opened, Threshold... thresholds) {
+    return ScriptedRun.of(thresholds)
+        .second(s -> s.iterations(10, 0, 5).opened("a", "websocket", opened))
+        .idle(2)
+        .second(s -> s.lost("a", "websocket", lost, "reset"));
+  }
+
+  @Test
+  void failsFromFivePercentAndThreeLosses() {
+    assertThat(losing(3, 60).verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(losing(3, 61).result("lostConnections").state()).isEqualTo(State.PASSED);
+    assertThat(losing(2, 2).verdict()).isEqualTo(Verdict.PASSED);
+  }
+
+  @Test
+  void appliesWithoutConnectionsOnlyIfPlanned() {
+    assertThat(losing(0, 0).report().thresholds())
+        .extracting(ThresholdResult::kind)
+        .doesNotContain(Threshold.Kind.LOST_CONNECTIONS);
+    assertThat(losing(0, 0, lostConnections().below(0.1)).state()).isEqualTo(State.NO_DATA);
+  }
+
+  @Test
+  void namesWorstGroupAndCommonestReasonAmongManyHealthyStreams() {
+    ScriptedRun run =
+        losing(7, 10)
+            .second(
+                s ->
+                    s.opened("a", "sse", 9_000)
+                        .opened("b", "websocket", 9_000)
+                        .lost("a", "websocket", 1, "close code 1011"));
+
+    assertThat(run.report().reasons())
+        .map(Notice::toString)
+        .containsExactly(
+            "threshold failed: lostConnections was 80% (default limit 5%); lost 8 of 10 websocket"
+                + " connections of scenario \"a\", most often: reset");
+    assertThat(run.result().firstBreach()).hasValue(4);
+  }
+
+  @Test
+  void addsUpFewLossesOfSeveralScenarios() {
+    assertThat(
+            losing(2, 2)
+                .second(s -> s.opened("b", "sse", 2).lost("b", "sse", 2, "reset"))
+                .verdict())
+        .isEqualTo(Verdict.FAILED);
+  }
+
+  @Test
+  void yieldsToPlanOnlyInSelectedScenarios() {
+    assertThat(losing(9, 10, lostConnections().atMost(1)).verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(losing(9, 10, lostConnections("a").atMost(1)).verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(
+            losing(9, 10, lostConnections("b").atMost(1))
+                .second(s -> s.opened("b", "sse", 1))
+                .verdict())
+        .isEqualTo(Verdict.FAILED);
+    assertThat(losing(1, 999, lostConnections().atMost(0)).verdict()).isEqualTo(Verdict.FAILED);
+  }
+
+  @Test
+  void blamesTargetUnlessDroneWasFrozen() {
+    assertThat(losing(0, 10).second(s -> s.late(2_000).lost("a", "websocket", 9, "idle")).state())
+        .isEqualTo(State.UNDECIDED);
+    assertThat(losing(0, 10).second(s -> s.late(50).lost("a", "websocket", 9, "idle")).state())
+        .isEqualTo(State.FAILED);
+  }
+
+  @Test
+  void isInconclusiveIfMissingDataCouldChangeIt() {
+    assertThat(losing(0, 10).stateWithMissing(10)).isEqualTo(State.INCONCLUSIVE);
+  }
+
+  @Test
+  void keepsReasonOfOneDroneWhileAnotherFloods() {
+    Slices flood = Slices.second(0);
+    for (int i = 0; i < 500; i++) {
+      flood.lost("a", "sse", 1, "reason " + i);
+    }
+    ScriptedRun run =
+        new ScriptedRun(Slices.plan(), 2)
+            .add(0, flood)
+            .add(1, Slices.second(0).lost("a", "sse", 2, "reset"));
+
+    ConnectionResult result = run.report().connections().getFirst();
+
+    assertThat(result.lost()).isEqualTo(502);
+    assertThat(result.reasons()).hasSizeLessThan(52).startsWith(new Reason(true, "reset", 2));
+  }
+
+  @Test
+  void namesLossesFirstAndAdvisesHoldIfNoIterationEnds() {
+    ScriptedRun run =
+        ScriptedRun.of(users(10).hold(ofSeconds(6)).grace(ofSeconds(2)))
+            .second(s -> s.opened("a", "sse", 10).lost("a", "sse", 10, "reset"))
+            .idle(7)
+            .second(s -> s.unfinished("", 10, 5));
+
+    assertThat(run.report().reasons())
+        .map(Notice::text)
+        .satisfiesExactly(
+            first -> assertThat(first).contains("lostConnections was 100%"),
+            second -> assertThat(second).contains("call hold()"));
+  }
+}

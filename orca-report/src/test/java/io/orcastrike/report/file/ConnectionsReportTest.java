@@ -1,0 +1,35 @@
+package io.orcastrike.report.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.report.TextSummary;
+import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.result.ConnectionResult.Reason;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.ConnectionResultData;
+import io.orcastrike.result.internal.RunReportData;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ConnectionsReportTest {
+  @Test
+  void showsCountsAndHarmlessReasonsInEveryFormat() {
+    List<Reason> reasons = List.of(new Reason(true, "kicked <blink>|\033[2J\n", 4_321));
+    RunReport report =
+        RunReportData.toBuilder(Reports.full())
+            .connections(
+                List.of(new ConnectionResultData("chat", "websocket", 9_876, 0, 4_321, reasons)))
+            .build();
+
+    String markdown = SummaryMarkdown.text(report);
+    String html = ReportPage.of(report).html();
+
+    assertThat(List.of(TextSummary.of(report).text(), markdown, html))
+        .allSatisfy(
+            text ->
+                assertThat(text)
+                    .contains("websocket", "9,876", "4,321", "kicked")
+                    .doesNotContain("\033[2J"));
+    assertThat(markdown + html).doesNotContain(" <blink>");
+  }
+}
