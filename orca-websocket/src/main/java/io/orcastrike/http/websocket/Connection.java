@@ -173,7 +173,7 @@ final class Connection implements WebSocketChannel.Events {
 
   void invalid(int code, String what, String why, String received) {
     String message = "closed because the server sent an invalid %s: %s".formatted(what, why);
-    end(new End(unlessClosing(Kind.LOST), code, "invalid " + what, message, received));
+    end(new End(Kind.LOST, code, "invalid " + what, message, received));
   }
 
   void tooBig() {
@@ -182,7 +182,7 @@ final class Connection implements WebSocketChannel.Events {
             Locale.ROOT,
             "closed because a message exceeds %,d bytes; raise maxMessage(...)",
             settings.maxMessage());
-    end(new End(unlessClosing(Kind.LOST), TOO_BIG, "message too large", message));
+    end(new End(Kind.LOST, TOO_BIG, "message too large", message));
   }
 
   void stompError(StompFrame frame) {
