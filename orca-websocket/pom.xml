@@ -136,6 +136,29 @@
           <version>${spring-graphql.version}</version>
           <scope>test</scope>
         </dependency>
+        <!-- For the contract of all long-lived connections. -->
+        <dependency>
+          <groupId>io.orcastrike</groupId>
+          <artifactId>orca-grpc</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.grpc</groupId>
+          <artifactId>grpc-netty-shaded</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.eclipse.jetty.http2</groupId>
+          <artifactId>jetty-http2-server</artifactId>
+          <version>${jetty.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <!-- Fetches Artemis, whose Netty must stay off this class path. -->
+        <dependency>
+          <groupId>io.orcastrike</groupId>
+          <artifactId>orca-maven-loader</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

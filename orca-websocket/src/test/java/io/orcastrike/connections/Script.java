@@ -1,0 +1,160 @@
+package io.orcastrike.connections;
+
+import io.orcastrike.api.Conversation;
+import io.orcastrike.api.DroneContext;
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.LoadTest;
+import io.orcastrike.api.Parameters;
+import io.orcastrike.api.Plan;
+import io.orcastrike.connections.Peer.Ending;
+import io.orcastrike.core.Orca;
+import io.orcastrike.core.Run;
+import io.orcastrike.core.config.JvmWarmUp;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+
+/** A load test of one user, who acts out a row of {@link EndingsTest}. */
+final class Script implements LoadTest {
+  /** The actions that threw. */
+  final List<String> thrown = new CopyOnWriteArrayList<>();
+
+  private final String text;
+  private final List<String> iterations;
+  private final Protocol protocol;
+  private final Servers servers;
+  private final Relay relay;
+  private final CompletableFuture<Run> run = new CompletableFuture<>();
+  private final List<FutureTask<?>> events = new CopyOnWriteArrayList<>();
+  private Caller caller;
+  private Conversation<?> conversation;
+
+  Script(String text, Protocol protocol, Servers servers) throws IOException {
+    this.text = text;
+    this.iterations = List.of(text.split("; ", -1));
+    this.protocol = protocol;
+    this.servers = servers;
+    this.relay = new Relay(servers.port(protocol));
+  }
+
+  RunReport run() throws Exception {
+    try (relay;
+        Run started =
+            Orca.test(() -> this).jvmWarmUp(JvmWarmUp.NONE).maxLag(Duration.ofHours(1)).start()) {
+      run.complete(started);
+      RunReport report = started.await();
+      for (FutureTask<?> event : events) {
+        event.get();
+      }
+      servers.records(); // before closing the relay could hide a connection that was left open
+      return report;
+    }
+  }
+
+  @Override
+  public Plan plan(Parameters parameters) {
+    LoadProfile load = LoadProfile.iterations(iterations.size()).users(1);
+    return Plan.named("ending")
+        .load("user", load.maxDuration(Duration.ofSeconds(20)).grace(Duration.ofMillis(100)))
+        .scenario("script", this::iterate)
+        .build();
+  }
+
+  @Override
+  public void prepare(DroneContext drone) {
+    Duration silence = text.contains("FREEZE") ? Duration.ofSeconds(2) : Caller.PATIENT;
+    caller = new Caller(drone, protocol, relay.port(), silence);
+  }
+
+  private void iterate(Iteration it) throws Exception {
+    for (String word : iterations.get((int) it.number()).split(" ", -1)) {
+      String[] parts = word.split("\\+", 2);
+      if (parts.length == 2) {
+        onceBlocked(parts[1]);
+      }
+      try {
+        act(parts[0], it);
+      } catch (IOException e) {
+        thrown.add(parts[0] + " fails");
+        throw e;
+      } catch (TimeoutException e) {
+        thrown.add("times out");
+        throw e;
+      } catch (RuntimeException e) {
+        thrown.add(e.toString());
+        throw e;
+      }
+    }
+  }
+
+  private void act(String action, Iteration it) throws Exception {
+    switch (action) {
+      case "open" -> {
+        servers.records(); // earlier conversations must have ended by now
+        conversation = caller.open(it);
+      }
+      case "keep" -> conversation = caller.keep(it);
+      case "wait" -> conversation.step("wait").timeout(Caller.PATIENT).await(any -> true);
+      case "glance" -> conversation.step("wait").timeout(Duration.ofMillis(50)).await(any -> true);
+      case "hold" -> conversation.hold();
+      case "close" -> conversation.close();
+      case "send" -> {
+        while (true) {
+          caller.send(conversation);
+          it.pause(Duration.ofMillis(1));
+        }
+      }
+      case "pause" -> {
+        while (conversation.isOpen()) {
+          it.pause(Duration.ofMillis(5));
+        }
+      }
+      default -> happen(action);
+    }
+  }
+
+  private void happen(String event) throws IOException {
+    Peer peer = servers.peers.getLast();
+    switch (event) {
+      case "MESSAGE" -> peer.send("news");
+      case "TOO_LARGE" -> peer.send("x".repeat(Caller.MAX_MESSAGE_BYTES + 1));
+      case "TOO_MANY" -> {
+        for (int i = 0; i <= Caller.MAX_BUFFERED; i++) {
+          peer.send("news");
+        }
+      }
+      case "ERROR_FRAME" -> ((Servers.StompPeer) peer).sendError();
+      case "CUT" -> relay.cut(false);
+      case "RESET" -> relay.cut(true);
+      case "MUTE" -> relay.mute();
+      case "FREEZE" -> relay.freeze();
+      case "STOP" -> run.join().stop(Verdict.INTERRUPTED, "enough");
+      default -> peer.end(Ending.valueOf(event));
+    }
+  }
+
+  /** Lets an event happen as soon as this thread waits for something. */
+  private void onceBlocked(String event) {
+    Thread user = Thread.currentThread();
+    FutureTask<?> task =
+        new FutureTask<>(
+            () -> {
+              while (user.getState() == Thread.State.RUNNABLE
+                  || user.getState() == Thread.State.BLOCKED) {
+                LockSupport.parkNanos(1_000_000);
+              }
+              happen(event);
+              return event;
+            });
+    events.add(task);
+    Thread.startVirtualThread(task);
+  }
+}
