@@ -225,6 +225,10 @@ public final class LiveBlock {
     return TerminalText.harmless(result.expression()) + observed + since;
   }
 
+  private static String name(SeriesStats series) {
+    return series.key().isIteration() ? series.key().scenario() : series.key().step();
+  }
+
   private String slowest() {
     List<SeriesStats> slowest = now.slowest(MAX_SLOWEST);
     if (slowest.isEmpty()) {
@@ -233,13 +237,13 @@ public final class LiveBlock {
 
     TerminalLine line = new TerminalLine(capabilities, width).label("slowest");
     String separator = "";
+    List<String> names = slowest.stream().map(LiveBlock::name).toList();
     for (SeriesStats series : slowest) {
-      String name = series.key().isIteration() ? series.key().scenario() : series.key().step();
       String piece =
           "%s%s %s ms %s/s"
               .formatted(
                   separator,
-                  TerminalText.brief(name, 24),
+                  TerminalText.brief(name(series), names, 24),
                   millis(series.judged(), 99),
                   Formats.threeDigits(
                       progress.rates().perSecond(series.key().workload(), series.count())));

@@ -137,14 +137,17 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
   List<String> timeShares() {
     TerminalLine line = new TerminalLine(capabilities, MAX_COLUMNS).add("  time    ");
     String separator = "";
-    for (TimeShare share : TimeShare.of(report.series()).stream().limit(MAX_SHARES).toList()) {
+    List<TimeShare> shares = TimeShare.of(report.series());
+    List<String> scenarios = shares.stream().map(TimeShare::scenario).toList();
+    List<String> steps = shares.stream().map(TimeShare::step).toList();
+    for (TimeShare share : shares.stream().limit(MAX_SHARES).toList()) {
       String place = share.step().isEmpty() ? "outside of steps" : share.step();
       String piece =
           "%s%s / %s %s"
               .formatted(
                   separator,
-                  TerminalText.brief(share.scenario(), 24),
-                  TerminalText.brief(place, 24),
+                  TerminalText.brief(share.scenario(), scenarios, 24),
+                  TerminalText.brief(place, steps, 24),
                   Formats.percent(share.share()));
       if (!line.fits(piece)) {
         break;

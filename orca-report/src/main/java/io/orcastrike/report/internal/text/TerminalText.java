@@ -2,6 +2,7 @@ package io.orcastrike.report.internal.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Makes names and messages safe for a terminal, and fits them to its width. */
 public final class TerminalText {
@@ -35,6 +36,41 @@ public final class TerminalText {
     String prefix = fitting(safe, max - 3);
     int word = safe.lastIndexOf(' ', prefix.length());
     return (word > prefix.length() / 2 ? prefix.substring(0, word) : prefix) + "...";
+  }
+
+  /**
+   * Shortens a name so that it can be told from the others. If cutting its end would make two look
+   * alike, its middle is cut instead, and if necessary it takes up to twice the columns.
+   */
+  public static String brief(String name, List<String> others, int max) {
+    if (columns(name) > max && isAmbiguous(name, others, each -> brief(each, max))) {
+      for (int width : new int[] {max, max * 3 / 2, max * 2}) {
+        if (!isAmbiguous(name, others, each -> withoutMiddle(each, width))) {
+          return withoutMiddle(name, width);
+        }
+      }
+    }
+    return brief(name, max);
+  }
+
+  private static boolean isAmbiguous(String name, List<String> others, UnaryOperator<String> cut) {
+    return others.stream()
+        .filter(each -> !each.equals(name))
+        .map(cut)
+        .anyMatch(cut.apply(name)::equals);
+  }
+
+  private static String withoutMiddle(String text, int max) {
+    String safe = harmless(text);
+    if (columns(safe) <= max) {
+      return safe;
+    }
+    String start = fitting(safe, max / 6) + "...";
+    return start + reversed(fitting(reversed(safe), max - columns(start)));
+  }
+
+  private static String reversed(String text) {
+    return new StringBuilder(text).reverse().toString();
   }
 
   /** Sanitizes and word-wraps a text, dropping what does not fit. */

@@ -66,13 +66,7 @@ public final class TextTable {
         IntStream.range(0, columns.size()).filter(i -> !columns.get(i).isNumeric()).toArray());
     for (R row : table.rows()) {
       Stream<String> cells =
-          columns.stream()
-              .map(column -> column.cell(row))
-              .map(
-                  cell ->
-                      cell instanceof Cell.Text
-                          ? capabilities.brief(cell.text(), maxText)
-                          : cell.text());
+          columns.stream().map(column -> text.fitted(column, row, table.rows(), maxText));
       text.row(style.apply(row), cells.toArray(String[]::new));
       below.accept(row, text);
     }
@@ -81,6 +75,17 @@ public final class TextTable {
       lines.add("  and " + table.omitted());
     }
     return lines;
+  }
+
+  private <R> String fitted(Column<R> column, R row, List<R> rows, int max) {
+    Cell cell = column.cell(row);
+    if (!(cell instanceof Cell.Text)) {
+      return cell.text();
+    }
+    return capabilities.terminal()
+        ? TerminalText.brief(
+            cell.text(), rows.stream().map(column::cell).map(Cell::text).toList(), max)
+        : TerminalText.harmless(cell.text());
   }
 
   private static String title(Column<?> column) {

@@ -2,6 +2,7 @@ package io.orcastrike.report.internal.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TerminalTextTest {
@@ -15,6 +16,25 @@ class TerminalTextTest {
     assertThat(TerminalText.wrapped(text, 47, 2)).containsExactly(text);
     assertThat(TerminalText.wrapped("x".repeat(20), 8, 3))
         .containsExactly("xxxxxxxx", "xxxxxxxx", "xxxx");
+  }
+
+  @Test
+  void shortensNamesSoThatTheyDiffer() {
+    List<String> names =
+        List.of(
+            "grpc.health.v1.Health/Check",
+            "grpc.health.v1.Health/Watch",
+            "acme.shop.v1.CustomerService/AddShippingAddresses",
+            "acme.shop.v1.CustomerService/GetShippingAddresses",
+            "open the page with all the offers");
+    assertThat(names)
+        .map(name -> TerminalText.brief(name, names, 24))
+        .containsExactly(
+            "grpc...h.v1.Health/Check",
+            "grpc...h.v1.Health/Watch",
+            "acme.s...ervice/AddShippingAddresses",
+            "acme.s...ervice/GetShippingAddresses",
+            "open the page with...");
   }
 
   @Test
