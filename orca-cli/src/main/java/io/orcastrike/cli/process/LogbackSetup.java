@@ -13,6 +13,13 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 public final class LogbackSetup extends ContextAwareBase implements Configurator {
   private static final String LEVEL = "orca.log";
 
+  /**
+   * Logs each frame that arrives after a call has failed, and trailers with their values. Held
+   * here, since a logger without a reference forgets its settings.
+   */
+  private static final java.util.logging.Logger GRPC_FRAMES =
+      java.util.logging.Logger.getLogger("io.grpc.internal.AbstractClientStream");
+
   /** Enables verbose logging, if nothing was logged yet. */
   public static void verbose(boolean verbose) {
     if (verbose) {
@@ -51,6 +58,7 @@ public final class LogbackSetup extends ContextAwareBase implements Configurator
     loggers
         .getLogger("io.netty.util.concurrent.DefaultPromise.rejectedExecution")
         .setLevel(Level.OFF);
+    GRPC_FRAMES.setLevel(java.util.logging.Level.WARNING);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }
 }
