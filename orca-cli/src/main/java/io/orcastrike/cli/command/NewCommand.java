@@ -5,6 +5,7 @@ import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.source.OwnRepository;
 import io.orcastrike.cli.source.ProjectTemplate;
+import io.orcastrike.cli.source.ProjectTemplate.Protocol;
 import io.orcastrike.cli.source.ProjectTemplate.Repository;
 import io.orcastrike.cli.terminal.Console;
 import java.io.IOException;
@@ -31,7 +32,7 @@ import picocli.CommandLine.Parameters;
       "  orca new shop-load          creates the folder shop-load",
       "  orca run shop-load          runs its load test",
       "",
-      "orca new NAME [--gradle] [--repository [ID=]URL]",
+      "orca new NAME [--gradle] [--grpc] [--repository [ID=]URL]",
     })
 public final class NewCommand implements Callable<Integer> {
   private final Console console;
@@ -43,6 +44,9 @@ public final class NewCommand implements Callable<Integer> {
 
   @Option(names = "--gradle", description = "Build it with Gradle instead of Maven.")
   private boolean gradle;
+
+  @Option(names = "--grpc", description = "Test over gRPC, with stubs from .proto files.")
+  private boolean grpc;
 
   @Option(
       names = "--repository",
@@ -77,11 +81,12 @@ public final class NewCommand implements Callable<Integer> {
           "orca new %s-2, or orca run %s".formatted(name, name));
     }
     Optional<Repository> remote = remoteRepository();
+    Protocol protocol = grpc ? Protocol.GRPC : Protocol.HTTP;
     OwnRepository own = OwnRepository.ofThisProgram();
     StringBuilder made = new StringBuilder("created\n");
     try {
       for (Map.Entry<String, String> file :
-          ProjectTemplate.files(name, own.version(), gradle, remote).entrySet()) {
+          ProjectTemplate.files(name, own.version(), gradle, protocol, remote).entrySet()) {
         Path path = folder.resolve(file.getKey());
         Files.createDirectories(path.getParent());
         Files.writeString(path, file.getValue());

@@ -20,6 +20,14 @@ public final class ProjectTemplate {
 
   private ProjectTemplate() {}
 
+  /**
+   * What the test speaks. A template's line that starts with {@code $GRPC} is for that one only.
+   */
+  public enum Protocol {
+    HTTP,
+    GRPC
+  }
+
   /** A Maven repository that Orca has been deployed to. */
   public record Repository(String id, String url) {
     /**
@@ -42,7 +50,11 @@ public final class ProjectTemplate {
    * @param repository where the build finds Orca; if empty, in {@link #REPOSITORY_FOLDER}
    */
   public static Map<String, String> files(
-      String name, String version, boolean gradle, Optional<Repository> repository) {
+      String name,
+      String version,
+      boolean gradle,
+      Protocol protocol,
+      Optional<Repository> repository) {
     String type = typeName(name);
     String pack = name.replace("-", "");
     Map<String, String> sources = new LinkedHashMap<>();
@@ -53,7 +65,13 @@ public final class ProjectTemplate {
     } else {
       sources.put("pom.xml", "pom.xml");
     }
-    sources.put("src/main/java/%s/%s.java".formatted(pack, type), "Type.java");
+    String test = "src/main/java/%s/%s.java".formatted(pack, type);
+    if (protocol == Protocol.GRPC) {
+      sources.put("src/main/proto/greeter.proto", "greeter.proto");
+      sources.put(test, "GrpcType.java");
+    } else {
+      sources.put(test, "Type.java");
+    }
     sources.put("src/test/java/%s/%sTest.java".formatted(pack, type), "TypeTest.java");
     sources.put("src/test/resources/junit-platform.properties", "junit-platform.properties");
     sources.put("AGENTS.md", "AGENTS.md");
@@ -68,6 +86,8 @@ public final class ProjectTemplate {
     sources.replaceAll(
         (path, source) ->
             read(source)
+                .replaceAll("(?m)^\\$" + protocol + " ?", "")
+                .replaceAll("(?m)^\\$(HTTP|GRPC).*\\R", "")
                 .replace("$ORIGIN", read(origin).strip())
                 .replace("$TOOL", read(gradle ? "tool-gradle.md" : "tool-maven.md").strip())
                 .replace("$NAME", name)

@@ -8,7 +8,9 @@ import io.orcastrike.result.RunReport;
 /** Runs the load test: as a smoke test by default, in full with $BUILD test -Dorca.smoke=false. */
 class $TYPETest {
   @OrcaTest($TYPE.class)
-  void servesEveryPage(RunReport report) {
-    assertThat(report).step("page").hasNoErrors();
+$GRPC   void answersEveryCall(RunReport report) {
+$GRPC     assertThat(report).step("greeter.Greeter/Greet").hasNoErrors();
+$HTTP   void servesEveryPage(RunReport report) {
+$HTTP     assertThat(report).step("page").hasNoErrors();
   }
 }

@@ -13,6 +13,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Where mvn deploy publishes the test, and drones find it: -Drepository=https://... -->
     <repository>${project.baseUri}target/repository</repository>
+$GRPC     <grpc.version>1.85.1</grpc.version>
+$GRPC     <protobuf.version>4.36.2</protobuf.version>
   </properties>
 
   <!-- Where Orca comes from. If Maven cannot find io.orcastrike, see README.md. -->
@@ -57,6 +59,31 @@
       <artifactId>orca-http</artifactId>
       <version>$VERSION</version>
     </dependency>
+$GRPC     <dependency>
+$GRPC       <groupId>io.orcastrike</groupId>
+$GRPC       <artifactId>orca-grpc</artifactId>
+$GRPC       <version>$VERSION</version>
+$GRPC     </dependency>
+$GRPC     <dependency>
+$GRPC       <groupId>io.grpc</groupId>
+$GRPC       <artifactId>grpc-netty-shaded</artifactId>
+$GRPC       <version>${grpc.version}</version>
+$GRPC     </dependency>
+$GRPC     <dependency>
+$GRPC       <groupId>io.grpc</groupId>
+$GRPC       <artifactId>grpc-protobuf</artifactId>
+$GRPC       <version>${grpc.version}</version>
+$GRPC     </dependency>
+$GRPC     <dependency>
+$GRPC       <groupId>io.grpc</groupId>
+$GRPC       <artifactId>grpc-stub</artifactId>
+$GRPC       <version>${grpc.version}</version>
+$GRPC     </dependency>
+$GRPC     <dependency>
+$GRPC       <groupId>com.google.protobuf</groupId>
+$GRPC       <artifactId>protobuf-java</artifactId>
+$GRPC       <version>${protobuf.version}</version>
+$GRPC     </dependency>
     <dependency>
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-junit</artifactId>
@@ -85,6 +112,29 @@
         <artifactId>orca-maven-plugin</artifactId>
         <version>$VERSION</version>
       </plugin>
+$GRPC       <!-- Downloads protoc, and generates stubs from src/main/proto. -->
+$GRPC       <plugin>
+$GRPC         <groupId>io.github.ascopes</groupId>
+$GRPC         <artifactId>protobuf-maven-plugin</artifactId>
+$GRPC         <version>3.10.3</version>
+$GRPC         <configuration>
+$GRPC           <protocVersion>${protobuf.version}</protocVersion>
+$GRPC           <binaryMavenPlugins>
+$GRPC             <binaryMavenPlugin>
+$GRPC               <groupId>io.grpc</groupId>
+$GRPC               <artifactId>protoc-gen-grpc-java</artifactId>
+$GRPC               <version>${grpc.version}</version>
+$GRPC             </binaryMavenPlugin>
+$GRPC           </binaryMavenPlugins>
+$GRPC         </configuration>
+$GRPC         <executions>
+$GRPC           <execution>
+$GRPC             <goals>
+$GRPC               <goal>generate</goal>
+$GRPC             </goals>
+$GRPC           </execution>
+$GRPC         </executions>
+$GRPC       </plugin>
       <!-- A JDK of version 21 or newer, whatever mvn itself runs on. -->
       <plugin>
         <artifactId>maven-toolchains-plugin</artifactId>

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.orcastrike.cli.source.ProjectTemplate.Protocol;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(30)
 class JqRecipesTest {
   private static final List<String> RECIPES =
-      ProjectTemplate.files("shop-load", "1", false, Optional.empty())
+      ProjectTemplate.files("shop-load", "1", false, Protocol.HTTP, Optional.empty())
           .getOrDefault("AGENTS.md", "")
           .lines()
           .filter(line -> line.startsWith("jq "))

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.cli.SwarmResult;
 import io.orcastrike.cli.TestConsole;
+import io.orcastrike.cli.source.ProjectTemplate.Protocol;
 import io.orcastrike.cli.source.ProjectTemplate.Repository;
 import io.orcastrike.http.Http;
 import io.orcastrike.maven.Artifact;
@@ -40,7 +41,7 @@ class ProjectTemplateTest {
     List<String> own = plugins(Files.readString(Path.of("..", "pom.xml")));
     List<String> made =
         plugins(
-            ProjectTemplate.files("shop-load", "1", false, Optional.empty())
+            ProjectTemplate.files("shop-load", "1", false, Protocol.HTTP, Optional.empty())
                 .getOrDefault("pom.xml", ""));
     assertThat(own).containsAll(made);
     assertThat(made).hasSize(7);
@@ -48,7 +49,8 @@ class ProjectTemplateTest {
 
   @Test
   void namesTheFilesAfterTheProject() {
-    Map<String, String> files = ProjectTemplate.files("shop-load", "1", false, Optional.empty());
+    Map<String, String> files =
+        ProjectTemplate.files("shop-load", "1", false, Protocol.HTTP, Optional.empty());
     assertThat(files)
         .containsOnlyKeys(
             ".gitignore",
@@ -63,20 +65,35 @@ class ProjectTemplateTest {
 
   @Test
   void generatesGradleBuildInsteadOfPom() {
-    Map<String, String> files = ProjectTemplate.files("shop-load", "1", true, Optional.empty());
+    Map<String, String> files =
+        ProjectTemplate.files("shop-load", "1", true, Protocol.HTTP, Optional.empty());
     assertThat(files).containsKeys("build.gradle", "settings.gradle").doesNotContainKey("pom.xml");
     assertThat(files.get("build.gradle")).contains("'io.orcastrike:orca-junit:1'");
     assertThat(files.values()).noneMatch(text -> text.matches("(?s).*\\$[A-Z].*"));
   }
 
   @Test
+  void mentionsGrpcOnlyInGrpcProject() {
+    for (boolean gradle : List.of(false, true)) {
+      Map<String, String> files =
+          ProjectTemplate.files("a", "1", gradle, Protocol.GRPC, Optional.empty());
+      assertThat(files).containsKey("src/main/proto/greeter.proto");
+      assertThat(files.get(gradle ? "build.gradle" : "pom.xml")).contains("orca-grpc", "protoc");
+      assertThat(files.values()).noneMatch(text -> text.matches("(?s).*\\$[A-Z].*"));
+      assertThat(ProjectTemplate.files("a", "1", gradle, Protocol.HTTP, Optional.empty()).values())
+          .noneMatch(text -> text.contains("grpc"));
+    }
+  }
+
+  @Test
   void pointsAtGivenRepository() {
     Optional<Repository> plain = Optional.of(Repository.parse("https://acme.example/r&d"));
-    assertThat(ProjectTemplate.files("shop-load", "1", false, plain).get("pom.xml"))
+    assertThat(ProjectTemplate.files("shop-load", "1", false, Protocol.HTTP, plain).get("pom.xml"))
         .contains("<id>orca</id>", "<url>https://acme.example/r&amp;d</url>")
         .doesNotContain(ProjectTemplate.REPOSITORY_FOLDER);
     Optional<Repository> named = Optional.of(Repository.parse("acme=https://acme.example/o'b"));
-    assertThat(ProjectTemplate.files("shop-load", "1", true, named).get("build.gradle"))
+    assertThat(
+            ProjectTemplate.files("shop-load", "1", true, Protocol.HTTP, named).get("build.gradle"))
         .contains("name = 'acme'", "uri('https://acme.example/o%27b')");
   }
 
@@ -86,7 +103,8 @@ class ProjectTemplateTest {
   void deploysAndRunsByCoordinates(@TempDir Path folder) throws Exception {
     Path project = folder.resolve("shop-load");
     for (Map.Entry<String, String> file :
-        ProjectTemplate.files("shop-load", "1", false, Optional.empty()).entrySet()) {
+        ProjectTemplate.files("shop-load", "1", false, Protocol.HTTP, Optional.empty())
+            .entrySet()) {
       Path path = project.resolve(file.getKey());
       Files.createDirectories(path.getParent());
       Files.writeString(path, file.getValue());
