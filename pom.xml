@@ -343,6 +343,11 @@
       </dependency>
       <dependency>
         <groupId>io.grpc</groupId>
+        <artifactId>grpc-protobuf</artifactId>
+        <version>${grpc.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.grpc</groupId>
         <artifactId>grpc-services</artifactId>
         <version>${grpc.version}</version>
       </dependency>
@@ -1023,6 +1028,7 @@
                   <include>io.orcastrike.elasticsearch</include>
                   <include>io.orcastrike.elasticsearch.kibana</include>
                   <include>io.orcastrike.grpc</include>
+                  <include>io.orcastrike.grpc.json</include>
                   <include>io.orcastrike.http</include>
                   <include>io.orcastrike.http.websocket</include>
                   <include>io.orcastrike.importer</include>

@@ -236,7 +236,9 @@ class ArchitectureTest {
         "otlp api.internal result spi core.internal.net",
         "javax.net.ssl",
         "io.opentelemetry");
-    usesOnly(Module.GRPC.classes(), "grpc api", "io.grpc");
+    usesOnly(in("grpc"), "grpc api", "io.grpc");
+    usesOnly(
+        in("grpc.json"), "grpc api http.JsonText http.JsonCodec", "io.grpc", "com.google.protobuf");
     usesOnly(Module.MICROMETER.classes(), "micrometer result spi", "io.micrometer.core.instrument");
     usesOnly(
         in("report.html"),
@@ -267,6 +269,7 @@ class ArchitectureTest {
           HttpStatusException HttpUser InvalidJsonException JsonCodec OAuth Page Part Response \
           EventStream Event JsonText
           grpc | GrpcBuilder GrpcChannel GrpcClient GrpcStream
+          grpc.json | JsonStub
           importer | TestFromRecording
           elasticsearch | ElasticsearchSink Builder ElasticsearchSetup Result ElasticsearchAddress \
           TrustedCertificates ElasticsearchSinkProvider

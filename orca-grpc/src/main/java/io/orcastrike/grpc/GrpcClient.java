@@ -2,16 +2,10 @@ package io.orcastrike.grpc;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.grpc.CallOptions;
 import io.grpc.Channel;
-import io.grpc.ClientCall;
-import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
-import io.grpc.ForwardingClientCall;
 import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.internal.UserConversations;
 import java.time.Duration;
@@ -113,7 +107,7 @@ public final class GrpcClient implements AutoCloseable {
   public synchronized Channel unmeasured() {
     if (unmeasured == null) {
       Connection connection = shared.isEmpty() ? new Connection() : shared.getFirst();
-      unmeasured = ClientInterceptors.intercept(connection.channel, new Defaults());
+      unmeasured = ClientInterceptors.intercept(connection.channel, new UnmeasuredCalls(settings));
     }
     return unmeasured;
   }
@@ -135,21 +129,6 @@ public final class GrpcClient implements AutoCloseable {
       Thread.currentThread().interrupt();
     } finally {
       open.forEach(Connection::close);
-    }
-  }
-
-  private final class Defaults implements ClientInterceptor {
-    @Override
-    public <Q, R> ClientCall<Q, R> interceptCall(
-        MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
-      return new ForwardingClientCall.SimpleForwardingClientCall<>(
-          next.newCall(method, options.withDeadline(settings.deadlineOf(options)))) {
-        @Override
-        public void start(Listener<R> listener, Metadata headers) {
-          headers.merge(settings.headers());
-          super.start(listener, headers);
-        }
-      };
     }
   }
 

@@ -27,7 +27,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 
 /**
  * A grpc-java server that obeys the words of each message: a status code ends the call, "hold"
- * leaves it open, and any other word is sent back.
+ * leaves it open, and any other word is sent back. It reads nothing of a call with the header
+ * "deaf".
  */
 final class EchoServer implements AutoCloseable {
   static final MethodDescriptor<String, String> UNARY = method("t.Echo/One", MethodType.UNARY);
@@ -79,7 +80,9 @@ final class EchoServer implements AutoCloseable {
   private ServerCall.Listener<String> serve(ServerCall<String, String> call, Metadata sent) {
     peers.add(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
     headers.add(sent);
-    call.request(Integer.MAX_VALUE);
+    if (!sent.keys().contains("deaf")) {
+      call.request(Integer.MAX_VALUE);
+    }
     call.sendHeaders(new Metadata());
     return new ServerCall.Listener<>() {
       @Override

@@ -53,7 +53,7 @@ class EtcdTest {
       it.close();
       assertThat(it.failedSteps()).containsExactly("no key");
       assertThat(it.steps()).filteredOn(PUT.getFullMethodName()::equals).hasSize(PUTS);
-      assertThat(it.counters()).containsEntry("grpc messages received", PUTS + 1L);
+      assertThat(it.counters()).containsEntry("grpc messages received", 2 * (PUTS + 1L));
       try (InputStream in = URI.create(metrics + "/metrics").toURL().openStream()) {
         assertThat(new String(in.readAllBytes(), UTF_8))
             .containsPattern("handled_total.grpc_code=\"OK\",grpc_method=\"Put\".* " + PUTS + "\n");
@@ -68,9 +68,12 @@ class EtcdTest {
         ClientCalls.blockingBidiStreamingCall(channel, WATCH, DEFAULT.withWaitForReady());
     watch.write("\n\3" + KEY);
     assertThat(watch.read()).isNotNull();
+    GrpcStream<String, String> changes = channel.stream(WATCH);
+    changes.step("created").after(() -> changes.send("\n\3" + KEY)).await(any -> true);
     for (int i = 0; i < PUTS; i++) {
       ClientCalls.blockingUnaryCall(channel, PUT, DEFAULT, KEY + "\22\5value");
       assertThat(watch.read()).contains("value");
+      changes.step("changed").await(change -> change.contains("value"));
     }
     watch.cancel("enough", null);
     assertThatThrownBy(

@@ -165,6 +165,27 @@ class GrpcClientTest {
   }
 
   @Test
+  void failsIterationWhoseAsynchronousCallHasAlreadyFailed() {
+    Future<String> call = futureUnaryCall(channel(builder()).newCall(UNARY, DEFAULT), "INTERNAL");
+    assertThatThrownBy(call::get).hasMessageContaining("INTERNAL");
+    assertThatThrownBy(it::close).hasStackTraceContaining("INTERNAL");
+  }
+
+  @Test
+  void namesSettingForLargeReply() {
+    GrpcChannel channel = channel(builder().configure(each -> each.maxInboundMessageSize(3)));
+    assertThatThrownBy(() -> call(channel, "large OK"))
+        .cause()
+        .hasMessageContaining("maxInboundMessageSize");
+  }
+
+  @Test
+  void sendsHeadersAndDeadlineOnUnmeasuredChannel() {
+    call(open(builder().channelPerUser().header("a", "1")).unmeasured(), "a OK");
+    assertThat(server.headers.remove().keys()).contains("a", "grpc-timeout");
+  }
+
+  @Test
   void timesStreamOnArrivalBeforeItIsRead() {
     Iterator<String> words = stream(channel(builder()), "a b c OK");
     while (!it.steps().contains("t.Echo/Down")) {

@@ -88,7 +88,7 @@ class GrpcRunTest {
 
       assertThat(server.headers.toString()).contains("Bearer s3cret-token");
       assertThat(report.toString())
-          .contains("as *** > first message", "as *** messages received", "was ***")
+          .contains("as *** > first message", "was ***")
           .doesNotContain("s3cret");
     }
   }

@@ -473,7 +473,7 @@ public final class HttpBuilder {
   }
 
   /** Loads the built-in mapper on first use, since many tests never need it. */
-  private static final class BuiltInCodec implements JsonCodec {
+  static final class BuiltInCodec implements JsonCodec {
     private volatile @Nullable ObjectMapping mapping;
 
     @Override

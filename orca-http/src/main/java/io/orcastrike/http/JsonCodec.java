@@ -11,6 +11,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Must be safe for use by many threads.
  */
 public interface JsonCodec {
+  /** Returns a new codec of the kind that a client has by default. Reuse it: it caches types. */
+  static JsonCodec builtIn() {
+    return new HttpBuilder.BuiltInCodec();
+  }
+
   /** Returns an object as JSON text. */
   String write(Object value) throws IOException;
 

@@ -22,9 +22,27 @@ class GrpcInSingleFileTest {
       public class Calls implements LoadTest {
         io.orcastrike.grpc.GrpcClient client;
 
+        Object stub() throws Exception {
+          return io.orcastrike.grpc.json.JsonStub.fromDescriptorSet("shop.pb");
+        }
+
         public Plan plan(Parameters parameters) { return null; }
       }
       """;
+
+  @Test
+  void findsDescriptorSetNextToSource(@TempDir Path folder) throws Exception {
+    Path source = Files.writeString(folder.resolve("Calls.java"), SOURCE);
+    Files.writeString(folder.resolve("shop.pb"), "");
+
+    try (TestBundle found =
+            new JavaSource(source, MavenLoader.builder().build())
+                .loader(Optional.empty())
+                .find("Calls");
+        LoadedBundle loaded = found.open()) {
+      assertThat(loaded.classLoader().getResource("shop.pb")).isNotNull();
+    }
+  }
 
   @Test
   void definesTheModuleInTheTestsClassLoader(@TempDir Path folder) throws Exception {

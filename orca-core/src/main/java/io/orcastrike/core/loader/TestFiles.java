@@ -39,12 +39,15 @@ public record TestFiles(
   private static final Pattern ARRAY = Pattern.compile("\ufeff?\\s*\\[");
   private static final int MAX_BYTES_BEFORE_ARRAY = 100;
 
-  /** A text in the code that names a data file, or a feeder's file with any extension. */
+  /**
+   * A text in the code that names a data file, or a feeder's file or gRPC descriptor set with any
+   * extension.
+   */
   private static final Pattern NAMED =
       Pattern.compile(
-          "\"((?<=(?:csv|json|jsonLines)\\(\")[^\"\\n]+|[^\"\\n]+(?:"
+          "\"((?<=(?:csv|json|jsonLines|fromDescriptorSet)\\(\")[^\"\\n]+|[^\"\\n]+(?:"
               + DATA
-              + "|\\.json|\\.txt))\"");
+              + "|\\.json|\\.txt|\\.protoset))\"");
 
   /** Copies the collections. */
   public TestFiles {

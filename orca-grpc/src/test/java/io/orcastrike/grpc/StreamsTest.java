@@ -1,0 +1,204 @@
+package io.orcastrike.grpc;
+
+import static io.grpc.CallOptions.DEFAULT;
+import static io.grpc.stub.ClientCalls.blockingServerStreamingCall;
+import static io.grpc.stub.ClientCalls.blockingUnaryCall;
+import static io.orcastrike.grpc.EchoServer.BOTH;
+import static io.orcastrike.grpc.EchoServer.DOWN;
+import static io.orcastrike.grpc.EchoServer.UNARY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.grpc.Context;
+import io.grpc.InsecureServerCredentials;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.Status;
+import io.orcastrike.api.UsageException;
+import io.orcastrike.testkit.FakeDrone;
+import io.orcastrike.testkit.FakeIteration;
+import io.orcastrike.testkit.FreePort;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Streams of stubs, and {@link GrpcStream}. */
+@Timeout(60)
+class StreamsTest {
+  private static final String GAP = "t.Echo/Down > message gap";
+  private static final String LARGE = "x".repeat(1 << 20);
+
+  private final EchoServer server = new EchoServer();
+  private final FakeIteration it = new FakeIteration();
+  private final GrpcClient client = open(server, Duration.ofSeconds(30));
+  private final GrpcChannel channel = client.channel(it);
+
+  StreamsTest() throws IOException {}
+
+  @AfterEach
+  void close() {
+    server.close();
+    client.close();
+  }
+
+  @Test
+  void countsHowStreamsOfStubsEnd() {
+    assertThat(stub(channel, "OK")).isExhausted();
+    assertThatThrownBy(stub(channel.expect(Status.Code.ABORTED), "ABORTED")::next);
+    assertThatThrownBy(stub(channel, "INTERNAL")::next);
+    stub(channel, "a").next();
+    channel.cancelStreams();
+
+    assertThatThrownBy(it::close).hasStackTraceContaining("INTERNAL");
+    assertThat(it.openedConnections()).hasSameSizeAs(server.peers).containsOnly("grpc");
+    assertThat(it.endedConnections()).containsExactly("OK", "ABORTED");
+    assertThat(it.lostConnections()).containsExactly("INTERNAL");
+  }
+
+  @Test
+  void countsSilenceWhenTestEndsStream() throws Exception {
+    try (Context.CancellableContext context = Context.current().withCancellation()) {
+      context.call(() -> stub(channel, "a").next());
+    }
+    stub(channel, "a").next();
+    channel.cancelStreams();
+    channel.stream(DOWN, "a").step("a").await("a"::equals);
+    it.close();
+
+    assertThat(it.steps()).filteredOn(GAP::equals).hasSize(3);
+    assertThat(it.lostConnections()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DEADLINE_EXCEEDED, 1", "OK, 0"})
+  void countsSilenceBeforeExpectedDeadline(Status.Code code, int gaps) {
+    stub(channel.expect(code), "a " + code);
+    until(() -> it.steps().contains("t.Echo/Down"));
+    assertThat(it.steps()).filteredOn(GAP::equals).hasSize(gaps);
+  }
+
+  @Test
+  void stopsReadingAheadWhenLargeMessagesFollowSmallOnes() throws Exception {
+    Iterator<String> messages = stub(channel, "a b hold");
+    ServerCall<String, String> call = server.held.take();
+    Collections.nCopies(5, LARGE).forEach(call::sendMessage);
+    call.close(Status.OK, new Metadata());
+    until(() -> count("received") >= 3);
+    blockingUnaryCall(channel, UNARY, DEFAULT, LARGE.repeat(3) + " OK"); // time to read on
+
+    assertThat(count("received")).isEqualTo(3);
+    assertThat(messages).toIterable().hasSize(7);
+  }
+
+  @Test
+  void countsNoSilenceWhileHoldingStreamBack() {
+    long begin = System.nanoTime();
+    stub(channel, "a " + LARGE);
+    until(() -> count("received") == 2);
+    blockingUnaryCall(channel, UNARY, DEFAULT, "a OK"); // the transport is done with the message
+    long longerThanAnyGap = 2 * System.nanoTime() - begin;
+    until(() -> System.nanoTime() - longerThanAnyGap > 0);
+    channel.cancelStreams();
+    it.close();
+    assertThat(it.steps()).containsOnlyOnce(GAP);
+  }
+
+  @Test
+  void leavesUnmatchedMessagesForLaterWaits() throws Exception {
+    GrpcStream<String, String> chat = channel.stream(BOTH);
+    chat.step("b").after(() -> chat.send("a b OK")).await("b"::equals);
+    until(() -> !chat.isOpen());
+
+    assertThat(chat.step("a").await(any -> true)).isEqualTo("a");
+    assertThatThrownBy(() -> chat.send("c")).hasMessageContaining("server has ended the stream");
+    it.close();
+    assertThat(it.endedConnections()).containsExactly("OK");
+    assertThat(List.of(count("sent"), count("received"))).containsExactly(1L, 2L);
+  }
+
+  @Test
+  void dropsOldestMessagesThatNoWaitMatched() throws Exception {
+    channel.stream(DOWN, "a ".repeat(1_499) + "z OK").step("last").await("z"::equals);
+    assertThat(count("dropped")).isEqualTo(500);
+  }
+
+  @Test
+  void holdsWithoutDeadlineUntilLost() throws Exception {
+    it.withHold(Duration.ofHours(1));
+    assertThatThrownBy(channel.stream(DOWN, "a INTERNAL")::hold).hasMessageStartingWith("INTERNAL");
+    assertThat(it.lostConnections()).containsExactly("INTERNAL");
+    assertThat(server.headers.remove().keys()).doesNotContain("grpc-timeout");
+  }
+
+  @Test
+  void reopensKeptStreamThatHasEnded() throws Exception {
+    GrpcStream<String, String> first = client.keep(it, "chat", () -> channel.stream(BOTH));
+    assertThat(client.keep(it, "chat", () -> channel.stream(BOTH))).isSameAs(first);
+    first.send("OK");
+    until(() -> !first.isOpen());
+
+    assertThat(client.keep(it, "chat", () -> channel.stream(BOTH)).isOpen()).isTrue();
+    assertThat(it.counters()).containsEntry("grpc reconnects", 1L);
+  }
+
+  @Test
+  void limitsOpeningAndSendingByDeadline() throws Exception {
+    try (EchoServer narrow = new EchoServer(InsecureServerCredentials.create(), 1);
+        GrpcClient hurried = open(narrow, Duration.ofSeconds(1));
+        GrpcStream<String, String> only = hurried.channel(it).header("deaf", "").stream(BOTH)) {
+      assertThatThrownBy(() -> hurried.channel(it).stream(BOTH))
+          .hasMessageEndingWith("add channels");
+      assertThatThrownBy(
+              () -> {
+                for (int i = 0; i < 50; i++) {
+                  only.send(LARGE);
+                }
+              })
+          .hasMessageEndingWith("the server is not reading");
+    }
+    assertThat(it.openedConnections()).hasSize(1);
+  }
+
+  @Test
+  void failsToOpenWithoutServer() throws Exception {
+    try (GrpcClient nowhere =
+        GrpcClient.to("127.0.0.1:" + FreePort.find()).plaintext().open(new FakeDrone())) {
+      assertThatThrownBy(() -> nowhere.channel(it).stream(BOTH))
+          .hasMessageContaining("server is up");
+    }
+    assertThat(it.openedConnections()).isEmpty();
+  }
+
+  @Test
+  void rejectsMethodOfAnotherKind() {
+    assertThatThrownBy(() -> channel.stream(DOWN)).hasMessageContaining("stream(method, request)");
+    assertThatThrownBy(() -> channel.stream(UNARY, "a")).isInstanceOf(UsageException.class);
+  }
+
+  private long count(String what) {
+    return it.counters().getOrDefault("grpc messages " + what, 0L);
+  }
+
+  private static GrpcClient open(EchoServer server, Duration deadline) {
+    return GrpcClient.to(server.target()).plaintext().deadline(deadline).open(new FakeDrone());
+  }
+
+  private static Iterator<String> stub(GrpcChannel channel, String words) {
+    return blockingServerStreamingCall(channel, DOWN, DEFAULT, words);
+  }
+
+  private static void until(BooleanSupplier condition) {
+    while (!condition.getAsBoolean()) {
+      assertThat(Thread.interrupted()).isFalse();
+      Thread.yield();
+    }
+  }
+}
