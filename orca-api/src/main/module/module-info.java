@@ -17,4 +17,8 @@ module io.orcastrike.api {
       io.orcastrike.redis,
       io.orcastrike.report,
       io.orcastrike.testkit;
+  exports io.orcastrike.api.internal.conversation to
+      io.orcastrike.grpc,
+      io.orcastrike.http,
+      io.orcastrike.http.websocket;
 }

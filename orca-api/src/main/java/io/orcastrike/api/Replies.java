@@ -2,7 +2,7 @@ package io.orcastrike.api;
 
 import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.api.internal.MessageWait;
+import io.orcastrike.api.internal.WaitTimes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -290,7 +290,7 @@ public final class Replies<K, V> implements AutoCloseable {
     private final String step;
     private final BuiltCall built;
     private final List<Iteration.Action> triggers = new ArrayList<>(1);
-    private Duration timeout = MessageWait.DEFAULT_TIMEOUT;
+    private Duration timeout = WaitTimes.DEFAULT_TIMEOUT;
 
     private Step(Iteration it, String step) {
       this.it = it;
@@ -304,7 +304,7 @@ public final class Replies<K, V> implements AutoCloseable {
      * @param limit 1 ms to 1 day
      */
     public Step timeout(Duration limit) {
-      timeout = MessageWait.requireTime("timeout", limit);
+      timeout = WaitTimes.requireTime("timeout", limit);
       return this;
     }
 

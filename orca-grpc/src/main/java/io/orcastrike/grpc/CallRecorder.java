@@ -5,7 +5,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.BuiltCall;
-import io.orcastrike.api.internal.MessageBuffer.Message;
+import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -7,7 +7,7 @@ import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.orcastrike.api.Iteration;
-import io.orcastrike.api.internal.UserConversations;
+import io.orcastrike.api.internal.conversation.UserConversations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.orcastrike.grpc;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
-import io.orcastrike.api.internal.MessageBuffer.Message;
+import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;

@@ -2,7 +2,7 @@ package io.orcastrike.grpc;
 
 import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor;
-import io.orcastrike.api.internal.MessageBuffer.Message;
+import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,7 +3,7 @@ package io.orcastrike.grpc;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.orcastrike.api.client.ConnectionRecorder;
-import io.orcastrike.api.internal.Gaps;
+import io.orcastrike.api.internal.conversation.Gaps;
 
 /**
  * Records the messages, the gaps and the end of one stream.

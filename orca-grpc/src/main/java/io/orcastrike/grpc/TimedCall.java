@@ -11,7 +11,7 @@ import io.grpc.Deadline;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import io.orcastrike.api.internal.MessageBuffer.Message;
+import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;

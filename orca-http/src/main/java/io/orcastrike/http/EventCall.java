@@ -1,7 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.client.ResponseDetails;
-import io.orcastrike.api.internal.ConversationState;
+import io.orcastrike.api.internal.conversation.ConversationState;
 import io.orcastrike.http.internal.encoding.KeptBody;
 import io.orcastrike.http.internal.sse.EventReader;
 import io.orcastrike.http.internal.wire.WireResponse;

@@ -5,12 +5,12 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.orcastrike.api.Wait;
-import io.orcastrike.api.internal.ConversationState;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.api.internal.Gaps;
-import io.orcastrike.api.internal.MessageBuffer;
-import io.orcastrike.api.internal.MessageBuffer.Message;
-import io.orcastrike.api.internal.MessageWait;
+import io.orcastrike.api.internal.conversation.ConversationState;
+import io.orcastrike.api.internal.conversation.Gaps;
+import io.orcastrike.api.internal.conversation.MessageBuffer;
+import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
+import io.orcastrike.api.internal.conversation.MessageWait;
 import io.orcastrike.http.EventStream.Event;
 import io.orcastrike.http.internal.sse.EventReader;
 import io.orcastrike.http.internal.sse.EventReader.End;

@@ -2,8 +2,8 @@ package io.orcastrike.http;
 
 import io.orcastrike.api.Conversation;
 import io.orcastrike.api.Wait;
-import io.orcastrike.api.internal.ConversationState;
-import io.orcastrike.api.internal.MessageWait;
+import io.orcastrike.api.internal.WaitTimes;
+import io.orcastrike.api.internal.conversation.ConversationState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.NoSuchElementException;
@@ -105,7 +105,7 @@ public final class EventStream implements Conversation<EventStream.Event> {
    * @param time 1 ms to 1 day
    */
   public EventStream timeout(Duration time) {
-    source.limit(new EventSource.Limit(MessageWait.requireTime("timeout", time), false));
+    source.limit(new EventSource.Limit(WaitTimes.requireTime("timeout", time), false));
     return this;
   }
 
@@ -115,7 +115,7 @@ public final class EventStream implements Conversation<EventStream.Event> {
    * @param time 1 ms to 1 day
    */
   public EventStream endAfter(Duration time) {
-    source.limit(new EventSource.Limit(MessageWait.requireTime("time", time), true));
+    source.limit(new EventSource.Limit(WaitTimes.requireTime("time", time), true));
     return this;
   }
 

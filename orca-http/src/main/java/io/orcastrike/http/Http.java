@@ -2,7 +2,7 @@ package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.Traffic;
-import io.orcastrike.api.internal.UserConversations;
+import io.orcastrike.api.internal.conversation.UserConversations;
 import io.orcastrike.http.HttpSettings.Owner;
 import io.orcastrike.http.StepTimings.PartNames;
 import io.orcastrike.http.internal.encoding.BoundedCache;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.client.BuiltCall;
-import io.orcastrike.api.internal.MessageWait;
+import io.orcastrike.api.internal.WaitTimes;
 import io.orcastrike.http.internal.encoding.FormEncoding;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.PercentEncoding;
@@ -348,7 +348,7 @@ public final class HttpCall {
    * @param wait 1 ms to 1 day; long enough for the request to reach the server
    */
   public HttpCall lateHeaders(Duration wait) {
-    lateHeaders = MessageWait.requireTime("wait", wait);
+    lateHeaders = WaitTimes.requireTime("wait", wait);
     return this;
   }
 

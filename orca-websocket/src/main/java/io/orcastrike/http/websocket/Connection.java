@@ -6,10 +6,10 @@ import static io.orcastrike.http2.internal.WebSocketChannel.NO_CODE;
 import static io.orcastrike.http2.internal.WebSocketChannel.TOO_BIG;
 
 import io.orcastrike.api.Iteration;
-import io.orcastrike.api.internal.ConversationState;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.api.internal.MessageBuffer;
-import io.orcastrike.api.internal.MessageBuffer.Message;
+import io.orcastrike.api.internal.conversation.ConversationState;
+import io.orcastrike.api.internal.conversation.MessageBuffer;
+import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import io.orcastrike.http2.internal.WebSocketChannel;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;

@@ -2,7 +2,7 @@ package io.orcastrike.http.websocket;
 
 import io.orcastrike.api.Iteration.Action;
 import io.orcastrike.api.Wait.Condition;
-import io.orcastrike.api.internal.MessageBuffer.Message;
+import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

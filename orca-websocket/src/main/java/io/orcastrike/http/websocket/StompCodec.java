@@ -2,7 +2,7 @@ package io.orcastrike.http.websocket;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.orcastrike.api.internal.MessageBuffer.Message;
+import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import io.orcastrike.http.JsonCodec;
 import io.orcastrike.http2.internal.WebSocketChannel;
 import java.net.ProtocolException;

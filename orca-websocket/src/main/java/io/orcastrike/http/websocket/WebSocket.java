@@ -6,7 +6,7 @@ import io.orcastrike.api.Conversation;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Wait;
 import io.orcastrike.api.Wait.Condition;
-import io.orcastrike.api.internal.MessageWait;
+import io.orcastrike.api.internal.conversation.MessageWait;
 import io.orcastrike.http.JsonCodec;
 import io.orcastrike.http.JsonText;
 import io.orcastrike.http.internal.json.Json;

@@ -2,8 +2,8 @@ package io.orcastrike.http.websocket;
 
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Iteration;
-import io.orcastrike.api.internal.MessageWait;
-import io.orcastrike.api.internal.UserConversations;
+import io.orcastrike.api.internal.WaitTimes;
+import io.orcastrike.api.internal.conversation.UserConversations;
 import io.orcastrike.http.HttpCall;
 import io.orcastrike.http.HttpUser;
 import io.orcastrike.http.Response;
@@ -146,7 +146,7 @@ public final class WebSockets implements AutoCloseable {
     private List<String> subprotocols = List.of();
     private final Set<Integer> closeCodes = new HashSet<>();
     private boolean compression;
-    private Duration timeout = MessageWait.DEFAULT_TIMEOUT;
+    private Duration timeout = WaitTimes.DEFAULT_TIMEOUT;
     private @Nullable Duration pingInterval;
     private int maxMessage = 4 << 20;
     private int bufferMessages = 1_000;
@@ -194,7 +194,7 @@ public final class WebSockets implements AutoCloseable {
      * Limits each wait, each send that has to wait, and the closing handshake. The default is 30 s.
      */
     public Builder timeout(Duration limit) {
-      timeout = MessageWait.requireTime("timeout", limit);
+      timeout = WaitTimes.requireTime("timeout", limit);
       return this;
     }
 
@@ -203,7 +203,7 @@ public final class WebSockets implements AutoCloseable {
      * timeout. By default, pings are only answered, as in browsers.
      */
     public Builder pingEvery(Duration interval) {
-      pingInterval = MessageWait.requireTime("ping interval", interval);
+      pingInterval = WaitTimes.requireTime("ping interval", interval);
       return this;
     }
 

@@ -1,4 +1,4 @@
-package io.orcastrike.api.internal;
+package io.orcastrike.api.internal.conversation;
 
 import static io.orcastrike.api.Iteration.PART;
 

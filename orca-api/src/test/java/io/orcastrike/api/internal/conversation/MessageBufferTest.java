@@ -1,8 +1,8 @@
-package io.orcastrike.api.internal;
+package io.orcastrike.api.internal.conversation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.api.internal.MessageBuffer.Message;
+import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;

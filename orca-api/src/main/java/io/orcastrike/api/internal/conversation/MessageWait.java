@@ -1,11 +1,13 @@
-package io.orcastrike.api.internal;
+package io.orcastrike.api.internal.conversation;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Wait;
 import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ResponseDetails;
-import io.orcastrike.api.internal.MessageBuffer.Message;
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.api.internal.WaitTimes;
+import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,15 +23,12 @@ import org.jspecify.annotations.Nullable;
  * @param <M> the type of the messages
  */
 public class MessageWait<M> implements Wait<M> {
-  /** How long a wait lasts unless the client or the step sets a timeout. */
-  public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
-
   private final ConversationState<M> state;
   private final String name;
   private final Function<? super M, String> text;
   private final BuiltCall built;
   private final List<Iteration.Action> triggers = new ArrayList<>(1);
-  private Duration timeout = DEFAULT_TIMEOUT;
+  private Duration timeout = WaitTimes.DEFAULT_TIMEOUT;
   private @Nullable Duration repeat;
 
   /**
@@ -44,17 +43,9 @@ public class MessageWait<M> implements Wait<M> {
     this.built = state.iteration().forClient().built(name);
   }
 
-  /** Returns the time, or throws {@link IllegalArgumentException} unless it is 1 ms to 1 day. */
-  public static Duration requireTime(String name, Duration time) {
-    if (time.compareTo(Duration.ofMillis(1)) < 0 || time.compareTo(Duration.ofDays(1)) > 0) {
-      throw new IllegalArgumentException("%s must be 1 ms to 1 day, was %s".formatted(name, time));
-    }
-    return time;
-  }
-
   @Override
   public final MessageWait<M> timeout(Duration limit) {
-    timeout = requireTime("timeout", limit);
+    timeout = WaitTimes.requireTime("timeout", limit);
     return this;
   }
 

@@ -1,4 +1,4 @@
-package io.orcastrike.api.internal;
+package io.orcastrike.api.internal.conversation;
 
 import io.orcastrike.api.Conversation;
 import io.orcastrike.api.Iteration;

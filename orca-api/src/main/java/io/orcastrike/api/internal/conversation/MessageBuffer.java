@@ -1,4 +1,4 @@
-package io.orcastrike.api.internal;
+package io.orcastrike.api.internal.conversation;
 
 import io.orcastrike.api.Wait;
 import java.util.ArrayList;

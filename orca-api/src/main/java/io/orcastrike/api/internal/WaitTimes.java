@@ -1,0 +1,19 @@
+package io.orcastrike.api.internal;
+
+import java.time.Duration;
+
+/** The default and the range of the time that a test waits for a message. */
+public final class WaitTimes {
+  /** How long a wait lasts unless the client or the step sets a timeout. */
+  public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+
+  private WaitTimes() {}
+
+  /** Returns the time, or throws {@link IllegalArgumentException} unless it is 1 ms to 1 day. */
+  public static Duration requireTime(String name, Duration time) {
+    if (time.compareTo(Duration.ofMillis(1)) < 0 || time.compareTo(Duration.ofDays(1)) > 0) {
+      throw new IllegalArgumentException("%s must be 1 ms to 1 day, was %s".formatted(name, time));
+    }
+    return time;
+  }
+}
