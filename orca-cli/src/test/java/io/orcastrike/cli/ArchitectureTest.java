@@ -400,12 +400,15 @@ class ArchitectureTest {
         .check(in("core.internal.protocol"));
   }
 
-  /** A debug run only shows how long its steps took, and measures nothing; nor does the timer. */
+  /**
+   * A debug run only shows how long its steps took, and measures nothing; nor does the timer. Waits
+   * for messages use the clock by which clients note arrivals.
+   */
   @ParameterizedTest
   @EnumSource(names = {"API", "CORE"})
   void accessesTimeOnlyThroughClock(Module module) {
     noClasses()
-        .that(named("SystemClock|DebugRun|WindowsTimer|Replies").negate())
+        .that(named("SystemClock|DebugRun|WindowsTimer|Replies|MessageWait|MessageBuffer").negate())
         .should()
         .callMethodWhere(call("java\\.lang\\.System", "nanoTime|currentTimeMillis"))
         .orShould()
