@@ -52,6 +52,15 @@ public final class MessageBuffer<M> {
 
     private Cursor() {}
 
+    /** Passes over the messages that have arrived so far, so that they may be dropped. */
+    void skipBuffered() {
+      update(
+          () -> {
+            tested = added;
+            testing = added;
+          });
+    }
+
     /**
      * Removes the oldest match, and waits for one if necessary.
      *

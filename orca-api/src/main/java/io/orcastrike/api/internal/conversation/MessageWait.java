@@ -86,6 +86,9 @@ public class MessageWait<M> implements Wait<M> {
             (triggers.isEmpty() || message.arrived() - begin >= 0)
                 && wanted.test(message.content());
     try (MessageBuffer<M>.Cursor cursor = state.buffer().cursor()) {
+      if (!triggers.isEmpty()) {
+        cursor.skipBuffered(); // or a full buffer would hold the stream back during the trigger
+      }
       do {
         for (Iteration.Action trigger : triggers) {
           trigger.run();
