@@ -21,14 +21,14 @@ public final class PollerPool implements AutoCloseable {
   private boolean closed;
 
   /** Returns the next poller in turn; null if polling is unsupported or the pool is closed. */
-  synchronized @Nullable public Poller next() throws IOException {
+  public synchronized @Nullable Poller next() throws IOException {
     if (closed || !MAY_POLL) {
       return null;
     }
     if (started.size() < max) {
       started.add(Poller.start());
     }
-    return started.get(given++ % started.size());
+    return started.get(Math.floorMod(given++, started.size()));
   }
 
   /** Ends them all; no connection may be in use. */
