@@ -30,6 +30,7 @@ final class EventCall {
   private volatile @Nullable EventReader reader;
   private @Nullable Thread background;
   private volatile boolean stopped;
+  private volatile boolean endedWithoutStream;
 
   /** Why the call in the background failed, until the test has been told. */
   private volatile @Nullable Exception failure;
@@ -63,6 +64,7 @@ final class EventCall {
       }
     } finally {
       if (!started) {
+        endedWithoutStream = true;
         stopReading();
         state.closed();
       }
@@ -139,7 +141,7 @@ final class EventCall {
 
   /** Ends the call, and frees its connection. */
   void stop() {
-    stopped = state.isOpen(); // otherwise the call has failed by itself, if at all
+    stopped = !endedWithoutStream; // otherwise the call has failed by itself, if at all
     if (background != null) {
       EventReader.stop(background);
     }

@@ -56,6 +56,9 @@ final class EventSource implements EventReader.Listener {
   /** The end of the current connection, unless the test has caused it. */
   private volatile @Nullable End end;
 
+  /** When the end of the load closed the stream. The test may read its buffer for longer. */
+  private volatile @Nullable Long closedByLoad;
+
   private boolean followsLoad;
   private boolean endsWithLoad;
   private boolean allowsEmpty;
@@ -220,7 +223,11 @@ final class EventSource implements EventReader.Listener {
   @SuppressWarnings("FutureReturnValueIgnored") // it cannot fail
   void endWithLoad() {
     followLoad();
-    loadEnd.thenRun(state::closed);
+    loadEnd.thenRun(
+        () -> {
+          closedByLoad = System.nanoTime();
+          state.closed();
+        });
     endsWithLoad = true;
   }
 
@@ -331,7 +338,8 @@ final class EventSource implements EventReader.Listener {
     if (last != null) {
       countIncomplete(last);
     } else if (gaps.count() > 0) {
-      gaps.closed(state.recorder(), nanos);
+      Long closed = closedByLoad;
+      gaps.closed(state.recorder(), closed == null ? nanos : earlier(closed, nanos));
     }
     failure =
         cause == null && lacksEvents()
