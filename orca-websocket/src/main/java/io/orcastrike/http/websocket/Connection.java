@@ -45,6 +45,9 @@ final class Connection implements WebSocketChannel.Events {
   private volatile @Nullable StompCodec stomp;
   private volatile boolean saidGoodbye;
 
+  /** A write can fail before the end has been read, above all while reading is paused. */
+  private volatile boolean writeFailed;
+
   /** The failure of a listener that was added when the conversation had already ended. */
   private volatile @Nullable End lateFailure;
 
@@ -110,7 +113,7 @@ final class Connection implements WebSocketChannel.Events {
         String why = "the server does not read";
         end(new End(Kind.LOST, 0, why, "timed out after " + timeout() + " while sending: " + why));
       } catch (ClosedChannelException e) {
-        // the end says why
+        writeFailed = true; // the end says why
       }
     }
     if (listeners.isCurrentThread()) {
@@ -192,7 +195,7 @@ final class Connection implements WebSocketChannel.Events {
 
   void listenerFailed(Throwable cause) {
     boolean isCausedByEnd =
-        (isEnded() || saidGoodbye)
+        (isEnded() || saidGoodbye || writeFailed)
             && (cause instanceof WebSocketException || cause instanceof InterruptedException);
     if (!isCausedByEnd) {
       failListener("closed because a listener failed: " + cause);
