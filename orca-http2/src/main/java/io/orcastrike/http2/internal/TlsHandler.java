@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * cannot take over after the handshake, which thus stays off the loop and is the same as for
  * HTTP/1.1.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write shows when the channel is read
 final class TlsHandler extends ChannelDuplexHandler {
   /** The most data in a TLS record. */
   private static final int RECORD = 16 * 1024;
