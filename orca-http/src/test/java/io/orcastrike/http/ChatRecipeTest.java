@@ -74,7 +74,7 @@ class ChatRecipeTest {
     Response totals = totals();
     long calls = report.totals().succeeded();
     RunReportAssert result = OrcaAssertions.assertThat(report).hasNoErrors();
-    result.counter("sse events").isEqualTo(totals.json("/events", Long.class));
+    result.counter("sse messages received").isEqualTo(totals.json("/events", Long.class));
     result.counter("output tokens").isEqualTo(totals.json("/tokens", Long.class));
     result.step("chat > ITL").count().isEqualTo(4 * calls);
     // A busy machine makes the server late, never early.
