@@ -79,7 +79,7 @@ final class StreamRecorder {
   }
 
   private void recordSilence() {
-    if (!heldBack) {
+    if (!heldBack && !type.serverSendsOneMessage()) {
       gaps.closed(recorder, System.nanoTime());
     }
   }

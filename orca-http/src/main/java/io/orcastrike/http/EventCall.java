@@ -30,6 +30,7 @@ final class EventCall {
   private volatile @Nullable EventReader reader;
   private @Nullable Thread background;
   private volatile boolean stopped;
+  private volatile boolean hasStream;
   private volatile boolean endedWithoutStream;
 
   /** Why the call in the background failed, until the test has been told. */
@@ -53,17 +54,17 @@ final class EventCall {
   /** Sends the call as a step. Unless that opens a stream, the conversation ends. */
   void send() throws IOException, InterruptedException {
     reader = null;
-    boolean started = false;
+    hasStream = false;
     try {
       response = new HttpStep(call.readBy(this), route, target).run();
       EventReader opened = reader;
       if (opened != null && !stopped) {
         state.opened();
         call.user().http().streams().start(opened);
-        started = true;
+        hasStream = true;
       }
     } finally {
-      if (!started) {
+      if (!hasStream) {
         endedWithoutStream = true;
         stopReading();
         state.closed();
@@ -129,6 +130,11 @@ final class EventCall {
   boolean hasOtherContent() {
     Response latest = response;
     return reader == null && latest != null && call.expects(latest.status());
+  }
+
+  /** Tells whether the latest call has opened a stream. */
+  boolean hasStream() {
+    return hasStream;
   }
 
   Response response() {

@@ -337,7 +337,7 @@ final class EventSource implements EventReader.Listener {
     End last = end;
     if (last != null) {
       countIncomplete(last);
-    } else if (gaps.count() > 0) {
+    } else if (connection.hasStream()) {
       Long closed = closedByLoad;
       gaps.closed(state.recorder(), closed == null ? nanos : earlier(closed, nanos));
     }

@@ -241,6 +241,12 @@ class EventStreamTest {
   }
 
   @Test
+  void countsSilenceFromTheStartAsAGap() throws Exception {
+    events("/live").allowEmpty().close();
+    assertThat(it.steps()).endsWith("s > event gap", "s > stream");
+  }
+
+  @Test
   void reconnectsWhileHeld() throws Exception {
     it.withHold(ofSeconds(60));
     serve("/s", "retry: 1\ndata: 1\n\n");

@@ -42,9 +42,12 @@ public final class Gaps {
     last = nanos;
   }
 
-  /** Records the silence before the test ended the stream, if it is longer than every gap. */
+  /**
+   * Records the silence before the test ended the stream, if it is longer than every gap. Without
+   * any message, the silence began with the call.
+   */
   public synchronized void closed(ConnectionRecorder recorder, long nanos) {
-    if (count > 0 && nanos - last > longest) {
+    if (nanos - last > longest) {
       recorder.timed(gapName, last, nanos, null);
       last = nanos;
     }
