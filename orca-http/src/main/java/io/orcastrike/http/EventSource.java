@@ -4,6 +4,7 @@ import static io.orcastrike.api.Iteration.PART;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Wait;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.conversation.ConversationState;
@@ -59,7 +60,9 @@ final class EventSource implements EventReader.Listener {
   /** When the end of the load closed the stream. The test may read its buffer for longer. */
   private volatile @Nullable Long closedByLoad;
 
-  private boolean followsLoad;
+  /** The iteration that reports the end of the load; null if the stream does not follow it. */
+  private @Nullable Iteration followed;
+
   private boolean endsWithLoad;
   private boolean allowsEmpty;
   private int reconnects;
@@ -179,7 +182,10 @@ final class EventSource implements EventReader.Listener {
 
   /** Waits for the oldest event; null if the stream has ended normally. */
   @Nullable Event oldest(boolean removes) throws IOException, InterruptedException {
-    boolean hasDefault = limit.equals(NONE) && !followsLoad;
+    if (endsWithLoad && state.isKept() && !state.iteration().equals(followed)) {
+      followLoad();
+    }
+    boolean hasDefault = limit.equals(NONE) && followed == null;
     long from = state.isKept() ? System.nanoTime() : begin;
     long until = hasDefault ? from + DEFAULT.time().toNanos() : deadline();
     while (!state.isClosing()) {
@@ -232,7 +238,7 @@ final class EventSource implements EventReader.Listener {
   }
 
   private void followLoad() {
-    followsLoad = true;
+    followed = state.iteration();
     state.iteration().forClient().loadEnd().thenRun(() -> loadEnd.complete(true));
   }
 
@@ -354,13 +360,13 @@ final class EventSource implements EventReader.Listener {
 
   /** A user that joins just before the load ends may get no event from a healthy server. */
   private boolean lacksEvents() {
-    boolean isCutShort = state.isKept() || (followsLoad && end == null);
+    boolean isCutShort = state.isKept() || (followed != null && end == null);
     return gaps.count() == 0 && !allowsEmpty && !isCutShort && !connection.hasOtherContent();
   }
 
   /** Records the stream's time, unless that only reflects the length of the load. */
   private void recordStream(long nanos, @Nullable IOException cause) {
-    if (!followsLoad && !state.isKept()) {
+    if (followed == null && !state.isKept()) {
       state.iteration().forClient().timed(name + PART + "stream", begin, nanos, cause);
     }
   }
