@@ -18,6 +18,7 @@ import io.orcastrike.api.internal.conversation.MessageBuffer;
 import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import io.orcastrike.api.internal.conversation.MessageWait;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
@@ -97,6 +98,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
       state.iteration().forClient().trace(trace);
     }
     state.onClose(this::cancel);
+    state.iteration().forClient().onEnd(this::awaitStatus);
     connection.started(state.iteration());
     call.start(new Arrivals(), headers);
     call.request(1);
@@ -149,7 +151,10 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
     return true;
   }
 
-  /** Tells the server that no more messages will be sent. The server's messages still arrive. */
+  /**
+   * Tells the server that no more messages will be sent. The server's messages still arrive, and
+   * closing first waits a second for its status.
+   */
   public void halfClose() {
     synchronized (call) {
       if (isWritable() && !halfClosed) {
@@ -164,7 +169,11 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
   }
 
   private boolean await(BooleanSupplier condition) throws InterruptedException {
-    long end = System.nanoTime() + NANOSECONDS.convert(settings.deadline());
+    return await(condition, settings.deadline());
+  }
+
+  private boolean await(BooleanSupplier condition, Duration max) throws InterruptedException {
+    long end = System.nanoTime() + NANOSECONDS.convert(max);
     changed.drainPermits();
     while (!condition.getAsBoolean()) {
       if (!changed.tryAcquire(end - System.nanoTime(), NANOSECONDS)) {
@@ -197,7 +206,19 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
 
   @Override
   public void close() throws IOException {
+    awaitStatus();
     state.close();
+  }
+
+  /** Cancelling at once would hide how the server answers what the test has sent. */
+  private void awaitStatus() {
+    if (halfClosed && !method.getType().clientSendsOneMessage()) {
+      try {
+        await(() -> !state.isOpen(), OpenCalls.STATUS_WAIT);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
   }
 
   private void cancel() {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** The calls of an iteration that are running, and the last failure. Safe for many threads. */
 final class OpenCalls {
   /** A stream's status may still be on its way when the test has read the last message. */
-  private static final Duration STATUS_WAIT = Duration.ofSeconds(1);
+  static final Duration STATUS_WAIT = Duration.ofSeconds(1);
 
   private final Queue<TimedCall<?, ?>> calls = new ConcurrentLinkedQueue<>();
   private volatile boolean ended;
