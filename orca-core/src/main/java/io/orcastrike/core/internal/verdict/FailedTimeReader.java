@@ -39,10 +39,10 @@ final class FailedTimeReader implements MetricReader {
       // A user's iteration takes the same time of the load, whether or not it ran in a pause.
       double end = middle - clock.pausedBefore(middle - micros / 1e6);
       double afterLoad = Math.max(0, end - LoadClock.end(schedule));
-      double measured =
-          series.key().warmUp()
-              ? Math.min(micros / 1e6, end - Selection.warmUpEnd(schedule))
-              : micros / 1e6;
+      // A measured iteration that holds may also have begun in the warm-up. The others must not be
+      // clipped, so theirs is the end of the second.
+      double latest = series.key().warmUp() ? end : end + 0.5;
+      double measured = Math.min(micros / 1e6, latest - Selection.warmUpEnd(schedule));
       double seconds = Math.max(0, measured - afterLoad);
       sample.count += seconds * series.count();
       long delay = lag.delay(Selection.of(series.key()), series.service().max());
