@@ -64,6 +64,18 @@ class StreamsTest {
   }
 
   @Test
+  void reportsStatusOfHalfClosedStreamThatNobodyAwaits() throws Exception {
+    stub(channel, "a").next(); // connects, and loads the classes
+    channel.cancelStreams();
+    GrpcStream<String, String> stream = channel.stream(BOTH);
+    stream.send("INTERNAL");
+    stream.halfClose();
+
+    assertThatThrownBy(it::close).hasStackTraceContaining("INTERNAL");
+    assertThat(it.lostConnections()).containsExactly("INTERNAL");
+  }
+
+  @Test
   void countsSilenceWhenTestEndsStream() throws Exception {
     try (Context.CancellableContext context = Context.current().withCancellation()) {
       context.call(() -> stub(channel, "a").next());
