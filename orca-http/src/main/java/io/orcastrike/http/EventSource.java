@@ -24,7 +24,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +63,7 @@ final class EventSource implements EventReader.Listener {
   private @Nullable Iteration followed;
 
   private boolean endsWithLoad;
+  private boolean isHeld;
   private boolean allowsEmpty;
   private int reconnects;
   private long retryMillis = 3_000; // as in Chromium
@@ -246,6 +246,7 @@ final class EventSource implements EventReader.Listener {
     followLoad();
     CompletableFuture<Boolean> until =
         loadEnd.copy().completeOnTimeout(true, deadline() - System.nanoTime(), NANOSECONDS);
+    isHeld = true;
     try {
       while (!finished) {
         state.hold(until);
@@ -254,6 +255,7 @@ final class EventSource implements EventReader.Listener {
         }
       }
     } finally {
+      isHeld = false;
       until.complete(true); // cancels the timer
     }
   }
@@ -298,10 +300,14 @@ final class EventSource implements EventReader.Listener {
 
   /** Waits until an instant, and tells whether the load ended first. */
   private boolean loadEndsBefore(long nanos) throws InterruptedException {
+    CompletableFuture<Boolean> ended =
+        new CompletableFuture<Boolean>()
+            .completeOnTimeout(false, nanos - System.nanoTime(), NANOSECONDS)
+            .applyToEither(loadEnd, either -> loadEnd.isDone());
     try {
-      return loadEnd.get(nanos - System.nanoTime(), NANOSECONDS);
-    } catch (TimeoutException | ExecutionException e) {
-      return false;
+      return isHeld ? state.iteration().forClient().pauseUntil(ended) : ended.get();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException(e);
     }
   }
 
