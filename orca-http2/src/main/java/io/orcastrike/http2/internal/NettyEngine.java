@@ -3,6 +3,7 @@ package io.orcastrike.http2.internal;
 import io.netty.channel.EventLoop;
 import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.nio.NioIoHandler;
+import io.netty.util.ResourceLeakDetector;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import io.orcastrike.http.internal.wire.Connections;
 import io.orcastrike.http.internal.wire.Http2Connector;
@@ -39,9 +40,22 @@ public final class NettyEngine implements Http2Engine {
     // initializes it. Those of a new virtual thread hold none of a test's classes.
     loops =
         CompletableFuture.supplyAsync(
-                () -> Stream.generate(this::startLoop).limit(count).toList(),
+                () -> {
+                  disableLeakDetection();
+                  return Stream.generate(this::startLoop).limit(count).toList();
+                },
                 Thread::startVirtualThread)
             .join();
+  }
+
+  /**
+   * By default, Netty takes stack traces for one buffer in 128. The setting and its property are
+   * relocated, so they do not affect an application's own Netty.
+   */
+  private static void disableLeakDetection() {
+    if (System.getProperty("io.netty.leakDetection.level") == null) {
+      ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
+    }
   }
 
   /** Starts the loop's thread at once, since a thread inherits the context of its creator. */
