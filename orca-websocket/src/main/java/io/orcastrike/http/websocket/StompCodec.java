@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import io.orcastrike.http.JsonCodec;
 import io.orcastrike.http2.internal.WebSocketChannel;
+import java.io.ByteArrayOutputStream;
 import java.net.ProtocolException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The frame format of STOMP 1.2. A WebSocket message may hold several frames, or part of one.
@@ -20,15 +20,12 @@ final class StompCodec {
   private static final String SPECIAL = "\\:\n\r";
   private static final String ESCAPES = "\\cnr";
   private static final String GOODBYE = "orca-disconnect";
-  private static final byte[] EMPTY = {};
+  private static final int UNDECLARED = -1;
 
   private final Connection connection;
   private final JsonCodec json;
 
-  /** Unparsed from the position on. */
-  private byte[] pending = EMPTY;
-
-  private int position;
+  private PartialFrame partial = new PartialFrame();
 
   StompCodec(Connection connection, JsonCodec json) {
     this.connection = connection;
@@ -86,29 +83,18 @@ final class StompCodec {
 
   void receive(Object content, long arrived) {
     byte[] bytes = content instanceof String text ? text.getBytes(UTF_8) : (byte[]) content;
-    pending = Arrays.copyOfRange(pending, position, pending.length + bytes.length);
-    System.arraycopy(bytes, 0, pending, pending.length - bytes.length, bytes.length);
-    position = 0;
     try {
-      while (skipHeartbeats() && !connection.isEnded()) {
-        int start = position;
-        StompFrame frame = parse();
-        int length = (frame == null ? pending.length : position) - start;
-        if (length > connection.settings.maxMessage()) {
+      for (int at = 0; at < bytes.length && !connection.isEnded(); ) {
+        at = partial.read(bytes, at);
+        if (partial.size > connection.settings.maxMessage()) {
           connection.tooBig();
-        } else if (frame == null) {
-          position = start;
-          return;
-        } else if (frame.is("ERROR")) {
-          connection.stompError(frame);
-        } else if (frame.isReceipt(GOODBYE)) {
-          connection.channel.sendLast(null);
-        } else {
-          connection.listeners.deliver(new Message<>(frame, length, arrived));
+        } else if (partial.isComplete) {
+          handle(
+              new StompFrame(partial.command, partial.headers, partial.part.toByteArray(), json),
+              arrived);
+          partial = new PartialFrame();
         }
       }
-      pending = EMPTY;
-      position = 0;
     } catch (ProtocolException e) {
       connection.invalid(
           WebSocketChannel.PROTOCOL_ERROR,
@@ -118,68 +104,83 @@ final class StompCodec {
     }
   }
 
-  private boolean skipHeartbeats() {
-    while (position < pending.length && (pending[position] == '\n' || pending[position] == '\r')) {
-      position++;
+  private void handle(StompFrame frame, long arrived) {
+    if (frame.is("ERROR")) {
+      connection.stompError(frame);
+    } else if (frame.isReceipt(GOODBYE)) {
+      connection.channel.sendLast(null);
+    } else {
+      connection.listeners.deliver(new Message<>(frame, partial.size, arrived));
     }
-    return position < pending.length;
   }
 
-  /** Returns how many bytes precede the next such byte; -1 if there is none. */
-  private int bytesBefore(char wanted) {
-    for (int at = position; at < pending.length; at++) {
-      if (pending[at] == wanted) {
-        return at - position;
-      }
-    }
-    return -1;
-  }
+  /** A frame that is being read. Each byte is looked at once, however the frame is split. */
+  private static final class PartialFrame {
+    /** The current line, or the body. */
+    final ByteArrayOutputStream part = new ByteArrayOutputStream();
 
-  /** Reads a frame; null if it is incomplete. */
-  private @Nullable StompFrame parse() throws ProtocolException {
-    String command = line();
-    if (command == null) {
-      return null;
-    }
-    Map<String, String> headers = new LinkedHashMap<>();
-    boolean isEscaped = !command.equals("CONNECTED");
-    for (String line = line(); line != null; line = line()) {
-      if (line.isEmpty()) {
-        byte[] body = body(headers.get("content-length"));
-        return body == null ? null : new StompFrame(command, headers, body, json);
+    final Map<String, String> headers = new LinkedHashMap<>();
+    String command = "";
+    long size;
+    boolean isComplete;
+    private boolean inBody;
+    private int bodyLength = UNDECLARED;
+
+    /** Reads at most to the end of the current line or the body, and returns the next index. */
+    int read(byte[] bytes, int from) throws ProtocolException {
+      int end = endOfPart(bytes, from);
+      part.write(bytes, from, end - from);
+      size += end - from;
+      if (end == bytes.length) {
+        return end;
       }
+      size++;
+      if (!inBody) {
+        String line = part.toString(UTF_8);
+        part.reset();
+        addLine(line.endsWith("\r") ? line.substring(0, line.length() - 1) : line);
+      } else if (bytes[end] == 0) {
+        isComplete = true;
+      } else {
+        throw new ProtocolException("the body is longer than its content-length");
+      }
+      return end + 1;
+    }
+
+    private int endOfPart(byte[] bytes, int from) {
+      if (bodyLength != UNDECLARED) {
+        return from + Math.min(bodyLength - part.size(), bytes.length - from);
+      }
+      int end = from;
+      while (end < bytes.length && bytes[end] != (inBody ? '\0' : '\n')) {
+        end++;
+      }
+      return end;
+    }
+
+    private void addLine(String line) throws ProtocolException {
+      if (command.isEmpty()) {
+        command = line;
+        size = line.isEmpty() ? 0 : size; // an empty line is a heartbeat
+      } else if (line.isEmpty()) {
+        String declared = headers.get("content-length");
+        bodyLength = declared == null ? UNDECLARED : length(declared);
+        inBody = true;
+      } else {
+        addHeader(line);
+      }
+    }
+
+    private void addHeader(String line) throws ProtocolException {
       int colon = line.indexOf(':');
       if (colon < 0) {
         throw new ProtocolException("header without a colon");
       }
       String name = line.substring(0, colon);
       String value = line.substring(colon + 1);
+      boolean isEscaped = !command.equals("CONNECTED");
       headers.putIfAbsent(isEscaped ? unescape(name) : name, isEscaped ? unescape(value) : value);
     }
-    return null;
-  }
-
-  private @Nullable String line() {
-    int length = bytesBefore('\n');
-    if (length < 0) {
-      return null;
-    }
-    String line = new String(pending, position, length, UTF_8);
-    position += length + 1;
-    return line.endsWith("\r") ? line.substring(0, line.length() - 1) : line;
-  }
-
-  private byte @Nullable [] body(@Nullable String declared) throws ProtocolException {
-    int length = declared == null ? bytesBefore('\0') : length(declared);
-    if (length < 0 || pending.length - position <= length) {
-      return null;
-    }
-    byte[] body = Arrays.copyOfRange(pending, position, position + length);
-    position += length;
-    if (pending[position++] != 0) {
-      throw new ProtocolException("the body is longer than its content-length");
-    }
-    return body;
   }
 
   private static int length(String declared) throws ProtocolException {
