@@ -15,7 +15,10 @@ import io.netty.channel.ChannelPromise;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.CodecException;
 import io.netty.handler.codec.EncoderException;
+import io.netty.handler.codec.MessageAggregationException;
+import io.netty.handler.codec.PrematureChannelClosureException;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.compression.DecompressionException;
 import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
@@ -84,6 +87,9 @@ public final class WebSocketChannel {
 
     /** Reports that the connection has ended or failed. */
     void onBroken(String why);
+
+    /** Reports a failure that neither the server nor the network has caused. */
+    void onError(Throwable cause);
   }
 
   private WebSocketChannel(Transport transport, @Nullable Deflate deflate, int maxMessage) {
@@ -310,8 +316,9 @@ public final class WebSocketChannel {
       // Any other failure is the connection's, and shows when it is read.
       written =
           write -> {
-            if (write.cause() instanceof EncoderException
-                || write.cause() instanceof SSLException) {
+            if (write.cause() instanceof EncoderException) {
+              events.onError(write.cause());
+            } else if (write.cause() instanceof SSLException) {
               events.onBroken(describe(write.cause()));
             }
           };
@@ -376,12 +383,15 @@ public final class WebSocketChannel {
       String why = describe(error);
       switch (error) {
         case IOException broken -> events.onBroken(why);
+        case PrematureChannelClosureException cut -> events.onBroken(why);
         case CorruptedWebSocketFrameException corrupt ->
             events.onInvalid(corrupt.closeStatus().code(), why);
         case TooLongFrameException joined -> events.onInvalid(TOO_BIG, why);
         case DecompressionException inflated when why.contains("maximum size") ->
             events.onInvalid(TOO_BIG, why);
-        default -> events.onInvalid(PROTOCOL_ERROR, why);
+        case CodecException invalid -> events.onInvalid(PROTOCOL_ERROR, why);
+        case MessageAggregationException invalid -> events.onInvalid(PROTOCOL_ERROR, why);
+        default -> events.onError(error);
       }
     }
 

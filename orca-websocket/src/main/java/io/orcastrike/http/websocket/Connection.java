@@ -44,6 +44,7 @@ final class Connection implements WebSocketChannel.Events {
 
   private volatile @Nullable StompCodec stomp;
   private volatile boolean saidGoodbye;
+  private volatile long answerDeadline;
 
   /** A write can fail before the end has been read, above all while reading is paused. */
   private volatile boolean writeFailed;
@@ -54,13 +55,22 @@ final class Connection implements WebSocketChannel.Events {
   private enum Kind {
     ASKED_FOR,
     ENDED,
-    LOST
+    LOST,
+
+    /** A listener or the client itself has failed, which is no loss of the target's. */
+    ABORTED
   }
 
   /** Reports group ends by the reason, whereas the message is for the exception. */
-  private record End(Kind kind, int code, String reason, String message, String received) {
+  private record End(
+      Kind kind,
+      int code,
+      String reason,
+      String message,
+      String received,
+      @Nullable Throwable cause) {
     End(Kind kind, int code, String reason, String message) {
-      this(kind, code, reason, message, "");
+      this(kind, code, reason, message, "", null);
     }
   }
 
@@ -119,7 +129,7 @@ final class Connection implements WebSocketChannel.Events {
     if (listeners.isCurrentThread()) {
       throw error(CLOSED); // the user has yet to be told
     }
-    throw awaitFinished() ? state.failure() : error(CLOSED);
+    throw awaitFinished(deadline()) ? state.failure() : error(CLOSED);
   }
 
   @Override
@@ -174,9 +184,14 @@ final class Connection implements WebSocketChannel.Events {
     end(new End(unlessClosing(Kind.LOST), LOST, "no close frame", "lost (code 1006): " + why));
   }
 
+  @Override
+  public void onError(Throwable cause) {
+    end(new End(Kind.ABORTED, 0, "", "closed because the client failed: " + cause, "", cause));
+  }
+
   void invalid(int code, String what, String why, String received) {
     String message = "closed because the server sent an invalid %s: %s".formatted(what, why);
-    end(new End(Kind.LOST, code, "invalid " + what, message, received));
+    end(new End(Kind.LOST, code, "invalid " + what, message, received, null));
   }
 
   void tooBig() {
@@ -190,7 +205,7 @@ final class Connection implements WebSocketChannel.Events {
 
   void stompError(StompFrame frame) {
     String message = "closed after a STOMP ERROR: " + frame.header("message").orElse("no message");
-    end(new End(Kind.LOST, 0, "STOMP ERROR", message, frame.toString()));
+    end(new End(Kind.LOST, 0, "STOMP ERROR", message, frame.toString(), null));
   }
 
   void listenerFailed(Throwable cause) {
@@ -198,12 +213,12 @@ final class Connection implements WebSocketChannel.Events {
         (isEnded() || saidGoodbye || writeFailed)
             && (cause instanceof WebSocketException || cause instanceof InterruptedException);
     if (!isCausedByEnd) {
-      failListener("closed because a listener failed: " + cause);
+      failListener("closed because a listener failed: " + cause, cause);
     }
   }
 
-  private void failListener(String message) {
-    End failure = new End(Kind.LOST, 0, "listener failed", message);
+  private void failListener(String message, @Nullable Throwable cause) {
+    End failure = new End(Kind.ABORTED, 0, "", message, "", cause);
     if (!state.isOpen()) {
       lateFailure = failure;
     }
@@ -239,27 +254,31 @@ final class Connection implements WebSocketChannel.Events {
       case ASKED_FOR -> state.closed();
       case ENDED -> state.ended(reason.reason(), () -> error(reason));
       case LOST -> state.failed(reason.reason(), () -> error(reason));
+      case ABORTED -> state.aborted(() -> error(reason));
     }
     open.remove(this);
     finished.countDown();
   }
 
-  /** Says goodbye, and waits for the server and the listeners, within the timeout. */
+  /** Waits for the listeners, says goodbye, and waits for the server. Each has the timeout. */
   private void close() throws IOException {
-    long deadline = System.nanoTime() + settings.timeout().toNanos();
+    long deadline = deadline();
     try {
       if (listeners.isCurrentThread()) {
         sayGoodbye();
         return;
       }
       listeners.then(this::sayGoodbye); // after their replies to what has arrived
-      boolean isAnswered = awaitFinished();
-      if (!isAnswered && saidGoodbye && !isEnded()) {
+      if (!awaitFinished(deadline) && saidGoodbye) {
+        deadline = answerDeadline;
+        awaitFinished(deadline);
+      }
+      if (saidGoodbye && !isEnded() && !listeners.isPaused()) {
         String goodbye = stomp == null ? "the close frame" : "STOMP DISCONNECT or the close frame";
         String message = "did not answer %s within %s".formatted(goodbye, timeout());
         endNow(new End(Kind.LOST, LOST, "close not answered", message));
       } else if (!listeners.awaitIdle(deadline)) {
-        failListener("closed, but its listeners did not finish within " + timeout());
+        failListener("closed, but its listeners did not finish within " + timeout(), null);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -273,6 +292,7 @@ final class Connection implements WebSocketChannel.Events {
   }
 
   private void sayGoodbye() {
+    answerDeadline = deadline();
     saidGoodbye = true;
     if (stomp != null && !isEnded()) {
       state.recorder().sent();
@@ -280,8 +300,12 @@ final class Connection implements WebSocketChannel.Events {
     channel.sendLast(stomp == null ? null : StompCodec.disconnect());
   }
 
-  private boolean awaitFinished() throws InterruptedException {
-    return finished.await(settings.timeout().toNanos(), TimeUnit.NANOSECONDS);
+  private long deadline() {
+    return System.nanoTime() + settings.timeout().toNanos();
+  }
+
+  private boolean awaitFinished(long deadline) throws InterruptedException {
+    return finished.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
   }
 
   boolean isEnded() {
@@ -290,7 +314,7 @@ final class Connection implements WebSocketChannel.Events {
 
   private WebSocketException error(End reason) {
     return new WebSocketException(
-        state.name() + " " + reason.message(), reason.code(), reason.received());
+        state.name() + " " + reason.message(), reason.code(), reason.received(), reason.cause());
   }
 
   private String timeout() {

@@ -93,7 +93,7 @@ final class Listeners {
   /** Runs an action, which must not block, once the present backlog is worked off. */
   void then(Runnable action) {
     synchronized (this) {
-      if (isBusy() && !stopped) {
+      if (thread != null && !stopped) {
         enqueue(new Task(0, () -> action::run), false);
         return;
       }
@@ -167,8 +167,9 @@ final class Listeners {
     return running == null || running.join(Duration.ofNanos(deadline - System.nanoTime()));
   }
 
-  boolean isBusy() {
-    return thread != null;
+  /** Tells whether reading has paused for the backlog. */
+  synchronized boolean isPaused() {
+    return paused;
   }
 
   boolean isCurrentThread() {

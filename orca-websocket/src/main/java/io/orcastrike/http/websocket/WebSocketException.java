@@ -2,6 +2,7 @@ package io.orcastrike.http.websocket;
 
 import io.orcastrike.api.client.ResponseDetails;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** Thrown when a socket has ended. Reports group these errors by close code. */
 public final class WebSocketException extends IOException implements ResponseDetails {
@@ -13,8 +14,8 @@ public final class WebSocketException extends IOException implements ResponseDet
   /** What the server sent. */
   private final String received;
 
-  WebSocketException(String message, int code, String received) {
-    super(message);
+  WebSocketException(String message, int code, String received, @Nullable Throwable cause) {
+    super(message, cause);
     this.code = code;
     this.received = received;
   }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.zip.Inflater;
 import org.junit.jupiter.api.AfterEach;
@@ -182,6 +183,65 @@ class BrokenServerTest {
       assertThat(frame.text()).isEqualTo("x\0y");
       assertThatThrownBy(() -> stomp.step("y").await(any -> true))
           .hasMessageContaining("no STOMP heartbeat or message for 300 ms");
+    }
+  }
+
+  @Test
+  void readsStompFramesThatArriveByteByByte() throws Exception {
+    String body = "x\0".repeat(100_000);
+    String frames = "\r\n\nMESSAGE\ncontent-length:200000\n\n" + body + "\0\nMESSAGE\n\nlast\0";
+    StringBuilder split = new StringBuilder();
+    frames.chars().forEach(each -> split.append(text(Character.toString(each))));
+    try (Client client = new Client(serve(""))) {
+      Stomp stomp = connected(client);
+      accepted.getFirst().getOutputStream().write(split.toString().getBytes(ISO_8859_1));
+      assertThat(stomp.step("x").await(any -> true).text()).isEqualTo(body);
+      assertThat(stomp.step("y").await(any -> true).text()).isEqualTo("last");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "MESSAGE|content-length:1||xy, longer than its content-length",
+    "MESSAGE|content-length:-1||, invalid content-length",
+    "MESSAGE|a||, header without a colon",
+    "MESSAGE||0123456789012345678901234567890123456789, exceeds 50 bytes"
+  })
+  void rejectsInvalidStompFrames(String frame, String error) throws Exception {
+    try (Client client = new Client(serve(""), WebSockets.builder().maxMessage(50))) {
+      Stomp stomp = connected(client);
+      String sent = text(frame.replace('|', '\n')) + text("more");
+      accepted.getFirst().getOutputStream().write(sent.getBytes(ISO_8859_1));
+      assertThatThrownBy(() -> stomp.step("x").await(any -> true)).hasMessageContaining(error);
+    }
+  }
+
+  @Test
+  void blamesListenerThatKeepsTheAnswerToCloseFromBeingRead() throws Exception {
+    WebSockets.Builder builder = WebSockets.builder().buffer(1, 9).timeout(ofMillis(1_000));
+    try (Client client = new Client(serve(""), builder)) {
+      WebSocket socket = client.open("/");
+      socket.onText(any -> true, text -> new CountDownLatch(1).await());
+      FutureTask<?> close =
+          new FutureTask<>(
+              () ->
+                  assertThatThrownBy(socket::close)
+                      .hasMessageContaining("listeners did not finish"));
+      Thread.startVirtualThread(close);
+      read(0x88);
+      accepted.getFirst().getOutputStream().write(HexFormat.of().parseHex("810161810161"));
+      close.get();
+      assertThat(client.iteration.lostConnections()).isEmpty();
+    }
+  }
+
+  @Test
+  void countsNoLossForFailureOfTheClient() throws Exception {
+    try (Client client = new Client(serve(""))) {
+      WebSocket socket = client.open("/");
+      socket.connection().onError(new OutOfMemoryError("Cannot reserve direct buffer memory"));
+      assertThatThrownBy(socket::hold).hasCauseInstanceOf(OutOfMemoryError.class);
+      assertThat(client.iteration.lostConnections()).isEmpty();
     }
   }
 

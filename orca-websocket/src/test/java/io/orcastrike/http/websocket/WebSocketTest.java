@@ -204,12 +204,14 @@ class WebSocketTest {
   }
 
   @Test
-  void failsTheSocketIfListenerThrows() throws Exception {
+  void failsTheSocketWithoutLossIfListenerThrows() throws Exception {
     try (Client client = new Client(server.url());
         WebSocket chat = client.open("/chat")) {
       chat.onText("b"::equals, Integer::parseInt);
       assertThatThrownBy(() -> chat.step("x").request("three", "a2"::equals))
-          .hasMessageContaining("a listener failed: java.lang.NumberFormatException");
+          .hasMessageContaining("a listener failed: java.lang.NumberFormatException")
+          .hasCauseInstanceOf(NumberFormatException.class);
+      assertThat(client.iteration.lostConnections()).isEmpty();
     }
   }
 

@@ -130,6 +130,11 @@ public final class ConversationState<M> {
     finish(new End(true, error));
   }
 
+  /** Reports a failure in the client or the test. It is thrown as a loss is, but not counted. */
+  public synchronized void aborted(Supplier<? extends IOException> error) {
+    finish(new End(true, error));
+  }
+
   /** Reports an end that is not counted, because the test or the end of the run has caused it. */
   public synchronized void closed() {
     finish(new End(false, this::closedError));
