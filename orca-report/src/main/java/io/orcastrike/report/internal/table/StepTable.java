@@ -1,6 +1,7 @@
 package io.orcastrike.report.internal.table;
 
 import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.StatusStyle;
@@ -13,7 +14,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The counts and latencies of scenarios and steps. */
 public final class StepTable {
@@ -46,6 +49,10 @@ public final class StepTable {
 
     private Row service(boolean continues) {
       return new Row(summary, index, Time.SERVICE, continues);
+    }
+
+    private StepSummary.Key scenario() {
+      return new StepSummary.Key(summary.workload(), summary.scenario(), "");
     }
 
     private Distribution micros() {
@@ -87,31 +94,39 @@ public final class StepTable {
 
   /**
    * Returns a narrower form of {@link #steps}, without units. If there are too many rows, it keeps
-   * the slowest. Service time has a row only if it differs from response time.
+   * the slowest and their scenarios. Service time has a row only if it differs from response time.
    */
   public static Table<Row> brief(RunReport report, int max) {
     List<Row> judged = rows(StepSummary.of(report.series()), false);
+    Set<StepSummary.Key> kept =
+        judged.stream()
+            .sorted(Comparator.comparingLong(row -> -row.micros().percentile(99)))
+            .limit(max)
+            .flatMap(row -> Stream.of(row.summary.key(), row.scenario()))
+            .collect(toSet());
+    List<Row> shown = judged.stream().filter(row -> kept.contains(row.summary.key())).toList();
     List<Row> rows = new ArrayList<>();
-    judged.stream()
-        .sorted(Comparator.comparingLong(row -> -row.micros().percentile(99)))
-        .limit(max)
-        .sorted(Comparator.comparingInt(Row::index))
-        .forEach(
-            row -> {
-              rows.add(row);
-              if (row.summary.isIteration() && !isOnTime(row.summary)) {
-                rows.add(row.service(true));
-              }
-            });
+    for (Row row : shown) {
+      rows.add(row);
+      if (row.summary.isIteration() && !isOnTime(row.summary)) {
+        rows.add(row.service(true));
+      }
+    }
     Table<Row> table =
-        new Table<>(rows, Table.omitted(judged.size() - max, "more"))
-            .name(
-                "",
-                row ->
-                    row.summary.isIteration() ? row.summary.scenario() : "  " + row.summary.step())
+        new Table<>(rows, Table.omitted(judged.size() - shown.size(), "more"))
+            .name("", row -> indentedName(row, shown))
             .blankIf(Row::continues)
             .word("", Row::time);
     return withCounts(table, report.rates()).latencies(PERCENTS, "", Row::micros);
+  }
+
+  /** A scenario has no row if none of its iterations ended. Its steps then name it. */
+  private static String indentedName(Row row, List<Row> shown) {
+    StepSummary summary = row.summary;
+    boolean isBelowScenario =
+        !summary.isIteration()
+            && shown.stream().anyMatch(each -> each.summary.key().equals(row.scenario()));
+    return isBelowScenario ? "  " + summary.step() : place(summary.scenario(), summary.step());
   }
 
   /** Returns the steps, or scenarios where there are no steps, with the longest p99. */

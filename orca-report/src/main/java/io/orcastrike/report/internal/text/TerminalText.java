@@ -40,10 +40,13 @@ public final class TerminalText {
 
   /**
    * Shortens a name so that it can be told from the others. If cutting its end would make two look
-   * alike, its middle is cut instead, and if necessary it takes up to twice the columns.
+   * alike, its middle is cut instead, and if necessary it takes up to twice the columns. A single
+   * word, such as a gRPC method or a path, says most at its end, and so loses its middle in any
+   * case.
    */
   public static String brief(String name, List<String> others, int max) {
-    if (columns(name) > max && isAmbiguous(name, others, each -> brief(each, max))) {
+    boolean isWord = !name.strip().contains(" ");
+    if (columns(name) > max && (isWord || isAmbiguous(name, others, each -> brief(each, max)))) {
       for (int width : new int[] {max, max * 3 / 2, max * 2}) {
         if (!isAmbiguous(name, others, each -> withoutMiddle(each, width))) {
           return withoutMiddle(name, width);
