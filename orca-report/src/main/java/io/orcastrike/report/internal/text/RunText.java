@@ -48,7 +48,11 @@ public record RunText(RunReport report) implements Summary {
   private List<String> thresholds(SummaryHead head, TerminalCapabilities capabilities) {
     TextTable table = new TextTable(capabilities, "", "", "", "").left(1, 3);
     ThresholdList thresholds = new ThresholdList(report.thresholds());
+    List<ThresholdResult> further = thresholds.furtherFailures();
     for (ThresholdResult threshold : thresholds.shown()) {
+      if (further.contains(threshold)) {
+        continue;
+      }
       ThresholdMark mark = new ThresholdMark(threshold);
       String breach = new ThresholdRow(threshold).breachText();
       table.row(
@@ -61,11 +65,22 @@ public record RunText(RunReport report) implements Summary {
         head.wrapped(threshold.explanation()).forEach(line -> table.row(style(mark), "   " + line));
       }
     }
-    if (!thresholds.folded().isEmpty()) {
-      ThresholdMark passed = new ThresholdMark(thresholds.folded().getFirst());
-      table.row(style(passed), passed.mark(capabilities), thresholds.foldedText(), "", "");
-    }
+    String failed = Formats.plural(further.size(), "more default threshold") + " failed";
+    addCount(table, further, failed, capabilities);
+    addCount(table, thresholds.folded(), thresholds.foldedText(), capabilities);
     return table.lines();
+  }
+
+  /** Adds one row for thresholds of the same state, if there are any. */
+  private void addCount(
+      TextTable table,
+      List<ThresholdResult> alike,
+      String text,
+      TerminalCapabilities capabilities) {
+    if (!alike.isEmpty()) {
+      ThresholdMark mark = new ThresholdMark(alike.getFirst());
+      table.row(style(mark), mark.mark(capabilities), text, "", "");
+    }
   }
 
   private TextStyle style(ThresholdMark mark) {

@@ -3,6 +3,7 @@ package io.orcastrike.report.internal.text;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.RunTables;
+import io.orcastrike.report.internal.table.ThresholdList;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.DroneResult.State;
@@ -35,9 +36,22 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
                 report.info().runId(),
                 Formats.threeDigits(report.elapsed().toNanos() / 1e9),
                 Formats.plural(drones, "drone")));
-    report.reasons().stream().limit(MAX_TEXTS).forEach(reason -> lines.addAll(lines(reason)));
-    lines.addAll(more(report.reasons().size()));
+    List<Notice> shown = shownReasons();
+    shown.forEach(reason -> lines.addAll(lines(reason)));
+    lines.addAll(more(report.reasons().size() - shown.size()));
     return lines;
+  }
+
+  private List<Notice> shownReasons() {
+    List<ThresholdResult> further = new ThresholdList(report.thresholds()).furtherFailures();
+    return report.reasons().stream()
+        .filter(reason -> further.stream().noneMatch(each -> isAbout(reason, each)))
+        .limit(MAX_TEXTS)
+        .toList();
+  }
+
+  private static boolean isAbout(Notice reason, ThresholdResult threshold) {
+    return reason.isAbout(Notice.Kind.THRESHOLD, threshold.expression());
   }
 
   /** Moves a long explanation to lines of its own, so that a terminal does not break an id. */
@@ -64,9 +78,7 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
   /** Tells whether a threshold's explanation is empty, or already shown with the verdict. */
   boolean explains(ThresholdResult threshold) {
     return threshold.explanation().isEmpty()
-        || report.reasons().stream()
-            .limit(MAX_TEXTS)
-            .anyMatch(reason -> reason.isAbout(Notice.Kind.THRESHOLD, threshold.expression()));
+        || shownReasons().stream().anyMatch(reason -> isAbout(reason, threshold));
   }
 
   /** What coincided with slow responses in the target. */
@@ -82,14 +94,12 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
     texts.stream()
         .limit(MAX_TEXTS)
         .forEach(text -> lines.add("  " + paint.on(TerminalText.harmless(text), capabilities)));
-    lines.addAll(more(texts.size()));
+    lines.addAll(more(texts.size() - MAX_TEXTS));
     return lines;
   }
 
-  private static List<String> more(int texts) {
-    return texts > MAX_TEXTS
-        ? List.of("  and %s more in result.json".formatted(texts - MAX_TEXTS))
-        : List.of();
+  private static List<String> more(int omitted) {
+    return omitted > 0 ? List.of("  and %s more in result.json".formatted(omitted)) : List.of();
   }
 
   /** How well the load was generated. */
