@@ -32,4 +32,24 @@ class ConnectionsReportTest {
                     .doesNotContain("\033[2J"));
     assertThat(markdown + html).doesNotContain(" <blink>");
   }
+
+  @Test
+  void accountsForEveryConnectionAndHighlightsTheShareOfLosses() {
+    List<Reason> reasons =
+        List.of(new Reason(true, "close code 1011", 10), new Reason(false, "close code 1000", 25));
+    RunReport report =
+        RunReportData.toBuilder(Reports.full())
+            .connections(
+                List.of(new ConnectionResultData("chat", "websocket", 40, 25, 10, reasons)))
+            .build();
+
+    assertThat(SummaryMarkdown.text(report))
+        .contains(
+            "| opened | closed by test | ended normally | lost | of opened |",
+            "| chat | websocket | 40 | 5 | 25 | 10 | **25%** |",
+            "| chat | websocket | 10 | lost | close code 1011 |",
+            "| chat | websocket | 25 | ended normally | close code 1000 |");
+    assertThat(TextSummary.of(report).text()).containsPattern("connections +counted as +reason");
+    assertThat(ReportPage.of(report).html()).contains("% of opened");
+  }
 }

@@ -20,8 +20,10 @@ public final class ConnectionTables {
         .name("scenario", ConnectionResult::scenario)
         .name("protocol", ConnectionResult::protocol)
         .count("opened", ConnectionResult::opened)
-        .count("ended by server", ConnectionResult::ended)
-        .count("lost", ConnectionResult::lost);
+        .count("closed by test", each -> Math.max(0, each.opened() - each.ended() - each.lost()))
+        .count("ended normally", ConnectionResult::ended)
+        .count("lost", ConnectionResult::lost)
+        .errorRate("of opened", each -> (double) each.lost() / Math.max(1, each.opened()));
   }
 
   /** Returns the reasons. */
@@ -36,8 +38,8 @@ public final class ConnectionTables {
     return Table.first(max, rows, "more reasons")
         .name("scenario", end -> end.of.scenario())
         .name("protocol", end -> end.of.protocol())
-        .count("count", end -> end.reason.count())
-        .text("end", end -> end.reason.lost() ? "lost" : "normal")
-        .name("reason", end -> end.reason.text());
+        .count("connections", end -> end.reason.count())
+        .text("counted as", end -> end.reason.lost() ? "lost" : "ended normally")
+        .text("reason", end -> end.reason.text());
   }
 }
