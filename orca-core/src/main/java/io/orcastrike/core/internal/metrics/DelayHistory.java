@@ -10,6 +10,9 @@ import java.util.Deque;
  * <p>Used by one thread at a time.
  */
 public final class DelayHistory {
+  /** A delay can still show after this long, because the drone has to catch up. */
+  public static final int AFTEREFFECT_SECONDS = 3;
+
   private static final int MAX_SECONDS = 3_600;
 
   private final Deque<Delay> seconds = new ArrayDeque<>();

@@ -18,6 +18,7 @@ public final class DroneAggregator {
   private final CountAggregator sums = new CountAggregator();
   private final CountAggregator received = new CountAggregator();
   private final Map<SeriesKey, Unfinished> unfinished = new LinkedHashMap<>();
+  private final RecentLosses losses = new RecentLosses();
   private final DistributionBuilder lag = new DistributionBuilder();
   private final DistributionBuilder probe = new DistributionBuilder();
   private DroneHealth worst = DroneHealthData.UNKNOWN;
@@ -59,6 +60,10 @@ public final class DroneAggregator {
     List<Unfinished> released = List.copyOf(unfinished.values());
     unfinished.clear();
     return released;
+  }
+
+  RecentLosses losses() {
+    return losses;
   }
 
   /** Returns the counts, with unfinished iterations once their outcome is decided. */

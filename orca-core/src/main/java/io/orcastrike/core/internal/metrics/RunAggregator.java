@@ -93,6 +93,7 @@ public final class RunAggregator {
     int second = Math.max(covered, added.from());
     whole.add(added);
     seconds.computeIfAbsent(second, unused -> new MetricsAggregator()).add(added);
+    drones.get(drone).losses().add(second, added);
     for (Unfinished iterations : received.unfinished()) {
       // They were cut off at the end of the snapshot.
       int cut = Math.max(second, added.to() - 1);
@@ -121,8 +122,10 @@ public final class RunAggregator {
           Objects.requireNonNullElseGet(seconds.remove(covered), MetricsAggregator::new);
       delays.add(counts.delay());
       coveredSnapshotsEnd = Math.max(coveredSnapshotsEnd, counts.to());
+      List<Second.Losses> losses =
+          drones.stream().flatMap(drone -> drone.losses().release(covered).stream()).toList();
       Second second =
-          new Second(covered, counts, whole, delays, coveredSnapshotsEnd <= covered + 1);
+          new Second(covered, counts, whole, delays, losses, coveredSnapshotsEnd <= covered + 1);
       for (int drone = 0; drone < drones.size(); drone++) {
         decide(drone, second);
       }

@@ -1,5 +1,8 @@
 package io.orcastrike.core.internal.metrics;
 
+import io.orcastrike.result.ConnectionResult;
+import java.util.List;
+
 /**
  * A second of a run that all drones have reported. Valid only during the call that receives it.
  *
@@ -7,6 +10,7 @@ package io.orcastrike.core.internal.metrics;
  * @param counts what ended in it
  * @param whole the run so far
  * @param delays how late the drones were, up to and including this second
+ * @param losses of each drone that lost connections in it
  * @param endsExactly false if a snapshot of several seconds extends beyond it
  */
 public record Second(
@@ -14,7 +18,15 @@ public record Second(
     MetricsAggregator counts,
     MetricsAggregator whole,
     DelayHistory delays,
+    List<Losses> losses,
     boolean endsExactly) {
+  /**
+   * The connections that one drone lost.
+   *
+   * @param frozenMicros the longest freeze of that drone that can still show
+   */
+  public record Losses(List<ConnectionResult> connections, long frozenMicros) {}
+
   /** Returns the time at which it ends, in seconds of the run. */
   public int end() {
     return number + 1;

@@ -5,12 +5,14 @@ import io.orcastrike.core.internal.metrics.DelayHistory;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
+import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.Totals;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -23,9 +25,6 @@ import java.util.function.Predicate;
  * @param doubtful the failures at the end of a grace period that the drones may have caused
  */
 record GeneratorLag(Second second, Duration maxLag, Map<SeriesKey, Long> doubtful) {
-  /** A delay can still show after this long, because the drone has to catch up. */
-  private static final int AFTEREFFECT_SECONDS = 3;
-
   /** A failure that is faster than this is not a timeout. */
   private static final long MIN_TIMEOUT_MICROS = 100_000;
 
@@ -40,9 +39,13 @@ record GeneratorLag(Second second, Duration maxLag, Map<SeriesKey, Long> doubtfu
     return maxLag.compareTo(CATCH_UP) > 0 ? 0 : load.dropped().generator() + load.dropped().late();
   }
 
-  /** Returns the longest single freeze of a drone that can still show, in microseconds. */
-  long frozen() {
-    return during(0).wakeUp();
+  /** Returns the connections that drones lost just after they were frozen for at least so long. */
+  List<ConnectionResult> lostAfterFreeze(long micros) {
+    return second.losses().stream()
+        .filter(drone -> drone.frozenMicros() >= micros)
+        .filter(drone -> drone.frozenMicros() > maxLag.toNanos() / 1_000)
+        .flatMap(drone -> drone.connections().stream())
+        .toList();
   }
 
   /** Returns for how many microseconds the drones stalled in this second. */
@@ -139,7 +142,7 @@ record GeneratorLag(Second second, Duration maxLag, Map<SeriesKey, Long> doubtfu
   }
 
   private DelayHistory.Delay during(long micros) {
-    return last(micros / 1_000_000 + AFTEREFFECT_SECONDS);
+    return last(micros / 1_000_000 + DelayHistory.AFTEREFFECT_SECONDS);
   }
 
   private DelayHistory.Delay last(long seconds) {

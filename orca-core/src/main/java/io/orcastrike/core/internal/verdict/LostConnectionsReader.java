@@ -1,16 +1,20 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.SeriesKey;
+import io.orcastrike.result.ThresholdResult.Origin;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,10 +26,18 @@ final class LostConnectionsReader implements MetricReader {
   /** Servers drop clients that miss a heartbeat, and hardly any expects more than one a second. */
   private static final long FROZEN_MICROS = 1_000_000;
 
+  private final Threshold threshold;
+  private final Origin origin;
   private final Predicate<String> scenarios;
 
-  /** The losses that were noticed just after a drone was frozen. */
-  private long excused;
+  /** The losses that a drone noticed just after it was frozen. */
+  private final Map<Key, Long> excused = new HashMap<>();
+
+  private record Key(String scenario, String protocol) {
+    static Key of(ConnectionResult part) {
+      return new Key(part.scenario(), part.protocol());
+    }
+  }
 
   private record Group(List<ConnectionResult> parts) {
     long opened() {
@@ -36,12 +48,27 @@ final class LostConnectionsReader implements MetricReader {
       return parts.stream().mapToLong(ConnectionResult::lost).sum();
     }
 
-    double share() {
-      return (double) lost() / Math.max(1, opened());
+    double share(ToLongFunction<Group> losses) {
+      return (double) losses.applyAsLong(this) / Math.max(1, opened());
     }
 
     Group where(Predicate<ConnectionResult> selected) {
       return new Group(parts.stream().filter(selected).toList());
+    }
+
+    /** Returns the part or protocol with the highest share of these losses, or else this group. */
+    Group worst(ToLongFunction<Group> losses) {
+      Stream<Group> singles = parts.stream().map(each -> new Group(List.of(each)));
+      Stream<Group> protocols =
+          parts.stream()
+              .map(ConnectionResult::protocol)
+              .distinct()
+              .map(protocol -> where(each -> each.protocol().equals(protocol)));
+      return Stream.concat(singles, protocols)
+          .filter(group -> losses.applyAsLong(group) >= ThresholdTracker.MIN_BEYOND)
+          .filter(group -> group.share(losses) >= share(losses))
+          .max(Comparator.comparingDouble(group -> group.share(losses)))
+          .orElse(this);
     }
 
     Optional<String> commonestReason() {
@@ -54,17 +81,17 @@ final class LostConnectionsReader implements MetricReader {
     }
   }
 
-  LostConnectionsReader(Predicate<String> scenarios) {
+  LostConnectionsReader(Threshold threshold, Origin origin, Predicate<String> scenarios) {
+    this.threshold = threshold;
+    this.origin = origin;
     this.scenarios = scenarios;
   }
 
   /** Returns the run so far, since a connection is not lost in the second in which it is opened. */
   @Override
   public Sample sample(RunPlan plan, GeneratorLag lag, Optional<Breaches> breaches) {
-    long lost = selected(lag.second().counts()).lost();
-    if (lost > 0 && lag.frozen() >= FROZEN_MICROS) {
-      excused += lost;
-    }
+    lag.lostAfterFreeze(FROZEN_MICROS)
+        .forEach(part -> excused.merge(Key.of(part), part.lost(), Long::sum));
     return sampleOf(lag.second().whole());
   }
 
@@ -76,27 +103,34 @@ final class LostConnectionsReader implements MetricReader {
   private Sample sampleOf(MetricsAggregator counts) {
     Group worst = worst(counts);
     Sample sample = Sample.of(worst.lost(), worst.opened());
-    sample.excused = (double) Math.min(excused, worst.lost());
+    long its = worst.lost() - blamed(worst);
+    // Without a certain breach, the other losses may have a high share but are too few to count.
+    sample.excused = (double) (its > 0 && certainBreach(counts).isEmpty() ? worst.lost() : its);
     return sample;
+  }
+
+  /** A group with excused losses must not hide another that fails without any doubt. */
+  private Group worst(MetricsAggregator counts) {
+    return certainBreach(counts).orElseGet(() -> selected(counts).worst(Group::lost));
+  }
+
+  /** Returns the worst group that fails the threshold even without its excused losses. */
+  private Optional<Group> certainBreach(MetricsAggregator counts) {
+    return Optional.of(selected(counts).worst(this::blamed))
+        .filter(group -> origin != Origin.DEFAULT || blamed(group) >= ThresholdTracker.MIN_BEYOND)
+        .filter(
+            group -> !threshold.comparison().passes(group.share(this::blamed), threshold.bound()));
+  }
+
+  /** Returns the losses that are not excused. */
+  private long blamed(Group group) {
+    return group.parts.stream()
+        .mapToLong(part -> part.lost() - excused.getOrDefault(Key.of(part), 0L))
+        .sum();
   }
 
   private Group selected(MetricsAggregator counts) {
     return new Group(counts.connections()).where(each -> scenarios.test(each.scenario()));
-  }
-
-  private Group worst(MetricsAggregator counts) {
-    Group all = selected(counts);
-    Stream<Group> singles = all.parts.stream().map(each -> new Group(List.of(each)));
-    Stream<Group> protocols =
-        all.parts.stream()
-            .map(ConnectionResult::protocol)
-            .distinct()
-            .map(protocol -> all.where(each -> each.protocol().equals(protocol)));
-    return Stream.concat(singles, protocols)
-        .filter(
-            group -> group.lost() >= ThresholdTracker.MIN_BEYOND && group.share() >= all.share())
-        .max(Comparator.comparingDouble(Group::share))
-        .orElse(all);
   }
 
   /** Assumes that each missing iteration opened one connection. */

@@ -55,7 +55,7 @@ record ThresholdEvaluators(Plan plan, Slowdowns slowdowns, StallDetector stalls)
       case Metric.Distribution values ->
           bySecond.apply(new StatisticReader(threshold, values.statistic()));
       case Metric.ErrorRate errorRate -> bySecond.apply(new ErrorRateReader(errorRate.of()));
-      case Metric.LostConnections lost -> bySecond.apply(reader(lost, origin));
+      case Metric.LostConnections lost -> bySecond.apply(reader(threshold, lost, origin));
       case Metric.CheckRate checkRate -> bySecond.apply(new CheckRateReader(checkRate.check()));
       case Metric.Dropped dropped -> bySecond.apply(new DroppedReader(dropped.workload()));
       case Metric.FailedTime time -> bySecond.apply(new FailedTimeReader(time.workload(), stalls));
@@ -77,8 +77,10 @@ record ThresholdEvaluators(Plan plan, Slowdowns slowdowns, StallDetector stalls)
   }
 
   /** The default leaves out the scenarios for which the plan has a limit. */
-  private MetricReader reader(Metric.LostConnections lost, Origin origin) {
+  private MetricReader reader(Threshold threshold, Metric.LostConnections lost, Origin origin) {
     return new LostConnectionsReader(
+        threshold,
+        origin,
         origin == Origin.DEFAULT ? new DefaultThresholds(plan)::limitsLosses : lost.of()::covers);
   }
 }

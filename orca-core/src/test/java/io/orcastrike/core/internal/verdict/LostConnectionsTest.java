@@ -86,6 +86,24 @@ class LostConnectionsTest {
   }
 
   @Test
+  void frozenDroneDoesNotExcuseLossesOfAnother() {
+    ScriptedRun run =
+        new ScriptedRun(Slices.plan(), 2)
+            .add(0, Slices.second(0).late(2_000))
+            .add(1, Slices.second(0).opened("a", "sse", 10).lost("a", "sse", 9, "reset"));
+
+    assertThat(run.state()).isEqualTo(State.FAILED);
+  }
+
+  @Test
+  void namesCertainLossesEvenIfExcusedOnesHaveAHigherShare() {
+    ScriptedRun run = losing(5, 10).second(s -> s.late(2_000).lost("b", "sse", 99, "idle"));
+
+    assertThat(run.state()).isEqualTo(State.FAILED);
+    assertThat(run.result().explanation()).startsWith("lost 5 of 10 websocket connections");
+  }
+
+  @Test
   void isInconclusiveIfMissingDataCouldChangeIt() {
     assertThat(losing(0, 10).stateWithMissing(10)).isEqualTo(State.INCONCLUSIVE);
   }
