@@ -179,7 +179,8 @@ public final class ErrorReader {
     return mask.apply(text);
   }
 
-  private String clipped(String text) {
+  /** Returns the beginning of a text of any length, with its secrets masked. */
+  String clipped(String text) {
     return TextClipper.text(withoutSecrets(TextClipper.text(text, MAX_SCANNED)), MAX_LENGTH);
   }
 }

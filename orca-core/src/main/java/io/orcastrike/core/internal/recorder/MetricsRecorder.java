@@ -273,7 +273,7 @@ public final class MetricsRecorder {
   void connection(String scenario, Connection event) {
     Connection masked =
         new Connection(
-            withoutSecrets(event.protocol()), event.state(), withoutSecrets(event.reason()));
+            withoutSecrets(event.protocol()), event.state(), reader.clipped(event.reason()));
     connections.add(new MetricsSnapshot.Connections(scenario, connectionNames.admit(0, masked), 1));
   }
 

@@ -16,6 +16,7 @@ import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.Totals;
 import io.orcastrike.result.internal.DroneHealthData;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -277,5 +278,22 @@ class MetricsRecorderTest {
             each -> assertThat(each.event().reason()).hasSizeLessThan(201).doesNotContain("s3"));
     assertThat(cut.stream().mapToLong(MetricsSnapshot.Connections::count).sum()).isEqualTo(1_000);
     assertThat(masking.cutAll(2, DroneHealthData.UNKNOWN).connections()).isEmpty();
+  }
+
+  @Test
+  void masksOnlyTheBeginningOfAHugeReason() {
+    List<Integer> scanned = new ArrayList<>();
+    MetricsRecorder masking =
+        new MetricsRecorder(
+            T0,
+            Set.of(),
+            text -> {
+              scanned.add(text.length());
+              return text;
+            });
+
+    masking.scenario("load", "a").connection(new Connection("sse", State.LOST, "x".repeat(99_000)));
+
+    assertThat(scanned).isNotEmpty().allMatch(length -> length <= 16_000);
   }
 }
