@@ -29,7 +29,7 @@ record DefaultThresholds(Plan plan) {
    * The share of a scenario's iterations that may fail, of connections that may be lost, or of a
    * workload's arrivals that may be dropped.
    */
-  private static final double MAX_SHARE = 0.05;
+  static final double MAX_SHARE = 0.05;
 
   /**
    * The limit per scenario if there is an overall error threshold, which can miss a rare scenario.

@@ -29,17 +29,17 @@ final class Warnings {
   /** Now and then, a healthy server closes an idle connection just as a request arrives. */
   private static final int MIN_UNANSWERED = 5;
 
-  /** As errors, this share would break the default threshold. */
-  private static final double UNANSWERED_SHARE = 0.05;
-
   private Warnings() {}
 
-  /** Returns a warning if retries hid that the target left many requests unanswered. */
+  /**
+   * Returns a warning if retries hid so many unanswered requests that, as errors, they would fail
+   * the run.
+   */
   static Optional<Notice> retries(Measurements run) {
     Map<String, Long> counters = run.whole().counters();
     long requests = counters.getOrDefault(Traffic.REQUESTS.counter(), 0L);
     long unanswered = counters.getOrDefault(Traffic.UNANSWERED.counter(), 0L);
-    if (unanswered < Math.max(MIN_UNANSWERED, UNANSWERED_SHARE * requests)) {
+    if (unanswered < Math.max(MIN_UNANSWERED, DefaultThresholds.MAX_SHARE * requests)) {
       return Optional.empty();
     }
     return Optional.of(
