@@ -62,6 +62,7 @@ class VerdictsTest {
         .containsOnly(tuple(4L, 0L, 0L));
     assertThat(servers.records()).hasSize(20).filteredOn("goodbye"::equals).hasSize(8);
     assertThat(report.counters())
+        .doesNotContainKeys("websocket holds ended early", "grpc holds ended early")
         .containsKey("websocket messages received")
         .containsEntry("sse messages received", 8L)
         .containsEntry("grpc messages received", 4L);
@@ -99,6 +100,31 @@ class VerdictsTest {
         .extracting(ConnectionResult::opened, ConnectionResult::lost)
         .containsExactly(tuple(opened, lost));
     assertThat(servers.peers).hasSize((int) opened);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"WEBSOCKET, true", "GRPC, true", "SSE, false"})
+  void warnsIfTheServerEndsHeldConnectionsNormally(Protocol protocol, boolean warns)
+      throws Exception {
+    Semaphore turn = new Semaphore(1); // so that the newest peer is the user's own
+    RunReport report =
+        run(
+            List.of(protocol),
+            iterations(4).users(2),
+            (caller, it) -> {
+              turn.acquire();
+              try (Conversation<?> conversation = caller.open(it)) {
+                servers.peers.getLast().end(Peer.Ending.NORMAL);
+                conversation.hold();
+              } finally {
+                turn.release();
+              }
+            });
+
+    OrcaAssertions.assertThat(report).passed().hasNoErrors();
+    assertThat(report.reasons())
+        .filteredOn(reason -> reason.text().startsWith("the target ended 4 of 4 "))
+        .hasSize(warns ? 1 : 0);
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.orcastrike.api.internal.conversation;
 import io.orcastrike.api.Conversation;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.ConnectionRecorder;
+import io.orcastrike.api.internal.Holds;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -197,8 +198,12 @@ public final class ConversationState<M> {
 
   /** Implements {@link Conversation#hold}. */
   public void hold() throws IOException, InterruptedException {
-    hold(iteration().forClient().loadEnd().toCompletableFuture());
+    CompletableFuture<?> loadEnd = iteration().forClient().loadEnd().toCompletableFuture();
+    hold(loadEnd);
     requireNotLost();
+    if (!isOpen() && !isClosing() && !loadEnd.isDone()) {
+      iteration.count(Holds.endedEarly(protocol), 1);
+    }
   }
 
   /** Pauses and discards messages until the connection ends or the future completes. */

@@ -5,6 +5,7 @@ import io.orcastrike.api.Workload;
 import io.orcastrike.api.client.Phase;
 import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.api.internal.Holds;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.IterationOutcome;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Finds what a reader of the result should know, whatever the verdict. */
@@ -51,6 +53,38 @@ final class Warnings {
                     + " the connection without an answer; retries are not errors, so check its log",
                 unanswered,
                 requests)));
+  }
+
+  /**
+   * Returns a warning for each protocol whose server ended so many held connections that, as
+   * losses, they would fail the run. A majority would be too many: users connect again, so a server
+   * that closes every socket once has ended only half of them.
+   */
+  static List<Notice> endedHolds(Measurements run) {
+    Map<String, Long> opened = new TreeMap<>();
+    run.whole().connections().stream()
+        .filter(each -> each.ended() > 0)
+        .forEach(each -> opened.merge(each.protocol(), each.opened(), Long::sum));
+    List<Notice> warnings = new ArrayList<>();
+    opened.forEach(
+        (protocol, all) -> {
+          long early =
+              Math.min(all, run.whole().counters().getOrDefault(Holds.endedEarly(protocol), 0L));
+          if (early >= ThresholdTracker.MIN_BEYOND
+              && (double) early / all >= DefaultThresholds.MAX_SHARE) {
+            warnings.add(
+                Notice.of(
+                    Kind.TARGET,
+                    String.format(
+                        Locale.ROOT,
+                        "the target ended %,d of %,d %s connections that the test was holding;"
+                            + " a normal end is not a loss, so check its log and its timeouts",
+                        early,
+                        all,
+                        protocol)));
+          }
+        });
+    return warnings;
   }
 
   /** Returns a warning if most of the steps' time was spent in the client's own pool. */

@@ -177,6 +177,13 @@ public final class Slices {
     return this;
   }
 
+  public Slices ended(String scenario, String protocol, long count) {
+    connections.add(
+        new MetricsSnapshot.Connections(
+            scenario, new Connection(protocol, State.ENDED, "normal"), count));
+    return this;
+  }
+
   public Slices lost(String scenario, String protocol, long count, String reason) {
     connections.add(
         new MetricsSnapshot.Connections(

@@ -73,6 +73,33 @@ class WarningsTest {
     assertThat(failures(0, 9)).isEmpty();
   }
 
+  private static RunReport endedHolds(long early, long opened) {
+    return ScriptedRun.of(USERS)
+        .second(
+            s ->
+                s.iterations(10, 0, 5)
+                    .opened("a", "grpc", opened)
+                    .ended("a", "grpc", opened)
+                    .counter("grpc holds ended early", early))
+        .report();
+  }
+
+  @Test
+  void warnsIfTheTargetEndsHeldConnectionsButNotIfOthersFinish() {
+    RunReport report = endedHolds(3, 60);
+
+    assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(report.reasons())
+        .isEqualTo(report.warnings())
+        .map(Notice::toString)
+        .containsExactly(
+            "the target ended 3 of 60 grpc connections that the test was holding; a normal end is"
+                + " not a loss, so check its log and its timeouts");
+    assertThat(endedHolds(3, 61).warnings()).isEmpty();
+    assertThat(endedHolds(2, 2).warnings()).isEmpty();
+    assertThat(endedHolds(0, 60).warnings()).isEmpty();
+  }
+
   /** After ten seconds of normal calls, nothing finishes for a while. */
   private static RunReport stall(long normalMillis, int seconds, long lateMillis) {
     long millis = seconds * 1_000L + 400;
