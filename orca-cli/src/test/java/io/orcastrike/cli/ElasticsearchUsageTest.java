@@ -47,6 +47,10 @@ public class ElasticsearchUsageTest {
     refused("\"htps://second:9200\"", run("elasticsearch:https://first:9200,htps://second:9200"));
     refused("Elasticsearch address must be", run("elasticsearch:elastic:" + SECRET));
     assertThat(console.err()).doesNotContain(SECRET);
+    refused("Elasticsearch address must be", run("elasticsearch:elastic:12345"));
+    assertThat(console.err()).doesNotContain("12345");
+    refused("Elasticsearch address must be", "es", "setup", "elastic:12345");
+    assertThat(console.err()).doesNotContain("12345");
   }
 
   @Test

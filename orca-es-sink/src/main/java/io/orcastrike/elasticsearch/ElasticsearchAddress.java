@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,10 @@ public final class ElasticsearchAddress {
   private static final String FORMS =
       "http://host:port, https://host:port, a comma-separated list of these, or cloud:CLOUD_ID";
   private static final String CLOUD = "cloud:";
+
+  /** A name and a colon that does not begin a URL: what follows may be a password. */
+  private static final Pattern LOGIN =
+      Pattern.compile("(?s)((?:^|,)(?! *localhost:)[^:/,]*:)(?!/).+");
 
   private final List<URI> nodes;
   private final String cloudId;
@@ -73,8 +78,9 @@ public final class ElasticsearchAddress {
   }
 
   private static IllegalArgumentException invalid(String text) {
+    String shown = LOGIN.matcher(Addresses.rejected(text)).replaceFirst("$1***");
     return new IllegalArgumentException(
-        "Elasticsearch address must be %s, was \"%s\"".formatted(FORMS, Addresses.rejected(text)));
+        "Elasticsearch address must be %s, was \"%s\"".formatted(FORMS, shown));
   }
 
   /**

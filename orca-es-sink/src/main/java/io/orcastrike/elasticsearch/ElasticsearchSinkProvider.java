@@ -16,9 +16,12 @@ public final class ElasticsearchSinkProvider implements SinkProvider {
   private static final String SCHEME = "elasticsearch";
   private static final String NAMESPACE = "es-namespace";
 
-  /** Hosts with ports are no secret, even if their scheme is missing or mistyped. */
+  /**
+   * Hosts with ports are no secret, even if their scheme is mistyped. Without one, {@code
+   * name:12345} may be a login.
+   */
   private static final Pattern ONLY_SERVERS =
-      Pattern.compile(SCHEME + ":(?:(?:\\w*:?/+)?[\\w.-]+:\\d{1,5}\\b[/,; ]*)++");
+      Pattern.compile(SCHEME + ":(?:(?:\\w*:?/+[\\w.-]+|localhost):\\d{1,5}\\b[/,; ]*)++");
 
   /** Called by {@link java.util.ServiceLoader}. */
   public ElasticsearchSinkProvider() {}

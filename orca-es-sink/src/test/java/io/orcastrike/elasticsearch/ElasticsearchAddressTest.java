@@ -56,6 +56,16 @@ class ElasticsearchAddressTest {
         .doesNotContain("hush");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"elastic:12345", "j.doe:123", "https://one:9200, elastic:12345", "elastic:123#4"})
+  void hidesWhatMayBeAPasswordEvenIfItLooksLikeAPort(String wrong) {
+    assertThatThrownBy(() -> ElasticsearchAddress.at(wrong)).message().doesNotContain("123");
+    assertThatThrownBy(() -> new ElasticsearchSinkProvider().shown("elasticsearch:" + wrong))
+        .message()
+        .doesNotContain("123");
+  }
+
   @Test
   void parsesCloudId() throws IOException {
     String id = Base64.getEncoder().encodeToString("cloud.example:443$abc$def".getBytes());
