@@ -3,6 +3,7 @@ package io.orcastrike.elasticsearch;
 import io.orcastrike.elasticsearch.DataStreams.Dataset;
 import io.orcastrike.elasticsearch.internal.Datasets;
 import io.orcastrike.elasticsearch.internal.Fields;
+import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneResult;
@@ -35,6 +36,7 @@ final class SummaryDocuments {
     List<Document> all = new ArrayList<>();
     all.add(whole());
     report.series().forEach(series -> all.add(of(series)));
+    report.connections().forEach(connections -> all.add(of(connections)));
     for (int i = 0; i < report.thresholds().size(); i++) {
       all.add(of(i, report.thresholds().get(i)));
     }
@@ -105,6 +107,17 @@ final class SummaryDocuments {
         key.step(),
         key.outcome(),
         key.warmUp());
+  }
+
+  private Document of(ConnectionResult result) {
+    DocumentBuilder body =
+        begin(Datasets.SUMMARY_OF_CONNECTIONS)
+            .put(Fields.SCENARIO, result.scenario())
+            .put(Fields.CONNECTIONS_PROTOCOL, result.protocol())
+            .put(Fields.CONNECTIONS_OPENED, result.opened())
+            .put(Fields.CONNECTIONS_ENDED, result.ended())
+            .put(Fields.CONNECTIONS_LOST, result.lost());
+    return run.end(Dataset.SUMMARY, body, "connections", result.scenario(), result.protocol());
   }
 
   private Document of(int number, ThresholdResult threshold) {

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.elasticsearch.internal.Datasets;
 import io.orcastrike.elasticsearch.internal.Fields;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.ConnectionResultData;
+import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.testkit.SampleReports;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -57,6 +59,14 @@ class DocumentFieldsTest {
     }
 
     assertThat(unwritten).allSatisfy((dataset, fields) -> assertThat(fields).isEmpty());
+  }
+
+  @Test
+  void summarizesConnectionsByScenarioAndProtocol() {
+    assertThat(madeUp())
+        .filteredOn(document -> document.at("/orca/summary/kind").asText().equals("connections"))
+        .map(document -> document.at("/orca/scenario").asText() + document.at("/orca/connections"))
+        .containsExactly("buy{\"protocol\":\"sse\",\"opened\":9,\"ended\":1,\"lost\":4}");
   }
 
   @Test
@@ -118,7 +128,10 @@ class DocumentFieldsTest {
   }
 
   private static List<JsonNode> madeUp() {
-    RunReport report = Deliveries.probed(SampleReports.failed());
+    RunReport report =
+        RunReportData.toBuilder(Deliveries.probed(SampleReports.failed()))
+            .connections(List.of(new ConnectionResultData("buy", "sse", 9, 1, 4, List.of())))
+            .build();
     RunDocuments run =
         new RunDocuments(
             report.info(),

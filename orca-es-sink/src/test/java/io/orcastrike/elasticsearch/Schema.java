@@ -75,6 +75,9 @@ public final class Schema {
     add(Datasets.SUMMARY, DOUBLE, Fields.DURATION_S, Fields.SCALE);
     add(Datasets.SUMMARY, DOUBLE, Fields.THRESHOLD_OBSERVED, Fields.THRESHOLD_BOUND);
     add(Datasets.SUMMARY, TEXT, Fields.NOTE, Fields.REASONS);
+    add(Datasets.SUMMARY, KEYWORD, Fields.CONNECTIONS_PROTOCOL);
+    add(Datasets.SUMMARY, LONG, Fields.CONNECTIONS_OPENED, Fields.CONNECTIONS_ENDED);
+    add(Datasets.SUMMARY, LONG, Fields.CONNECTIONS_LOST);
     targetMetric(Datasets.SUMMARY);
     add(Datasets.SUMMARY, LONG, Fields.FINDING_RANK);
     add(Datasets.SUMMARY, KEYWORD, Fields.FINDING_TEXT);

@@ -1,6 +1,7 @@
 package io.orcastrike.micrometer;
 
 import io.micrometer.core.instrument.Tags;
+import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
@@ -56,6 +57,7 @@ final class MeterUpdater {
     meters.count("iterations.not.reached", NONE, report.totals().notReached());
     meters.count("iterations.undelivered", NONE, report.totals().undelivered());
     series(meters, report.series().stream().filter(series -> !series.key().warmUp()).toList());
+    report.connections().forEach(result -> connections(meters, result));
     thresholds(meters, report.thresholds());
     meters.gauge("iterations.active", NONE, 0);
     meters.seconds("iterations.oldest", NONE, 0);
@@ -77,6 +79,13 @@ final class MeterUpdater {
 
   private static void series(Meters meters, List<SeriesStats> series) {
     series.forEach(one -> SeriesMeterUpdater.of(meters, one));
+  }
+
+  private static void connections(Meters meters, ConnectionResult result) {
+    Tags tags = Tags.of("scenario", result.scenario(), "protocol", result.protocol());
+    meters.count("connections.opened", tags, result.opened());
+    meters.count("connections.ended", tags, result.ended());
+    meters.count("connections.lost", tags, result.lost());
   }
 
   private static void thresholds(Meters meters, List<ThresholdResult> thresholds) {

@@ -13,8 +13,10 @@ import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.internal.ConnectionResultData;
 import io.orcastrike.result.internal.ProgressData;
 import io.orcastrike.result.internal.ProgressDataBuilder;
+import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.testkit.ResultSinkContract;
 import io.orcastrike.testkit.SampleReports;
@@ -79,6 +81,23 @@ class MicrometerSinkTest extends ResultSinkContract {
       assertThat(count(times + ".within", its.and("le", "0.005")))
           .isEqualTo(Math.round(judged.shareAtOrBelow(5_000) * judged.count()));
     }
+  }
+
+  @Test
+  void countsConnectionsByScenarioAndProtocol() {
+    MicrometerSink.to(registry)
+        .ended(
+            RunReportData.toBuilder(SampleReports.failed())
+                .connections(
+                    List.of(
+                        new ConnectionResultData("buy", "sse", 9, 1, 4, List.of()),
+                        new ConnectionResultData("buy", "grpc", 5, 3, 2, List.of())))
+                .build());
+
+    Tags tags = Tags.of("scenario", "buy", "protocol", "sse");
+    assertThat(count("orca.connections.opened", tags)).isEqualTo(9);
+    assertThat(count("orca.connections.ended", tags)).isEqualTo(1);
+    assertThat(count("orca.connections.lost", tags)).isEqualTo(4);
   }
 
   @Test

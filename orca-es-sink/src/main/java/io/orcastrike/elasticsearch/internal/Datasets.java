@@ -17,7 +17,7 @@ public final class Datasets {
   /** Metrics, per point and series of the system under test; written at the end of a run. */
   public static final String TARGET = "orca.target";
 
-  /** Metrics, at the end of a run: its series, its verdict, its thresholds and its findings. */
+  /** Metrics, at the end of a run: its verdict, series, connections, thresholds and findings. */
   public static final String SUMMARY = "orca.summary";
 
   /** Logs: what happened, and errors. */
@@ -28,6 +28,9 @@ public final class Datasets {
 
   /** {@link Fields#SUMMARY_KIND} of a series over the whole run. */
   public static final String SUMMARY_OF_SERIES = "series";
+
+  /** {@link Fields#SUMMARY_KIND} of a scenario's sockets or streams of one protocol. */
+  public static final String SUMMARY_OF_CONNECTIONS = "connections";
 
   /** {@link Fields#SUMMARY_KIND} of a threshold. */
   public static final String SUMMARY_OF_THRESHOLD = "threshold";

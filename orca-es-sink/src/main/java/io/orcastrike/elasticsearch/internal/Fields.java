@@ -201,6 +201,16 @@ public final class Fields {
 
   public static final String THRESHOLD_FIRST_BREACH_S = "orca.threshold.first_breach_s";
 
+  /** The protocol of sockets or streams, such as websocket, sse or grpc. */
+  public static final String CONNECTIONS_PROTOCOL = "orca.connections.protocol";
+
+  public static final String CONNECTIONS_OPENED = "orca.connections.opened";
+
+  /** How many the server ended normally. */
+  public static final String CONNECTIONS_ENDED = "orca.connections.ended";
+
+  public static final String CONNECTIONS_LOST = "orca.connections.lost";
+
   /** 1 for the most important finding. */
   public static final String FINDING_RANK = "orca.finding.rank";
 
