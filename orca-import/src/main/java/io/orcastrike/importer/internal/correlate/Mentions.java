@@ -8,7 +8,7 @@ import io.orcastrike.importer.internal.code.Expression;
 import io.orcastrike.importer.internal.code.Symbol;
 import io.orcastrike.importer.internal.read.Exchange;
 import io.orcastrike.importer.internal.read.Field;
-import io.orcastrike.importer.internal.read.JsonText;
+import io.orcastrike.importer.internal.read.JsonScalars;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -115,7 +115,7 @@ final class Mentions {
   }
 
   private void addJson() {
-    Map<String, String> values = JsonText.values(exchange.responseBody());
+    Map<String, String> values = JsonScalars.values(exchange.responseBody());
     if (values.isEmpty()) {
       addText(); // not JSON after all
     }

@@ -2,7 +2,7 @@ package io.orcastrike.importer.internal.correlate;
 
 import io.orcastrike.importer.internal.read.Exchange;
 import io.orcastrike.importer.internal.read.Field;
-import io.orcastrike.importer.internal.read.JsonText;
+import io.orcastrike.importer.internal.read.JsonScalars;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -96,7 +96,7 @@ public final class Names {
    * Returns the name by which GraphQL, JSON-RPC or a query like {@code ?do=add} tell calls apart.
    */
   public static Optional<String> operation(Exchange call) {
-    Map<String, String> json = JsonText.values(call.body());
+    Map<String, String> json = JsonScalars.values(call.body());
     return Stream.concat(
             Stream.of(
                 json.getOrDefault("/operationName", ""),

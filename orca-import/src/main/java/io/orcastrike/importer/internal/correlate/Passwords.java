@@ -6,7 +6,7 @@ import io.orcastrike.importer.internal.code.Expression;
 import io.orcastrike.importer.internal.code.Symbol;
 import io.orcastrike.importer.internal.read.Exchange;
 import io.orcastrike.importer.internal.read.Field;
-import io.orcastrike.importer.internal.read.JsonText;
+import io.orcastrike.importer.internal.read.JsonScalars;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
@@ -35,8 +35,8 @@ final class Passwords {
   }
 
   private static List<Field> fields(Exchange request) {
-    return JsonText.parse(request.body())
-        .map(JsonText::fields)
+    return JsonScalars.parse(request.body())
+        .map(JsonScalars::fields)
         .orElseGet(() -> Field.parse(request.sends("urlencoded") ? request.body() : ""));
   }
 

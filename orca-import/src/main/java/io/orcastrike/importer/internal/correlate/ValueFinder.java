@@ -8,7 +8,7 @@ import io.orcastrike.importer.internal.code.Expression.ArrayElement;
 import io.orcastrike.importer.internal.code.Symbol;
 import io.orcastrike.importer.internal.read.Exchange;
 import io.orcastrike.importer.internal.read.Field;
-import io.orcastrike.importer.internal.read.JsonText;
+import io.orcastrike.importer.internal.read.JsonScalars;
 import java.net.URLEncoder;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -53,7 +53,7 @@ final class ValueFinder {
 
   ValueFinder(Exchange exchange) {
     this.exchange = exchange;
-    JsonText.values(exchange.isJson() ? exchange.responseBody() : "")
+    JsonScalars.values(exchange.isJson() ? exchange.responseBody() : "")
         .forEach(
             (pointer, value) -> {
               if (Tokens.isGenerated(value)) {

@@ -94,7 +94,7 @@ final class PollFinder {
         unknown ->
             Stream.<Poll.Condition>concat(
                     Stream.of(new Poll.HasStatus(attempt.status())),
-                    JsonText.values(attempt.responseBody()).entrySet().stream()
+                    JsonScalars.values(attempt.responseBody()).entrySet().stream()
                         .filter(each -> isState(each.getKey(), each.getValue()))
                         .sorted(
                             Comparator.comparing(

@@ -20,7 +20,7 @@ import io.orcastrike.importer.internal.correlate.Secrets;
 import io.orcastrike.importer.internal.correlate.Variables;
 import io.orcastrike.importer.internal.read.Exchange;
 import io.orcastrike.importer.internal.read.Field;
-import io.orcastrike.importer.internal.read.JsonText;
+import io.orcastrike.importer.internal.read.JsonScalars;
 import io.orcastrike.importer.internal.read.RecordedBody.InFile;
 import io.orcastrike.importer.internal.read.RecordedBody.Inline;
 import io.orcastrike.importer.internal.read.RecordedBody.Multipart;
@@ -153,8 +153,8 @@ final class RequestWriter {
     if (text.isEmpty()) {
       return type.isEmpty() ? List.of() : List.of(header);
     }
-    Optional<JsonText> json =
-        body.isUtf8() && !type.isEmpty() ? JsonText.parse(text) : Optional.empty();
+    Optional<JsonScalars> json =
+        body.isUtf8() && !type.isEmpty() ? JsonScalars.parse(text) : Optional.empty();
     if (json.isPresent()) {
       Call content = json(json.get());
       return type.equals("application/json") ? List.of(content) : List.of(header, content);
@@ -169,12 +169,12 @@ final class RequestWriter {
   }
 
   /** Writes JSON as a format, with a placeholder for each key and value that varies. */
-  private Call json(JsonText json) {
+  private Call json(JsonScalars json) {
     boolean isLogin = values.hasPassword(json.fields());
     StringBuilder format = new StringBuilder();
     List<Expression> arguments = new ArrayList<>();
     int from = 0;
-    for (JsonText.Scalar each : json.scalars()) {
+    for (JsonScalars.Scalar each : json.scalars()) {
       Expression value =
           switch (each.kind()) {
             case KEY -> values.embed(each.field().value());
@@ -184,7 +184,7 @@ final class RequestWriter {
       if (!(value instanceof Text)) {
         format.append(json.text().substring(from, each.from()).replace("%", "%%")).append("%s");
         arguments.add(
-            each.kind() == JsonText.Kind.INTEGER ? Symbol.LONG.invoke("valueOf", value) : value);
+            each.kind() == JsonScalars.Kind.INTEGER ? Symbol.LONG.invoke("valueOf", value) : value);
         from = each.to();
       }
     }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A JSON text, with the positions of the keys and values that may vary. */
-public record JsonText(String text, List<Scalar> scalars) {
+public record JsonScalars(String text, List<Scalar> scalars) {
   private static final JsonFactory JSON = new JsonFactory();
   private static final int MAX_POINTER_LENGTH = 500;
 
@@ -31,7 +31,7 @@ public record JsonText(String text, List<Scalar> scalars) {
   public record Scalar(Field field, Kind kind, int from, int to) {}
 
   /** Parses a body; empty unless it is a JSON object or array. */
-  public static Optional<JsonText> parse(String body) {
+  public static Optional<JsonScalars> parse(String body) {
     List<Scalar> scalars = new ArrayList<>();
     boolean isRpc = isRpc(body);
     try (JsonParser parser = JSON.createParser(body.toCharArray())) {
@@ -51,7 +51,7 @@ public record JsonText(String text, List<Scalar> scalars) {
               new Scalar(field, kind, from, (int) parser.currentLocation().getCharOffset()));
         }
       }
-      return Optional.of(new JsonText(body, scalars));
+      return Optional.of(new JsonScalars(body, scalars));
     } catch (IOException e) {
       return Optional.empty();
     }
