@@ -30,6 +30,7 @@ public final class MessageBuffer<M> {
 
   private final List<Cursor> cursors = new ArrayList<>();
   private long added;
+  private long lastDropped;
   private long bytes;
   private boolean ended;
   private boolean discarding;
@@ -49,16 +50,39 @@ public final class MessageBuffer<M> {
   public final class Cursor implements AutoCloseable {
     private long tested;
     private long testing;
+    private @Nullable Long holdsUntil;
 
     private Cursor() {}
 
-    /** Passes over the messages that have arrived so far, so that they may be dropped. */
-    void skipBuffered() {
+    /**
+     * Prepares for a trigger. The messages that have arrived so far may be dropped, and later ones
+     * from the deadline on, since the trigger may itself be waiting for the stream to be read.
+     */
+    void beforeTrigger(long deadline) {
       update(
           () -> {
             tested = added;
             testing = added;
+            holdsUntil = deadline;
           });
+    }
+
+    /** Tells whether a message was dropped that this wait has yet to test. */
+    boolean hasMissed() {
+      lock.lock();
+      try {
+        return lastDropped > tested;
+      } finally {
+        lock.unlock();
+      }
+    }
+
+    /** Returns for how many more nanoseconds this wait keeps a message from being dropped. */
+    private long protects(long number) {
+      if (tested >= number) {
+        return 0;
+      }
+      return holdsUntil == null ? Long.MAX_VALUE : holdsUntil - System.nanoTime();
     }
 
     /**
@@ -129,10 +153,15 @@ public final class MessageBuffer<M> {
       boolean waited = false;
       while (isFull(message) && !messages.isEmpty()) {
         long oldest = messages.firstKey();
-        if (!ended && (iterating || cursors.stream().anyMatch(each -> each.tested < oldest))) {
+        long nanos =
+            iterating
+                ? Long.MAX_VALUE
+                : cursors.stream().mapToLong(each -> each.protects(oldest)).max().orElse(0);
+        if (!ended && nanos > 0) {
           waited = true;
-          room.await();
+          room.awaitNanos(nanos);
         } else {
+          lastDropped = oldest;
           remove(oldest);
           dropped.run();
         }
@@ -169,7 +198,7 @@ public final class MessageBuffer<M> {
 
   /**
    * Returns the oldest message, and waits for one if necessary. From then on, until the next {@link
-   * #cursor}, no message is dropped.
+   * #cursor} or {@link #stopIterating}, no message is dropped.
    *
    * @param removes whether to remove it
    * @return null if none has arrived by the deadline, or before the end
@@ -225,6 +254,11 @@ public final class MessageBuffer<M> {
     } finally {
       lock.unlock();
     }
+  }
+
+  /** Lets messages be dropped again after {@link #oldest}. */
+  void stopIterating() {
+    update(() -> iterating = false);
   }
 
   /** Sets whether new messages are discarded. */

@@ -87,11 +87,17 @@ public class MessageWait<M> implements Wait<M> {
                 && wanted.test(message.content());
     try (MessageBuffer<M>.Cursor cursor = state.buffer().cursor()) {
       if (!triggers.isEmpty()) {
-        cursor.skipBuffered(); // or a full buffer would hold the stream back during the trigger
+        cursor.beforeTrigger(deadline);
       }
       do {
         for (Iteration.Action trigger : triggers) {
           trigger.run();
+        }
+        if (System.nanoTime() - deadline >= 0 && cursor.hasMissed()) {
+          throw new TimeoutException(
+              timedOut()
+                  + ": more messages arrived during its trigger than the buffer holds; trigger"
+                  + " fewer at a time");
         }
         long until = repeat == null ? deadline : System.nanoTime() + repeat.toNanos();
         Message<M> match = take(cursor, matches, until - deadline < 0 ? until : deadline);
@@ -100,13 +106,15 @@ public class MessageWait<M> implements Wait<M> {
         }
       } while (repeat != null && System.nanoTime() - deadline < 0);
     }
-    String timedOut =
-        "wait on %s timed out after %s".formatted(state.name(), Formats.duration(timeout));
     M last = state.buffer().newest();
     throw last == null
-        ? new WaitTimeoutException(timedOut + ": no message", "")
+        ? new WaitTimeoutException(timedOut() + ": no message", "")
         : new WaitTimeoutException(
-            timedOut + ": no buffered message matched in time", text.apply(last));
+            timedOut() + ": no buffered message matched in time", text.apply(last));
+  }
+
+  private String timedOut() {
+    return "wait on %s timed out after %s".formatted(state.name(), Formats.duration(timeout));
   }
 
   /**
