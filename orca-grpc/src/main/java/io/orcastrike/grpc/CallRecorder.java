@@ -44,10 +44,10 @@ final class CallRecorder {
     begin = System.nanoTime();
   }
 
-  /** Counts the call as an open stream. */
-  StreamRecorder opened() {
+  /** Returns a recorder for the call as a stream. */
+  StreamRecorder stream() {
     return new StreamRecorder(
-        iteration.forClient().opened(StreamRecorder.PROTOCOL), method, settings, begin);
+        () -> iteration.forClient().opened(StreamRecorder.PROTOCOL), method, settings, begin);
   }
 
   void sent(Object message) {

@@ -240,7 +240,8 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
       StreamRecorder opened = recorder;
       if (opened == null) {
         state.opened();
-        opened = new StreamRecorder(state.recorder(), method, settings, begin);
+        opened = new StreamRecorder(state::recorder, method, settings, begin);
+        opened.opened();
         recorder = opened;
         changed.release();
       }

@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import io.grpc.Attributes;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
+import io.grpc.ClientStreamTracer;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.Metadata;
@@ -46,7 +47,7 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
   private final @Nullable Throwable origin;
 
   /** Null for a unary call. */
-  private @Nullable StreamRecorder stream;
+  private volatile @Nullable StreamRecorder stream;
 
   /** Null unless the server streams. */
   private @Nullable ReadAhead readAhead;
@@ -78,10 +79,11 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
     this.origin = isBlockingUnary() ? null : new Throwable();
     this.deadline = recorder.settings.deadlineOf(options);
     this.sizes = new SizingMarshaller<>(method);
+    CallOptions timed = options.withDeadline(deadline).withExecutor(Runnable::run);
     this.call =
         connection.channel.newCall(
             type.serverSendsOneMessage() ? method : sizes.method().build(),
-            options.withDeadline(deadline).withExecutor(Runnable::run));
+            isStream() ? timed.withStreamTracerFactory(new Opening()) : timed);
   }
 
   boolean isStream() {
@@ -105,7 +107,7 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
     inbox = new Inbox<>(this, listener, executor, isBlockingUnary());
     recorder.started(headers, connection);
     if (isStream()) {
-      stream = recorder.opened();
+      stream = recorder.stream();
       readAhead = type.serverSendsOneMessage() ? null : new ReadAhead(stream);
     }
     if (!isBlockingUnary()) {
@@ -275,6 +277,20 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
     Long cancelled = cancelledAt;
     recorder.ended(status, cancelled == null ? ended.nanos : cancelled, failure);
     calls.remove(this);
+  }
+
+  /** Tells when a stream opens, which a listener does not learn unless the client streams. */
+  private final class Opening extends ClientStreamTracer.Factory {
+    @Override
+    public ClientStreamTracer newClientStreamTracer(
+        ClientStreamTracer.StreamInfo info, Metadata headers) {
+      return new ClientStreamTracer() {
+        @Override
+        public void outboundHeaders() {
+          requireNonNull(stream).opened();
+        }
+      };
+    }
   }
 
   private final class Arrivals extends Listener<R> {

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -143,6 +144,36 @@ class StreamsTest {
   }
 
   @Test
+  void readsOnWhileTriggerRunsWithFullBuffer() throws Exception {
+    GrpcStream<String, String> chat = channel.stream(BOTH);
+    exchange(chat, 1_000);
+    assertThat(chat.step("z").after(() -> exchange(chat, 3)).await("z"::equals)).isEqualTo("z");
+    assertThat(count("dropped")).isEqualTo(3);
+  }
+
+  @Test
+  void explainsTriggerThatOverfillsBuffer() throws Exception {
+    GrpcStream<String, String> chat = channel.stream(BOTH);
+    var wait = chat.step("z").timeout(Duration.ofMillis(200)).after(() -> exchange(chat, 1_500));
+    assertThatThrownBy(() -> wait.await("z"::equals))
+        .isInstanceOf(TimeoutException.class)
+        .hasMessageContaining("more messages arrived during its trigger than the buffer holds");
+  }
+
+  /** Asks for replies, of which the last is "z", and waits until they have arrived. */
+  private void exchange(GrpcStream<String, String> chat, int replies) throws Exception {
+    long total = count("received") + replies;
+    chat.send("a ".repeat(replies - 1) + "z");
+    until(() -> count("received") == total);
+  }
+
+  @Test
+  void countsSilenceOfStreamWithoutMessages() throws Exception {
+    channel.stream(DOWN, "hold").close();
+    assertThat(it.steps()).containsOnlyOnce(GAP);
+  }
+
+  @Test
   void holdsWithoutDeadlineUntilLost() throws Exception {
     it.withHold(Duration.ofHours(1));
     assertThatThrownBy(channel.stream(DOWN, "a INTERNAL")::hold).hasMessageStartingWith("INTERNAL");
@@ -185,7 +216,10 @@ class StreamsTest {
         GrpcClient.to("127.0.0.1:" + FreePort.find()).plaintext().open(new FakeDrone())) {
       assertThatThrownBy(() -> nowhere.channel(it).stream(BOTH))
           .hasMessageContaining("server is up");
+      assertThatThrownBy(stub(nowhere.channel(it), "a")::next).hasMessageContaining("UNAVAILABLE");
     }
+    assertThat(it.failedSteps()).containsExactly("t.Echo/Both", "t.Echo/Down");
+    assertThat(it.lostConnections()).isEmpty();
     assertThat(it.openedConnections()).isEmpty();
   }
 
