@@ -8,6 +8,7 @@ import io.orcastrike.http.internal.wire.WireResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -25,16 +26,22 @@ final class EventCall {
   private final String target;
   private final ConversationState<?> state;
   private final EventReader.Listener listener;
+  private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.CALLING);
   private String lastId;
   private volatile @Nullable Response response;
   private volatile @Nullable EventReader reader;
   private @Nullable Thread background;
-  private volatile boolean stopped;
-  private volatile boolean hasStream;
-  private volatile boolean endedWithoutStream;
 
   /** Why the call in the background failed, until the test has been told. */
   private volatile @Nullable Exception failure;
+
+  /** How far the latest call has come. Each call leaves {@code CALLING} once. */
+  private enum Phase {
+    CALLING,
+    STREAM,
+    NO_STREAM,
+    CANCELLED
+  }
 
   EventCall(
       HttpCall call,
@@ -53,19 +60,16 @@ final class EventCall {
 
   /** Sends the call as a step. Unless that opens a stream, the conversation ends. */
   void send() throws IOException, InterruptedException {
-    reader = null;
-    hasStream = false;
     try {
       response = new HttpStep(call.readBy(this), route, target).run();
       EventReader opened = reader;
-      if (opened != null && !stopped) {
+      if (opened != null && phase.compareAndSet(Phase.CALLING, Phase.STREAM)) {
         state.opened();
         call.user().http().streams().start(opened);
-        hasStream = true;
       }
     } finally {
-      if (!hasStream) {
-        endedWithoutStream = true;
+      phase.compareAndSet(Phase.CALLING, Phase.NO_STREAM);
+      if (!hasStream()) {
         stopReading();
         state.closed();
       }
@@ -80,7 +84,7 @@ final class EventCall {
               try {
                 send();
               } catch (IOException | InterruptedException | RuntimeException e) {
-                failure = stopped ? null : e;
+                failure = isCancelled() ? null : e;
               }
             });
     background.join(wait);
@@ -103,7 +107,9 @@ final class EventCall {
   /** Sends the call again, for the events after the given id. */
   void resume(String id) throws IOException, InterruptedException {
     lastId = id;
-    call.resumeAfter(id);
+    reader = null;
+    phase.set(Phase.CALLING);
+    call.resume(call.user().http().user(state.iteration()), id); // a kept stream has moved on
     send();
   }
 
@@ -134,7 +140,12 @@ final class EventCall {
 
   /** Tells whether the latest call has opened a stream. */
   boolean hasStream() {
-    return hasStream;
+    return phase.get() == Phase.STREAM;
+  }
+
+  /** Tells whether the test has ended the stream while the call was waiting for its response. */
+  boolean isCancelled() {
+    return phase.get() == Phase.CANCELLED;
   }
 
   Response response() {
@@ -147,7 +158,7 @@ final class EventCall {
 
   /** Ends the call, and frees its connection. */
   void stop() {
-    stopped = !endedWithoutStream; // otherwise the call has failed by itself, if at all
+    phase.compareAndSet(Phase.CALLING, Phase.CANCELLED);
     if (background != null) {
       EventReader.stop(background);
     }

@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Wait;
+import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.conversation.ConversationState;
 import io.orcastrike.api.internal.conversation.Gaps;
@@ -53,7 +54,7 @@ final class EventSource implements EventReader.Listener {
 
   private volatile Limit limit = NONE;
 
-  /** The end of the current connection, unless the test has caused it. */
+  /** The end of the latest connection or reconnecting call, unless the test has caused it. */
   private volatile @Nullable End end;
 
   /** When the end of the load closed the stream. The test may read its buffer for longer. */
@@ -63,7 +64,10 @@ final class EventSource implements EventReader.Listener {
   private @Nullable Iteration followed;
 
   private boolean endsWithLoad;
-  private boolean isHeld;
+
+  /** Whether the delay before a reconnect counts as a pause. */
+  private boolean isIdle;
+
   private boolean allowsEmpty;
   private int reconnects;
   private long retryMillis = 3_000; // as in Chromium
@@ -96,6 +100,7 @@ final class EventSource implements EventReader.Listener {
     state.onClose(connection::stop);
     if (lateHeaders == null) {
       connection.send();
+      state.resumableIf(this::canReconnect); // late headers would block keep
     } else {
       connection.sendInBackground(lateHeaders);
     }
@@ -200,10 +205,14 @@ final class EventSource implements EventReader.Listener {
         finish(until, timedOut(DEFAULT));
       }
     }
+    rethrowFailure();
+    return null;
+  }
+
+  private void rethrowFailure() throws IOException {
     if (failure != null) {
       throw new IOException(failure.getMessage(), failure);
     }
-    return null;
   }
 
   Wait<Event> step(String step) {
@@ -246,7 +255,7 @@ final class EventSource implements EventReader.Listener {
     followLoad();
     CompletableFuture<Boolean> until =
         loadEnd.copy().completeOnTimeout(true, deadline() - System.nanoTime(), NANOSECONDS);
-    isHeld = true;
+    isIdle = true;
     try {
       while (!finished) {
         state.hold(until);
@@ -255,9 +264,30 @@ final class EventSource implements EventReader.Listener {
         }
       }
     } finally {
-      isHeld = false;
+      isIdle = false;
       until.complete(true); // cancels the timer
     }
+    rethrowFailure();
+  }
+
+  /** Reconnects a kept stream that has ended, and tries for at most the default time limit. */
+  void resume() throws IOException, InterruptedException {
+    long until = System.nanoTime() + DEFAULT.time().toNanos();
+    isIdle = true;
+    try {
+      while (!state.isOpen() && state.isResumable()) {
+        if (!advance(until)) {
+          break;
+        }
+      }
+    } finally {
+      isIdle = false;
+    }
+  }
+
+  private boolean canReconnect() {
+    boolean endedByTest = finished || (!state.isOpen() && end == null);
+    return reconnects > 0 && !endedByTest && System.nanoTime() - deadline() < 0;
   }
 
   /**
@@ -285,9 +315,9 @@ final class EventSource implements EventReader.Listener {
     long due =
         last.nanos() + Math.min(MILLISECONDS.toNanos(retryMillis), deadline() - last.nanos());
     boolean tooLate = due - deadline() >= 0 || System.nanoTime() - deadline() >= 0;
-    boolean mayReconnect = reconnects > 0 && !state.isKept() && !(tooLate && state.isLost());
+    boolean mayReconnect = reconnects > 0 && !(tooLate && last.failure() != null);
     if (!mayReconnect || loadEndsBefore(earlier(due, until))) {
-      finish(last.nanos(), state.isLost() ? state.failure() : null);
+      finish(last.nanos(), connection.hasStream() ? loss() : last.failure());
     } else if (due - until > 0) {
       return false;
     } else if (tooLate) {
@@ -298,6 +328,11 @@ final class EventSource implements EventReader.Listener {
     return true;
   }
 
+  /** Returns the loss of the connection, if any, which the state then need not report. */
+  private @Nullable IOException loss() {
+    return state.isLost() ? state.failure() : null;
+  }
+
   /** Waits until an instant, and tells whether the load ended first. */
   private boolean loadEndsBefore(long nanos) throws InterruptedException {
     CompletableFuture<Boolean> ended =
@@ -305,7 +340,7 @@ final class EventSource implements EventReader.Listener {
             .completeOnTimeout(false, nanos - System.nanoTime(), NANOSECONDS)
             .applyToEither(loadEnd, either -> loadEnd.isDone());
     try {
-      return isHeld ? state.iteration().forClient().pauseUntil(ended) : ended.get();
+      return isIdle ? state.iteration().forClient().pauseUntil(ended) : ended.get();
     } catch (ExecutionException e) {
       throw new IllegalStateException(e);
     }
@@ -313,13 +348,21 @@ final class EventSource implements EventReader.Listener {
 
   private void reconnect(End last) throws IOException, InterruptedException {
     countIncomplete(last);
-    if (state.isLost()) {
-      recordStream(last.nanos(), state.failure());
+    if (connection.hasStream() && state.isLost()) {
+      recordStream(last.nanos(), loss());
     }
     reconnects--;
     end = null;
-    finished = true; // if the call fails
-    connection.resume(last.parser().lastId());
+    finished = true; // if the call is interrupted
+    try {
+      connection.resume(last.parser().lastId());
+    } catch (IOException e) {
+      if (e instanceof ResponseDetails
+          || reconnects == 0) { // a browser gives up at a response, too
+        finish(System.nanoTime(), e);
+      }
+      end = new End(earlier(System.nanoTime(), deadline()), last.parser(), e);
+    }
     finished = false;
     if (endsWithLoad && loadEnd.isDone()) {
       state.closed();
@@ -333,7 +376,8 @@ final class EventSource implements EventReader.Listener {
     End last = end;
     if (last != null && state.isLost()) {
       finished = true;
-      recordStream(last.nanos(), last.failure()); // the state throws it
+      failure = last.failure(); // the state throws it
+      recordStream(last.nanos(), failure);
     } else {
       long now = System.nanoTime();
       finish(last != null ? last.nanos() : limit.isNormal() ? earlier(now, deadline()) : now, null);
@@ -349,9 +393,11 @@ final class EventSource implements EventReader.Listener {
     End last = end;
     if (last != null) {
       countIncomplete(last);
-    } else if (connection.hasStream()) {
-      Long closed = closedByLoad;
-      gaps.closed(state.recorder(), closed == null ? nanos : earlier(closed, nanos));
+    }
+    if (last == null && connection.hasStream()) {
+      recordSilence(nanos);
+    } else if (last != null && reconnects > 0) { // it was still to reconnect
+      recordSilence(earlier(System.nanoTime(), deadline()));
     }
     failure =
         cause == null && lacksEvents()
@@ -362,6 +408,11 @@ final class EventSource implements EventReader.Listener {
     if (failure != null) {
       throw failure;
     }
+  }
+
+  private void recordSilence(long until) {
+    Long closed = closedByLoad;
+    gaps.closed(state.recorder(), closed == null ? until : earlier(closed, until));
   }
 
   /** A user that joins just before the load ends may get no event from a healthy server. */
@@ -378,7 +429,7 @@ final class EventSource implements EventReader.Listener {
   }
 
   private void countIncomplete(End last) {
-    if (last.parser().isInEvent()) {
+    if (connection.hasStream() && last.parser().isInEvent()) {
       state.iteration().count("sse messages incomplete", 1);
     }
   }

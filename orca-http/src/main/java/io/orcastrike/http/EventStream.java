@@ -26,7 +26,7 @@ import java.util.NoSuchElementException;
  *
  * <p>Unread events are kept up to 10 MB, or a higher {@code maxBody}, at 100 bytes extra each. Then
  * the oldest are dropped and counted. Once the test has called {@link #hasNext}, the server is held
- * back instead.
+ * back instead, until the next wait or the end of the iteration.
  *
  * <p>Used by one thread at a time.
  */
@@ -137,10 +137,11 @@ public final class EventStream implements Conversation<EventStream.Event> {
   /**
    * Sends the call again, with {@code Last-Event-ID}, when the test reads, waits or holds and finds
    * that the stream has ended or was lost. It first waits for the server's {@code retry} time, or 3
-   * s. Status 204 ends the stream, and a failed call fails it. A loss still counts as one, but does
-   * not fail the iteration.
+   * s. Status 204 ends the stream, and a rejected response fails it. A call without a response is a
+   * failed step, and uses up one reconnect. A loss still counts as one, but does not fail the
+   * iteration.
    *
-   * <p>A kept stream is reopened by {@link Http#keep} instead.
+   * <p>{@link Http#keep} reconnects, too. Once no reconnect is left, it opens a new stream.
    *
    * @param max how many more times; 0 by default
    * @throws IllegalArgumentException if it is negative, or the request body cannot be resent
@@ -214,6 +215,10 @@ public final class EventStream implements Conversation<EventStream.Event> {
   @Override
   public void close() throws IOException {
     state().close();
+  }
+
+  void resume() throws IOException, InterruptedException {
+    source.resume();
   }
 
   ConversationState<Event> state() {

@@ -96,16 +96,20 @@ public final class Http implements AutoCloseable {
 
   /**
    * Returns an event stream that the user keeps across iterations, and that is closed when the user
-   * ends. Call this in each iteration that uses the stream.
+   * ends. Call this in each iteration that uses the stream. One that has ended or was lost is
+   * resumed while it has {@linkplain EventStream#reconnects reconnects} left.
    *
    * @param name tells the user's streams apart
-   * @param opener opens the stream: on first use, and again after it has ended
+   * @param opener opens the stream: on first use, and again after it has ended for good
    * @throws IOException if the stream was lost unnoticed; the next call opens a new one
    * @throws Exception what the opener threw
    */
   public EventStream keep(Iteration iteration, String name, Callable<EventStream> opener)
       throws Exception {
-    return UserConversations.keep(iteration, List.of(this, name), opener, EventStream::state);
+    EventStream stream =
+        UserConversations.keep(iteration, List.of(this, name), opener, EventStream::state);
+    stream.resume();
+    return stream;
   }
 
   /**

@@ -34,7 +34,7 @@ public final class HttpCall {
   private static final String JSON = "application/json";
   private static final int[] NONE = {};
 
-  private final HttpUser user;
+  private HttpUser user;
   private final @Nullable String step;
   private final BuiltCall built;
   private List<HeaderField> headers = List.of();
@@ -357,8 +357,9 @@ public final class HttpCall {
     return this;
   }
 
-  /** Sets the id after which an event stream resumes; an empty one is not sent. */
-  void resumeAfter(String id) {
+  /** Sets the session and the last id with which an event stream resumes; the id may be empty. */
+  void resume(HttpUser current, String id) {
+    user = current;
     headers.removeIf(field -> field.is("Last-Event-ID"));
     headerIfAbsent(
         "Last-Event-ID", id.isEmpty() ? null : new String(id.getBytes(UTF_8), ISO_8859_1));

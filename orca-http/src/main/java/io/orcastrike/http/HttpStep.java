@@ -28,7 +28,11 @@ final class HttpStep {
   Response run() throws IOException, InterruptedException {
     String name = call.step() == null ? route.name() : call.step();
     try {
-      Response received = iteration.step(name, this::exchange);
+      iteration.step(name, this::exchangeUnlessCancelled);
+      Response received = response;
+      if (received == null) {
+        throw new InterruptedException("the call was cancelled");
+      }
       received.decode(); // outside the step's timing
       return received;
     } catch (IOException | InterruptedException | RuntimeException e) {
@@ -41,7 +45,19 @@ final class HttpStep {
     }
   }
 
-  private Response exchange() throws IOException, InterruptedException {
+  /** A test that stops waiting for the late headers of an event stream does not fail the step. */
+  private void exchangeUnlessCancelled() throws IOException, InterruptedException {
+    try {
+      exchange();
+    } catch (IOException | InterruptedException e) {
+      EventCall events = call.eventCall();
+      if (response != null || events == null || !events.isCancelled()) {
+        throw e;
+      }
+    }
+  }
+
+  private void exchange() throws IOException, InterruptedException {
     Response received = send();
     response = received;
     iteration.forClient().note(received::summary);
@@ -69,7 +85,6 @@ final class HttpStep {
       iteration.check("resources loaded", isWhole);
     }
     exchange.parts().endStep(iteration);
-    return received;
   }
 
   /** Sends the call, and once more if its access token was rejected. */

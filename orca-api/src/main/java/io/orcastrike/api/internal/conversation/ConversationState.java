@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ public final class ConversationState<M> {
   private volatile @Nullable ConnectionRecorder recorder;
   private volatile CompletableFuture<End> end = new CompletableFuture<>();
   private volatile Closeable goodbye = () -> {};
+  private volatile BooleanSupplier resumable = () -> false;
   private volatile boolean kept;
   private volatile boolean expired;
 
@@ -55,6 +57,16 @@ public final class ConversationState<M> {
   /** Sets how {@link #close} ends the connection. It runs once, even if that has already ended. */
   public void onClose(Closeable action) {
     goodbye = action;
+  }
+
+  /** Sets when a kept conversation reconnects by itself, instead of being replaced. */
+  public void resumableIf(BooleanSupplier condition) {
+    resumable = condition;
+  }
+
+  /** Tells whether the condition of {@link #resumableIf} holds. */
+  public boolean isResumable() {
+    return resumable.getAsBoolean();
   }
 
   /** Counts a connection as opened: the first, or one that replaces a connection that has ended. */
@@ -249,7 +261,14 @@ public final class ConversationState<M> {
   void continueIn(Iteration next) {
     kept = true;
     iteration = next;
-    next.forClient().onEnd(this::reportLoss);
+    next.forClient().onEnd(this::leaveIteration);
+  }
+
+  private void leaveIteration() throws IOException {
+    buffer.stopIterating(); // the test may never read on
+    if (!isResumable()) {
+      reportLoss();
+    }
   }
 
   /** Counts a reconnect for a conversation that is being replaced. */

@@ -25,7 +25,7 @@ public final class UserConversations {
       throws Exception {
     // Newer than the state that the opener creates, such as a pool, and so closed before it.
     Kept<T> kept = iteration.userState(key, () -> new Kept<>(opener.call(), stateOf));
-    if (kept.state().isKept() && !kept.state().isOpen()) {
+    if (kept.state().isKept() && !kept.state().isOpen() && !kept.state().isResumable()) {
       ConversationState<?> ended = kept.state();
       ended.close();
       kept.conversation = opener.call();

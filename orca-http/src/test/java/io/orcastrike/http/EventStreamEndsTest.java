@@ -1,0 +1,294 @@
+package io.orcastrike.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpExchange;
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.result.IterationEvent;
+import io.orcastrike.testkit.FakeIteration;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Event streams that reconnect, are kept, or end with the load. */
+@Timeout(60)
+class EventStreamEndsTest {
+  private static final String TYPE = "text/event-stream";
+  private static final String GAP = "s > event gap";
+
+  private final FakeIteration it = new FakeIteration().withHold(ofMinutes(2));
+  private final FakeIteration first = new FakeIteration(1).withHold(ofMinutes(2));
+  private final Semaphore proceed = new Semaphore(0);
+  private final Target target = new Target();
+  private final Http http = Protocol.to(target.url()).connectionsPerUser(2).open();
+
+  EventStreamEndsTest() throws IOException {}
+
+  @AfterEach
+  void stop() {
+    try {
+      it.close();
+    } finally {
+      proceed.release(100); // the server waits for its handlers
+      http.close();
+      target.close();
+    }
+  }
+
+  @Test
+  void resumesKeptStreamInLaterIteration() throws Exception {
+    serveUntilCut();
+    EventStream stream = keep(first, each -> each.reconnects(1));
+    assertThat(stream.next().data()).isEqualTo("1");
+    cut(stream);
+    first.close();
+
+    assertThat(keep(it, each -> each)).isSameAs(stream);
+    assertThat(target.last().header("Last-Event-ID")).isEqualTo("1");
+    assertThat(stream.next().data()).isEqualTo("2");
+    assertThat(first.lostConnections()).hasSize(1);
+    assertThat(it.steps()).containsOnlyOnce("s");
+    assertThat(it.counters()).containsEntry("sse reconnects", 1L);
+
+    cut(stream);
+    assertThatIOException().isThrownBy(() -> keep(it, each -> each)).withMessageContaining("broke");
+    assertThat(keep(it, each -> each)).isNotSameAs(stream);
+    assertThat(target.last().header("Last-Event-ID")).isNull();
+  }
+
+  @Test
+  void reconnectsKeptStreamWhileReading() throws Exception {
+    serve("retry: 1\nid: 7\ndata: 1\n\n");
+    assertThat(EventStreamTest.all(keep(it, each -> each.reconnects(2)))).hasSize(3);
+    assertThat(target.last().header("Last-Event-ID")).isEqualTo("7");
+  }
+
+  @Test
+  void reconnectsAfterCallWithoutResponse() throws Exception {
+    serve("retry: 1\nid: 1\ndata: 1\n\ndata: half");
+    EventStream stream = call(it).events("GET", "/s").reconnects(2);
+    target.on(
+        "/s",
+        exchange -> {
+          if (it.failedSteps().isEmpty()) {
+            throw new IOException("restarting");
+          }
+          Target.answer(exchange, 200, "data: 2\n\n", "Content-Type", TYPE);
+        });
+    assertThat(EventStreamTest.all(stream)).containsExactly("1", "2");
+    assertThat(target.last().header("Last-Event-ID")).isEqualTo("1");
+    assertThat(it.failedSteps()).containsExactly("s");
+    assertThat(it.counters()).containsEntry("sse messages incomplete", 1L);
+  }
+
+  @Test
+  void failsWhenRefusedCallsHaveUsedUpAllReconnects() throws Exception {
+    serve("retry: 1\ndata: 1\n\n");
+    EventStream stream = call(it).events("GET", "/s").reconnects(3);
+    until(() -> !stream.isOpen());
+    target.close();
+    assertThatIOException().isThrownBy(stream::hold);
+    assertThat(it.failedSteps()).containsExactly("s", "s", "s");
+    assertThat(it.lostConnections()).isEmpty();
+  }
+
+  @Test
+  void stopsReconnectingAtErrorStatus() throws Exception {
+    serve("retry: 1\ndata: 1\n\n");
+    EventStream stream = call(it).events("GET", "/s").reconnects(3);
+    target.on("/s", exchange -> Target.answer(exchange, 503, ""));
+    assertThatThrownBy(stream::hold).isInstanceOf(HttpStatusException.class);
+    assertThat(target.asked()).hasSize(2);
+  }
+
+  @Test
+  void endsHoldBeforeLateHeadersWithoutFailure() throws Exception {
+    target.on("/s", exchange -> awaitProceed());
+    try (EventStream stream = call(it).lateHeaders(ofMillis(1)).events("GET", "/s")) {
+      it.endLoad();
+      stream.hold();
+    }
+    assertThat(it.steps()).contains("s");
+    assertThat(it.failedSteps()).isEmpty();
+  }
+
+  @Test
+  void endsWithLoadBeforeLateHeadersWithoutFailure() throws Exception {
+    target.on("/s", exchange -> awaitProceed());
+    EventStream stream = call(it).lateHeaders(ofMillis(1)).events("GET", "/s").endWithLoad();
+    it.endLoad();
+    assertThat(stream.hasNext()).isFalse();
+    assertThat(it.failedSteps()).isEmpty();
+  }
+
+  @Test
+  void countsSilenceDuringLastRetryDelayAsGap() throws Exception {
+    serve("retry: 600000\ndata: 1\n\n");
+    EventStream stream = call(it).events("GET", "/s").reconnects(1);
+    until(() -> !stream.isOpen());
+    it.endLoad();
+    stream.hold();
+    assertThat(it.steps()).containsOnlyOnce(GAP);
+  }
+
+  @Test
+  void endsSilenceWhenLoadEnds() throws Exception {
+    serveUntilCut();
+    long begin = System.nanoTime();
+    EventStream stream = call(it).events("GET", "/s").endWithLoad();
+    stream.next();
+    it.endLoad();
+    long untilEnd = System.nanoTime() - begin;
+    until(() -> System.nanoTime() - begin > 2 * untilEnd);
+    assertThat(stream.hasNext()).isFalse();
+    assertThat(it.events())
+        .filteredOn(each -> each instanceof IterationEvent.Step step && step.name().equals(GAP))
+        .map(each -> ((IterationEvent.Step) each).duration())
+        .singleElement()
+        .matches(gap -> gap.compareTo(Duration.ofNanos(untilEnd)) <= 0);
+  }
+
+  @Test
+  void endsKeptStreamWithLoadInLaterIteration() throws Exception {
+    serveUntilCut();
+    keep(first, EventStream::endWithLoad).next();
+    first.close();
+    it.endLoad();
+    assertThat(keep(it, each -> each).hasNext()).isFalse();
+    assertThat(target.asked()).hasSize(1);
+  }
+
+  @Test
+  void pausesForRetryDelayWhileHeld() throws Exception {
+    serve("retry: 1\ndata: 1\n\n");
+    AtomicInteger pauses = new AtomicInteger();
+    ClientIteration client =
+        route(
+            ClientIteration.class,
+            method -> {
+              pauses.addAndGet(method.equals("pauseUntil") ? 1 : 0);
+              return it.forClient();
+            });
+    Iteration counting =
+        (Iteration)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Iteration.class},
+                (proxy, method, values) ->
+                    method.getName().equals("forClient") ? client : method.invoke(it, values));
+    call(counting).events("GET", "/s").reconnects(1).hold();
+    assertThat(pauses).as("two connections, and the delay between them").hasValue(3);
+  }
+
+  @Test
+  void readsKeptStreamOnAfterIterationThatTookAnEvent() throws Exception {
+    target.on(
+        "/s",
+        exchange -> {
+          send(exchange, "data: 1\n\n");
+          awaitProceed();
+          byte[] large = ("data: " + "x".repeat(1_000_000) + "\n\n").getBytes(UTF_8);
+          for (int i = 0; i < 12; i++) {
+            exchange.getResponseBody().write(large);
+          }
+        });
+    EventStream stream = keep(first, each -> each);
+    stream.next();
+    first.close();
+    cut(stream);
+    assertThat(first.lostConnections()).hasSize(1);
+    assertThat(first.counters()).containsKey("sse messages dropped");
+  }
+
+  @Test
+  void throwsFromEveryHoldAfterLoss() throws Exception {
+    serveUntilCut();
+    EventStream stream = call(it).events("GET", "/s");
+    cut(stream);
+    assertThatIOException().isThrownBy(stream::hold).withMessageContaining("broke");
+    assertThatIOException().isThrownBy(stream::hold).withMessageContaining("broke");
+  }
+
+  private HttpCall call(Iteration iteration) {
+    return http.user(iteration).step("s");
+  }
+
+  /** Keeps a stream in an iteration that has the same user as {@link #it}. */
+  private EventStream keep(FakeIteration in, Function<EventStream, EventStream> options)
+      throws Exception {
+    Iteration shared = route(Iteration.class, method -> method.equals("userState") ? it : in);
+    return http.keep(shared, "s", () -> options.apply(call(shared).events("GET", "/s")));
+  }
+
+  /** Returns an object that passes each call on to the receiver for the method's name. */
+  private static <T> T route(Class<T> type, Function<String, T> receiver) {
+    return type.cast(
+        Proxy.newProxyInstance(
+            type.getClassLoader(),
+            new Class<?>[] {type},
+            (proxy, method, values) -> {
+              try {
+                return method.invoke(receiver.apply(method.getName()), values);
+              } catch (InvocationTargetException e) {
+                throw e.getCause();
+              }
+            }));
+  }
+
+  private void serve(String body) {
+    target.on("/s", exchange -> Target.answer(exchange, 200, body, "Content-Type", TYPE));
+  }
+
+  /** Serves the number of the request as an event, and then waits for {@link #cut}. */
+  private void serveUntilCut() {
+    target.on(
+        "/s",
+        exchange -> {
+          send(exchange, "retry: 1\nid: %s\ndata: %1$s\n\n".formatted(target.asked().size()));
+          awaitProceed();
+        });
+  }
+
+  /** Begins a response that announces more bytes than it will have. */
+  private static void send(HttpExchange exchange, String text) throws IOException {
+    exchange.getResponseHeaders().add("Content-Type", TYPE);
+    exchange.sendResponseHeaders(200, 100_000_000);
+    exchange.getResponseBody().write(text.getBytes(UTF_8));
+    exchange.getResponseBody().flush();
+  }
+
+  private void cut(EventStream stream) {
+    proceed.release();
+    until(() -> !stream.isOpen());
+  }
+
+  private void awaitProceed() throws IOException {
+    try {
+      assertThat(proceed.tryAcquire(2, TimeUnit.MINUTES)).isTrue();
+    } catch (InterruptedException e) {
+      throw new IOException(e);
+    }
+  }
+
+  private static void until(BooleanSupplier condition) {
+    while (!condition.getAsBoolean()) {
+      assertThat(Thread.interrupted()).isFalse();
+      Thread.yield();
+    }
+  }
+}
