@@ -219,8 +219,11 @@ final class Connection implements WebSocketChannel.Events {
 
   private void failListener(String message, @Nullable Throwable cause) {
     End failure = new End(Kind.ABORTED, 0, "", message, "", cause);
+    End onWire = end.get();
     if (!state.isOpen()) {
       lateFailure = failure;
+    } else if (onWire != null && onWire.kind() == Kind.LOST) {
+      state.recorder().lost(onWire.reason()); // its report is dropped with the backlog
     }
     endNow(failure);
   }

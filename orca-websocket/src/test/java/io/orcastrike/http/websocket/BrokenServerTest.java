@@ -236,6 +236,24 @@ class BrokenServerTest {
   }
 
   @Test
+  void countsLossThatWaitsBehindFailingListener() throws Exception {
+    try (Client client = new Client(serve(""))) {
+      WebSocket socket = client.open("/");
+      socket.onText(
+          any -> true,
+          text -> {
+            while (!socket.connection().isEnded()) {
+              Thread.yield();
+            }
+            throw new IllegalStateException("broken listener");
+          });
+      accepted.getFirst().getOutputStream().write(HexFormat.of().parseHex("810161880203f3"));
+      assertThatThrownBy(socket::hold).hasMessageContaining("broken listener");
+      assertThat(client.iteration.lostConnections()).containsExactly("close code 1011");
+    }
+  }
+
+  @Test
   void countsNoLossForFailureOfTheClient() throws Exception {
     try (Client client = new Client(serve(""))) {
       WebSocket socket = client.open("/");
