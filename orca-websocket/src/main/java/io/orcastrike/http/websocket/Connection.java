@@ -272,11 +272,12 @@ final class Connection implements WebSocketChannel.Events {
         return;
       }
       listeners.then(this::sayGoodbye); // after their replies to what has arrived
-      if (!awaitFinished(deadline) && saidGoodbye) {
+      boolean awaitsAnswer = !awaitFinished(deadline) && saidGoodbye;
+      if (awaitsAnswer) {
         deadline = answerDeadline;
         awaitFinished(deadline);
       }
-      if (saidGoodbye && !isEnded() && !listeners.isPaused()) {
+      if (awaitsAnswer && !isEnded() && !listeners.isPaused()) {
         String goodbye = stomp == null ? "the close frame" : "STOMP DISCONNECT or the close frame";
         String message = "did not answer %s within %s".formatted(goodbye, timeout());
         endNow(new End(Kind.LOST, LOST, "close not answered", message));
