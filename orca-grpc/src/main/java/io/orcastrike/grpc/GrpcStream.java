@@ -98,7 +98,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
       state.iteration().forClient().trace(trace);
     }
     state.onClose(this::cancel);
-    state.iteration().forClient().onEnd(this::awaitStatus);
+    state.iteration().forClient().onEnd(this::awaitStatusUnlessKept);
     connection.started(state.iteration());
     call.start(new Arrivals(), headers);
     call.request(1);
@@ -208,6 +208,12 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
   public void close() throws IOException {
     awaitStatus();
     state.close();
+  }
+
+  private void awaitStatusUnlessKept() {
+    if (!state.isKept()) {
+      awaitStatus();
+    }
   }
 
   /** Cancelling at once would hide how the server answers what the test has sent. */
