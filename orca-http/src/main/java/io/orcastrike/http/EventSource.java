@@ -377,6 +377,7 @@ final class EventSource implements EventReader.Listener {
     if (last != null && state.isLost()) {
       finished = true;
       failure = last.failure(); // the state throws it
+      recordOutage();
       recordStream(last.nanos(), failure);
     } else {
       long now = System.nanoTime();
@@ -393,11 +394,9 @@ final class EventSource implements EventReader.Listener {
     End last = end;
     if (last != null) {
       countIncomplete(last);
-    }
-    if (last == null && connection.hasStream()) {
+      recordOutage();
+    } else if (connection.hasStream()) {
       recordSilence(nanos);
-    } else if (last != null && reconnects > 0) { // it was still to reconnect
-      recordSilence(earlier(System.nanoTime(), deadline()));
     }
     failure =
         cause == null && lacksEvents()
@@ -407,6 +406,13 @@ final class EventSource implements EventReader.Listener {
     recordStream(nanos, failure);
     if (failure != null) {
       throw failure;
+    }
+  }
+
+  /** Records the silence of a stream that ends while it has yet to reconnect. */
+  private void recordOutage() {
+    if (reconnects > 0) {
+      recordSilence(earlier(System.nanoTime(), deadline()));
     }
   }
 

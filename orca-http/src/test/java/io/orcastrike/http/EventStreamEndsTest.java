@@ -147,6 +147,16 @@ class EventStreamEndsTest {
   }
 
   @Test
+  void countsSilenceOfLostStreamThatIsClosedBeforeReconnecting() throws Exception {
+    serveUntilCut();
+    EventStream stream = call(it).events("GET", "/s").reconnects(1);
+    stream.next();
+    cut(stream);
+    assertThatIOException().isThrownBy(stream::close).withMessageContaining("broke");
+    assertThat(it.steps()).containsOnlyOnce(GAP);
+  }
+
+  @Test
   void endsSilenceWhenLoadEnds() throws Exception {
     serveUntilCut();
     long begin = System.nanoTime();
