@@ -357,8 +357,8 @@ final class EventSource implements EventReader.Listener {
     try {
       connection.resume(last.parser().lastId());
     } catch (IOException e) {
-      if (e instanceof ResponseDetails
-          || reconnects == 0) { // a browser gives up at a response, too
+      boolean isRejected = e instanceof ResponseDetails; // a browser then gives up, too
+      if (isRejected || reconnects == 0) {
         finish(System.nanoTime(), e);
       }
       end = new End(earlier(System.nanoTime(), deadline()), last.parser(), e);

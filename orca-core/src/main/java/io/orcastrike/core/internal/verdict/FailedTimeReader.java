@@ -39,8 +39,8 @@ final class FailedTimeReader implements MetricReader {
       // A user's iteration takes the same time of the load, whether or not it ran in a pause.
       double end = middle - clock.pausedBefore(middle - micros / 1e6);
       double afterLoad = Math.max(0, end - LoadClock.end(schedule));
-      // A measured iteration that holds may also have begun in the warm-up. The others must not be
-      // clipped, so theirs is the end of the second.
+      // An iteration that holds is measured even if it began in the warm-up, which is cut off here.
+      // Counting up to the end of the second leaves all other measured iterations whole.
       double latest = series.key().warmUp() ? end : end + 0.5;
       double measured = Math.min(micros / 1e6, latest - Selection.warmUpEnd(schedule));
       double seconds = Math.max(0, measured - afterLoad);

@@ -103,9 +103,10 @@ final class LostConnectionsReader implements MetricReader {
   private Sample sampleOf(MetricsAggregator counts) {
     Group worst = worst(counts);
     Sample sample = Sample.of(worst.lost(), worst.opened());
-    long its = worst.lost() - blamed(worst);
-    // Without a certain breach, the other losses may have a high share but are too few to count.
-    sample.excused = (double) (its > 0 && certainBreach(counts).isEmpty() ? worst.lost() : its);
+    long afterFreeze = worst.lost() - blamed(worst);
+    // The remaining losses must not fail the threshold by their share if they are too few to count.
+    boolean isInDoubt = afterFreeze > 0 && certainBreach(counts).isEmpty();
+    sample.excused = (double) (isInDoubt ? worst.lost() : afterFreeze);
     return sample;
   }
 

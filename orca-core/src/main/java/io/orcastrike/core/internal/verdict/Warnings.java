@@ -57,8 +57,8 @@ final class Warnings {
 
   /**
    * Returns a warning for each protocol whose server ended so many held connections that, as
-   * losses, they would fail the run. A majority would be too many: users connect again, so a server
-   * that closes every socket once has ended only half of them.
+   * losses, they would fail the run. Requiring a majority would miss a server that closes every
+   * socket once, since the users connect again.
    */
   static List<Notice> endedHolds(Measurements run) {
     Map<String, Long> opened = new TreeMap<>();
