@@ -97,7 +97,8 @@ public final class Http implements AutoCloseable {
   /**
    * Returns an event stream that the user keeps across iterations, and that is closed when the user
    * ends. Call this in each iteration that uses the stream. One that has ended or was lost is
-   * resumed while it has {@linkplain EventStream#reconnects reconnects} left.
+   * resumed while it has {@linkplain EventStream#reconnects reconnects} left, unless it has {@link
+   * HttpCall#lateHeaders}.
    *
    * @param name tells the user's streams apart
    * @param opener opens the stream: on first use, and again after it has ended for good
