@@ -53,7 +53,7 @@ final class CallFailure extends IOException implements ResponseDetails {
     Throwable cause = status.getCause();
     if (cause == null) {
       return String.valueOf(status.getDescription()).startsWith("Network closed")
-          ? "; if the server uses TLS, remove plaintext()"
+          ? "; the server has gone down, or it uses TLS and the client has plaintext()"
           : "";
     }
     if (cause instanceof ConnectException) {

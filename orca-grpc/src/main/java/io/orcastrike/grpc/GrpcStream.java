@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>OK and the {@linkplain GrpcChannel#expect expected} codes end it normally; any other status is
- * a loss. Closing cancels it. Of the messages that no wait has taken, the newest 1,000 are kept, up
- * to 1 MiB.
+ * a loss. Closing cancels it; if the last message is still unanswered, closing first does as {@link
+ * #halfClose}. Of the messages that no wait has taken, the newest 1,000 are kept, up to 1 MiB.
  *
  * <p>Safe for use by many threads, if one at a time sends.
  *
@@ -66,6 +66,9 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
   private volatile @Nullable Status refusal;
 
   private volatile boolean halfClosed;
+
+  /** Whether nothing has arrived since the test last sent a message. */
+  private volatile boolean unanswered;
 
   GrpcStream(
       Iteration iteration,
@@ -144,6 +147,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
       if (!isWritable()) {
         return false;
       }
+      unanswered = true;
       call.sendMessage(message);
     }
     requireNonNull(recorder).sent();
@@ -216,9 +220,10 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
     }
   }
 
-  /** Cancelling at once would hide how the server answers what the test has sent. */
+  /** Cancelling at once would discard what the test has sent, or hide how the server answers it. */
   private void awaitStatus() {
-    if (halfClosed && !method.getType().clientSendsOneMessage()) {
+    if ((halfClosed || unanswered) && !method.getType().clientSendsOneMessage()) {
+      halfClose();
       try {
         await(() -> !state.isOpen(), OpenCalls.STATUS_WAIT);
       } catch (InterruptedException e) {
@@ -263,6 +268,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
     @Override
     public void onMessage(R content) {
       Message<R> message = sizes.arrived(content);
+      unanswered = false;
       opened().received(message.arrived());
       if (state.buffer().offer(message)) {
         call.request(1);

@@ -64,13 +64,16 @@ class StreamsTest {
     assertThat(it.lostConnections()).containsExactly("INTERNAL");
   }
 
-  @Test
-  void reportsStatusOfHalfClosedStreamThatNobodyAwaits() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void reportsStatusAfterMessageThatNobodyAwaits(boolean halfCloses) throws Exception {
     stub(channel, "a").next(); // connects, and loads the classes
     channel.cancelStreams();
     GrpcStream<String, String> stream = channel.stream(BOTH);
     stream.send("INTERNAL");
-    stream.halfClose();
+    if (halfCloses) {
+      stream.halfClose();
+    }
 
     assertThatThrownBy(it::close).hasStackTraceContaining("INTERNAL");
     assertThat(it.lostConnections()).containsExactly("INTERNAL");
