@@ -359,6 +359,7 @@ final class EventSource implements EventReader.Listener {
     } catch (IOException e) {
       boolean isRejected = e instanceof ResponseDetails; // a browser then gives up, too
       if (isRejected || reconnects == 0) {
+        recordSilence(earlier(System.nanoTime(), deadline()));
         finish(System.nanoTime(), e);
       }
       end = new End(earlier(System.nanoTime(), deadline()), last.parser(), e);

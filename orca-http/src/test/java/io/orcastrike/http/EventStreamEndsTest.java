@@ -114,6 +114,7 @@ class EventStreamEndsTest {
     target.on("/s", exchange -> Target.answer(exchange, 503, ""));
     assertThatThrownBy(stream::hold).isInstanceOf(HttpStatusException.class);
     assertThat(target.asked()).hasSize(2);
+    assertThat(it.steps()).containsOnlyOnce(GAP);
   }
 
   @Test
