@@ -303,7 +303,7 @@ class ArchitectureTest {
             AffectedWrites ExampleWrite Period CheckResult Delivery Distribution Bucket \
             DistributionBuilder DroneLoss Example ErrorKey GeneratorDelay LockedFile Notice Steering \
             SeriesKey SteeringEvent TargetMetric TargetSeries TimeSeries Point TimeShare Totals Dropped \
-            Step Check Exchange Trace Pause Write Count Value Connection Reason\
+            Step Check Exchange Trace Pause Write Count Value Connection Reason Stack Frame\
             """
                 .split(" "));
     assertThat(all.that(resideInAnyPackage(ORCA + "report.capacity", ORCA + "report.compare")))

@@ -29,6 +29,8 @@ public record Notice(Kind kind, String subject, String text, String explanation)
     STEERING,
     /** A probe had a problem. */
     PROBE,
+    /** The probes found a leak in the target, or nothing that explains a slow run. */
+    DIAGNOSIS,
     /** A sink failed or is missing data. */
     SINK
   }

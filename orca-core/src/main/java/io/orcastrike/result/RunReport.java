@@ -91,6 +91,9 @@ public interface RunReport {
   /** Returns what coincided with slow responses, the most important first; at most three. */
   List<Finding> findings();
 
+  /** Returns a profile for each JVM whose request threads were sampled. */
+  List<Profile> profiles();
+
   /** Returns the commands that changed the run, or were refused, in order. */
   List<SteeringEvent> steering();
 

@@ -33,6 +33,15 @@ public record TargetMetric(String source, String name, Kind kind, String descrip
     PAUSED,
     /** A share of a capacity, 0 to 1. */
     SHARE,
+    /**
+     * The share of the heap, 0 to 1, that is in use after a collection that included the old
+     * generation.
+     */
+    RETAINED_SHARE,
+    /** A size in bytes that levels off under a steady load, unless the target leaks. */
+    RETAINED_BYTES,
+    /** A number of things that levels off in the same way, such as open files. */
+    RETAINED_COUNT,
     /** A size in bytes. */
     BYTES,
     /** A rate per second. */

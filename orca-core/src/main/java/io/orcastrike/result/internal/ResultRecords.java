@@ -17,6 +17,7 @@ public final class ResultRecords {
           FindingData.class,
           IntervalData.class,
           LedgerResultData.class,
+          ProfileData.class,
           ProgressData.class,
           RatesData.class,
           RunInfoData.class,

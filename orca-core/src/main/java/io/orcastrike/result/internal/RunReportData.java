@@ -11,6 +11,7 @@ import io.orcastrike.result.Finding;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.Notice;
+import io.orcastrike.result.Profile;
 import io.orcastrike.result.Rates;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
@@ -56,6 +57,7 @@ public record RunReportData(
     List<TimeSeries> timeSeries,
     List<TargetSeries> targetSeries,
     List<Finding> findings,
+    List<Profile> profiles,
     List<SteeringEvent> steering,
     List<Delivery> deliveries,
     List<Notice> warnings)
@@ -80,6 +82,7 @@ public record RunReportData(
     timeSeries = List.copyOf(timeSeries);
     targetSeries = List.copyOf(targetSeries);
     findings = List.copyOf(findings);
+    profiles = List.copyOf(profiles);
     steering = List.copyOf(steering);
     deliveries = List.copyOf(deliveries);
     warnings = List.copyOf(warnings);

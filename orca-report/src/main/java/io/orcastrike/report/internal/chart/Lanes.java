@@ -77,14 +77,14 @@ public record Lanes(int step, int cells, List<Lane> all, int open, int omitted) 
 
     /** Tells whether its values are shown in percent. */
     public boolean isShare() {
-      return metric().kind() == Kind.PAUSED || metric().kind() == Kind.SHARE;
+      return List.of(Kind.PAUSED, Kind.SHARE, Kind.RETAINED_SHARE).contains(metric().kind());
     }
 
     /** Returns what follows a value. */
     public String unit() {
       return switch (metric().kind()) {
-        case PAUSED, SHARE -> "%";
-        case BYTES -> BYTES.get(magnitude());
+        case PAUSED, SHARE, RETAINED_SHARE -> "%";
+        case BYTES, RETAINED_BYTES -> BYTES.get(magnitude());
         case RATE -> "/s";
         case WAITING, RUNNING, NUMBER -> "";
       };
@@ -97,8 +97,8 @@ public record Lanes(int step, int cells, List<Lane> all, int open, int omitted) 
 
     private double scale() {
       return switch (metric().kind()) {
-        case PAUSED, SHARE -> 100;
-        case BYTES -> Math.pow(1024, -magnitude());
+        case PAUSED, SHARE, RETAINED_SHARE -> 100;
+        case BYTES, RETAINED_BYTES -> Math.pow(1024, -magnitude());
         case WAITING, RUNNING, RATE, NUMBER -> 1;
       };
     }

@@ -1,0 +1,68 @@
+package io.orcastrike.result;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Where the request threads of one JVM spent their wall-clock time, from thread dumps after the
+ * warm-up. A stack's samples divided by the dumps give the average number of threads in it.
+ *
+ * <p>In a run that was not slow, all seconds count as fast. Otherwise, seconds that were neither
+ * clearly slow nor clearly fast are left out.
+ *
+ * <p>Immutable.
+ */
+public interface Profile {
+  /** Returns the JVM, as in {@link TargetMetric#source}. */
+  String source();
+
+  /** Returns how many dumps of the slow seconds the profile has. */
+  int slowDumps();
+
+  /** Returns how many dumps of the fast seconds the profile has. */
+  int fastDumps();
+
+  /** Returns the share of the time, 0 to 1, for which the dumps paused the JVM. */
+  double pausedShare();
+
+  /** Returns the longest pause for a dump, which the highest percentiles may include. */
+  Duration longestPause();
+
+  /**
+   * Returns at most 200 stacks, those with the most threads first. If there were more, the last one
+   * has no frames and stands for all the rest.
+   */
+  List<Stack> stacks();
+
+  /**
+   * Request threads that were doing the same in the same place.
+   *
+   * @param frames outermost first. Between two frames of the application, each library has only the
+   *     frame by which it was entered. Direct recursion has one frame
+   * @param activity such as {@code running} or {@code waiting for PostgreSQL}
+   * @param slow how many threads had this stack, summed over the dumps of the slow seconds
+   * @param fast the same for the fast seconds
+   */
+  record Stack(List<Frame> frames, String activity, long slow, long fast) {
+    /** Copies the frames. */
+    public Stack {
+      frames = List.copyOf(frames);
+    }
+  }
+
+  /**
+   * A method on a stack.
+   *
+   * @param type the full name of its class
+   * @param method its name; for a lambda, that of the method that contains it
+   * @param line in the source file; 0 if it is unknown, and for a library
+   * @param application whether it is the application's own code, or else a library's or the JDK's
+   */
+  record Frame(String type, String method, int line, boolean application) {
+    /** Returns a short name, such as {@code Cart.add (line 12)}. */
+    public String label() {
+      String name = type.substring(type.lastIndexOf('.') + 1).replace('$', '.') + "." + method;
+      return line > 0 ? name + " (line " + line + ")" : name;
+    }
+  }
+}

@@ -1,0 +1,20 @@
+package io.orcastrike.result.internal;
+
+import io.orcastrike.result.Profile;
+import java.time.Duration;
+import java.util.List;
+
+/** The implementation of {@link Profile}. */
+public record ProfileData(
+    String source,
+    int slowDumps,
+    int fastDumps,
+    double pausedShare,
+    Duration longestPause,
+    List<Stack> stacks)
+    implements Profile {
+  /** Copies the stacks. */
+  public ProfileData {
+    stacks = List.copyOf(stacks);
+  }
+}
