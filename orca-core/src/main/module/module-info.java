@@ -26,6 +26,8 @@ module io.orcastrike.core {
       io.orcastrike.testkit;
   exports io.orcastrike.core.internal.metrics to
       io.orcastrike.probes;
+  exports io.orcastrike.core.internal.profile to
+      io.orcastrike.probes;
   exports io.orcastrike.core.internal.net to
       io.orcastrike.elasticsearch,
       io.orcastrike.maven,

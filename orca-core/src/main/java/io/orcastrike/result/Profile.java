@@ -29,7 +29,7 @@ public interface Profile {
   Duration longestPause();
 
   /**
-   * Returns at most 200 stacks, those with the most threads first. If there were more, the last one
+   * Returns at most 200 stacks, the most frequent first. If there were more, the last one
    * has no frames and stands for all the rest.
    */
   List<Stack> stacks();

@@ -283,6 +283,7 @@ public final class Leader {
     probes.stop();
     if (load.isPresent()) {
       takeFromProbes(load.get());
+      load.get().results().add(probes.takeDumps());
       load.get().end();
       log.sync();
     }

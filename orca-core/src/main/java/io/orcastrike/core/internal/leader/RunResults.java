@@ -8,9 +8,10 @@ import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.RunAggregator;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.Unfinished;
-import io.orcastrike.core.internal.probe.Findings;
+import io.orcastrike.core.internal.probe.Diagnosis;
 import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.core.internal.probe.TargetHistory;
+import io.orcastrike.core.internal.profile.DumpHistory;
 import io.orcastrike.core.internal.verdict.Evaluation;
 import io.orcastrike.core.internal.verdict.Measurements;
 import io.orcastrike.core.internal.verdict.RunEnd;
@@ -18,13 +19,13 @@ import io.orcastrike.core.internal.verdict.RunEvaluator;
 import io.orcastrike.core.internal.verdict.Verified;
 import io.orcastrike.result.DroneLoss;
 import io.orcastrike.result.DroneResult;
-import io.orcastrike.result.Finding;
 import io.orcastrike.result.GeneratorDelay;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.Notice;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
@@ -57,6 +58,7 @@ public final class RunResults {
   private final RunEvaluator evaluator;
   private final WriteHistory writes;
   private final TargetHistory target;
+  private final List<DumpHistory> dumps = new ArrayList<>();
 
   /**
    * Creates the results of a run.
@@ -99,7 +101,7 @@ public final class RunResults {
           @Override
           public void covered(Second second, Interval interval) {
             evaluator.add(plan.get(), second);
-            target.add(interval);
+            target.add(interval, second.counts().judged(SeriesKey::isIteration));
             seconds.accept(interval);
           }
         };
@@ -127,6 +129,11 @@ public final class RunResults {
   /** Adds what the probes have recorded. */
   public void add(ProbeBatch batch) {
     target.add(batch);
+  }
+
+  /** Adds the probes' thread dumps. */
+  public void add(List<DumpHistory> histories) {
+    dumps.addAll(histories);
   }
 
   /** Returns the first threshold that demands the run to end now. */
@@ -220,6 +227,10 @@ public final class RunResults {
     for (String text : GeneratorDelay.of(drones).warnings(series, maxLag)) {
       warnings.add(Notice.of(Notice.Kind.DRONE, text));
     }
+    Diagnosis diagnosis =
+        Diagnosis.of(
+            target.load(run.plan().measuredFrom()), target.series(0), dumps, evaluation.failedOnSpeed());
+    warnings.addAll(diagnosis.warnings());
     return RunReportData.builder(info, evaluation.verdict())
         .reasons(evaluation.reasons())
         .invalid(evaluation.invalid())
@@ -239,14 +250,10 @@ public final class RunResults {
         .timeline(aggregation.intervals())
         .timeSeries(order.timeSeries(aggregation.timeSeries()))
         .targetSeries(target.thinned())
-        .findings(findings(run.plan(), evaluation))
+        .findings(diagnosis.findings())
+        .profiles(diagnosis.profiles())
         .warnings(warnings)
         .build();
-  }
-
-  private List<Finding> findings(RunPlan steered, Evaluation evaluation) {
-    int from = steered.measuredFrom();
-    return Findings.of(target.load(from), target.series(0), evaluation.failedOnSpeed());
   }
 
   private Measurements measurements(Map<String, Long> stoppedMicros) {

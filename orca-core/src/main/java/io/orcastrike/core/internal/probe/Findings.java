@@ -1,27 +1,30 @@
 package io.orcastrike.core.internal.probe;
 
 import static java.util.Comparator.comparingDouble;
+import static java.util.stream.Collectors.joining;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.probe.SlowSeconds.Second;
+import io.orcastrike.core.internal.profile.DumpHistory;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.result.TargetSeries;
+import io.orcastrike.result.internal.FindingData;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.DoubleStream;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Names what coincided with a run's slow seconds. A pure function, whose rules know the kinds of
+ * Names what coincided with some slow seconds. A pure function, whose rules know the kinds of
  * metrics but no particular metric.
  */
-public final class Findings {
-  private static final int MAX_FINDINGS = 3;
-
+final class Findings {
   /** The least share of the waiting time that is worth naming by itself. */
-  private static final double NOTABLE = 0.25;
+  static final double NOTABLE = 0.25;
 
   /** This many more blocked threads are notable however many requests queue in front of them. */
-  private static final double MANY_THREADS = 5;
+  static final double MANY_THREADS = 5;
 
   /** The least share of the time in pauses that is worth naming. */
   private static final double NOTABLE_PAUSES = 0.1;
@@ -35,57 +38,59 @@ public final class Findings {
   /** A capacity counts as used up from this share on. */
   private static final double FULL = 0.85;
 
+  private static final int MAX_CAPACITIES = 4;
+
   private final SlowSeconds seconds;
+  private final List<TargetSeries> series;
+  private final RequestTime requests;
   private final List<Evidence> evidence;
 
-  private record Suspect(Evidence evidence, double share) {}
-
-  private Findings(SlowSeconds seconds, List<TargetSeries> series) {
+  Findings(SlowSeconds seconds, List<TargetSeries> series, List<DumpHistory> dumps) {
     this.seconds = seconds;
-    this.evidence = series.stream().flatMap(one -> Evidence.of(one, seconds).stream()).toList();
+    this.series = series;
+    this.requests = new RequestTime(dumps, seconds);
+    this.evidence =
+        series.stream()
+            .filter(one -> !requests.covers(one.metric()))
+            .flatMap(one -> Evidence.of(one, seconds).stream())
+            .toList();
   }
 
-  /**
-   * Returns at most three findings, the most important first; none if the run was not slow, or if
-   * nothing stands out.
-   *
-   * @param load the slots after warm-up, in order
-   * @param series with points as long as the slots; they may include warm-up
-   * @param failed whether a threshold on time or throughput failed
-   */
-  public static List<Finding> of(List<LoadSlot> load, List<TargetSeries> series, boolean failed) {
-    if (series.isEmpty()) {
+  /** Returns the findings, the most important first; none if nothing stands out. */
+  List<Finding> find() {
+    if (seconds.slow().isEmpty()) {
       return List.of();
     }
-    SlowSeconds seconds = SlowSeconds.of(load, failed);
-    List<Finding> found = new Findings(seconds, series).find();
-    return found.isEmpty() && seconds.neverFast()
-        ? new Findings(new SlowSeconds(seconds.slow(), List.of()), series).find()
-        : found;
+    List<Suspect> pauses = distinct(pauses());
+    List<Suspect> all = new ArrayList<>(pauses);
+    // Threads that wait or run during a pause are held up by the pause.
+    double awake = 1 - pauses.stream().mapToDouble(Suspect::level).max().orElse(0);
+    if (awake > 0.5) {
+      threads().forEach(suspect -> all.add(suspect.times(awake)));
+    }
+    List<Suspect> ranked = distinct(all);
+    // A full heap that causes no pauses may be harmless.
+    fullHeap().ifPresent(heap -> ranked.add(pauses.isEmpty() ? ranked.size() : 0, heap));
+    return (ranked.isEmpty() ? fullCapacity() : ranked.stream())
+        .<Finding>map(one -> new FindingData(seconds.when() + ", " + one.text(), one.metric(), one.share()))
+        .toList();
   }
 
-  private List<Finding> find() {
-    List<Suspect> pauses = distinct(pauses());
-    List<Suspect> waits = distinct(waits());
-    double unexplained = Math.max(0, 1 - waits.stream().mapToDouble(Suspect::share).sum());
-    // Threads that wait or run during a pause are held up by the pause.
-    double awake = pauses.isEmpty() ? 1 : Math.max(0, 1 - pauses.getFirst().evidence.excess());
-    List<Suspect> threads = new ArrayList<>(computations(unexplained, !pauses.isEmpty()));
-    if (!waits.isEmpty() && awake > 0.5) {
-      threads.addAll(waits);
-      threads.addAll(holders());
-    }
-    List<Suspect> all = new ArrayList<>(pauses);
-    threads.forEach(suspect -> all.add(new Suspect(suspect.evidence, suspect.share * awake)));
-    return distinct(all.isEmpty() ? fullCapacity() : all).stream()
-        .limit(MAX_FINDINGS)
-        .map(suspect -> suspect.evidence.finding(seconds, suspect.share))
-        .toList();
+  /** Says what was measured, for a run without findings. */
+  String nothingStandsOut() {
+    Stream<String> capacities =
+        ofKind(Kind.SHARE).stream().limit(MAX_CAPACITIES).map(Evidence::text);
+    return Stream.of(
+            Stream.of(seconds.when() + ", nothing stood out in the target"),
+            requests.coverage().stream(),
+            capacities)
+        .flatMap(part -> part)
+        .collect(joining("; "));
   }
 
   /** Pauses that take much of the time, or that are new and about as long as the latency. */
   private List<Suspect> pauses() {
-    double latency = SlowSeconds.sum(seconds.slow(), Second::latency) / seconds.slow().size();
+    double latency = SlowSeconds.mean(seconds.slow(), Second::latency);
     List<Suspect> suspects = new ArrayList<>();
     for (Evidence pause : ofKind(Kind.PAUSED)) {
       double share = pause.excess() >= NOTABLE_PAUSES ? PAUSE_WEIGHT * pause.excess() : 0;
@@ -93,89 +98,68 @@ public final class Findings {
         share = Math.max(share, pause.excess() / latency);
       }
       if (share >= NOTABLE) {
-        suspects.add(new Suspect(pause, Math.min(1, share)));
+        suspects.add(pause.suspect(share));
       }
     }
     return suspects;
   }
 
-  /**
-   * Waits that account for many of the waiting iterations. The others may be queuing for a thread,
-   * where no probe sees them.
-   */
-  private List<Suspect> waits() {
-    return ofKind(Kind.WAITING).stream()
-        .filter(Findings::couldBeRequests)
-        .filter(wait -> wait.share() >= NOTABLE || wait.rose(MANY_THREADS))
-        .map(wait -> new Suspect(wait, wait.share()))
-        .toList();
-  }
-
-  /** Far more threads than iterations must be waiting for something else. */
-  private static boolean couldBeRequests(Evidence wait) {
-    return wait.excess() <= 1.5 * wait.inFlight();
-  }
-
-  /** The few threads that hold what the others queue for, while they wait for something else. */
-  private List<Suspect> holders() {
-    return ofKind(Kind.WAITING).stream()
-        .filter(wait -> couldBeRequests(wait) && wait.rose(0.7))
-        .map(wait -> new Suspect(wait, wait.share()))
-        .toList();
+  /** What the dumps show, and what series of threads add to that. */
+  private List<Suspect> threads() {
+    List<Suspect> sampled = requests.suspects(ofKind(Kind.WAITING));
+    Stream<Suspect> reported =
+        Stream.concat(ofKind(Kind.WAITING).stream(), ofKind(Kind.RUNNING).stream())
+            .filter(this::holdsUpRequests)
+            .map(wait -> wait.suspect(wait.excess() / seconds.moreWaiting()))
+            .filter(wait -> sampled.stream().noneMatch(wait::repeats));
+    return Stream.concat(sampled.stream(), reported).toList();
   }
 
   /**
-   * Code that takes a large part of the processor time. Threads that queue for a processor show in
-   * no series, so if the processors are busy, it gets the waiting time that no wait explains.
+   * Far more threads than iterations must be waiting for something else, unless they are new: then
+   * they may be requests that the client has given up.
    */
-  private List<Suspect> computations(double unexplained, boolean paused) {
-    List<Suspect> suspects = new ArrayList<>();
-    for (Evidence code : ofKind(Kind.RUNNING)) {
-      double part = code.slow() / beside(code, Kind.RUNNING).sum();
-      boolean saturated = paused || beside(code, Kind.SHARE).anyMatch(use -> use >= FULL);
-      boolean busy = saturated ? code.excess() >= 0.2 : !seconds.fast().isEmpty() && code.rose(0.7);
-      if (busy && part >= NOTABLE) {
-        suspects.add(new Suspect(code, Math.max(code.share(), unexplained * part)));
-      } else if (code.share() >= NOTABLE && couldBeRequests(code)) {
-        suspects.add(new Suspect(code, code.share()));
-      }
-    }
-    return suspects;
+  private boolean holdsUpRequests(Evidence threads) {
+    return threads.rose(MANY_THREADS)
+        || (threads.excess() >= NOTABLE * seconds.moreWaiting()
+            && threads.excess() <= 1.5 * seconds.inFlight());
   }
 
-  /** Returns the values in the slow seconds of one kind of series from the same source. */
-  private DoubleStream beside(Evidence code, Kind kind) {
-    return ofKind(kind).stream()
-        .filter(other -> other.metric().source().equals(code.metric().source()))
-        .mapToDouble(Evidence::slow);
+  /** Takes the last value, since a JVM that is out of memory stops answering. */
+  private Optional<Suspect> fullHeap() {
+    int end = seconds.slow().getLast().slot().toSecond();
+    String text = "the heap was still %s full after garbage collection";
+    return series.stream()
+        .filter(heap -> heap.metric().kind() == Kind.RETAINED_SHARE)
+        .flatMap(
+            heap ->
+                heap.points().reversed().stream()
+                    .filter(point -> point.fromSecond() < end)
+                    .limit(1)
+                    .map(last -> Math.min(1, last.max()))
+                    .map(full -> new Suspect(heap.metric(), text.formatted(Formats.percent(full)), full, full)))
+        .filter(heap -> heap.level() >= FULL)
+        .max(comparingDouble(Suspect::level));
   }
 
   /** The last resort: the fullest capacity, if it was used up in the slow seconds only. */
-  private List<Suspect> fullCapacity() {
+  private Stream<Suspect> fullCapacity() {
     return ofKind(Kind.SHARE).stream()
         .filter(use -> use.slow() >= FULL && use.slow() - use.before() >= NOTABLE)
         .max(comparingDouble(Evidence::excess))
-        .map(use -> List.of(new Suspect(use, Math.min(1, use.excess()))))
-        .orElse(List.of());
+        .map(use -> use.suspect(use.excess()))
+        .stream();
   }
 
   /** Ranks the suspects, and drops those that repeat a stronger one. */
   private static List<Suspect> distinct(List<Suspect> suspects) {
     List<Suspect> kept = new ArrayList<>();
-    for (Suspect next : suspects.stream().sorted(comparingDouble(s -> -s.share)).toList()) {
-      if (kept.stream().noneMatch(earlier -> repeats(earlier.evidence, next.evidence))) {
+    for (Suspect next : suspects.stream().sorted(comparingDouble(s -> -s.share())).toList()) {
+      if (kept.stream().noneMatch(next::repeats)) {
         kept.add(next);
       }
     }
     return kept;
-  }
-
-  /** Two sources that report about as much of the same kind are taken to see the same thing. */
-  private static boolean repeats(Evidence one, Evidence other) {
-    return one.metric().description().equals(other.metric().description())
-        || (one.metric().kind() == other.metric().kind()
-            && !one.metric().source().equals(other.metric().source())
-            && Math.min(one.slow(), other.slow()) >= 0.6 * Math.max(one.slow(), other.slow()));
   }
 
   private List<Evidence> ofKind(Kind kind) {

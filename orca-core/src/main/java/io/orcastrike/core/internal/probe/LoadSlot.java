@@ -9,7 +9,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  *
  * @param inFlight how many iterations were running at its end
  * @param latency the p95 of its slowest second, in seconds, so that merging cannot hide a stall
- * @param waited the total time of its successful iterations, in seconds
+ * @param waited the total time of the iterations that ended, in seconds
  */
 @RecordBuilder
 public record LoadSlot(
@@ -22,10 +22,8 @@ public record LoadSlot(
     double latency,
     double waited) {
 
-  static LoadSlot of(Interval second) {
-    // Only open workloads have response times.
-    boolean open = second.response().count() >= second.service().count();
-    Distribution micros = open ? second.response() : second.service();
+  /** Takes the times of all iterations that ended, since one that timed out has waited too. */
+  static LoadSlot of(Interval second, Distribution micros) {
     return LoadSlotBuilder.builder()
         .fromSecond(second.fromSecond())
         .toSecond(second.toSecond())

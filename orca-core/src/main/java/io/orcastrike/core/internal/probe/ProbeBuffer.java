@@ -3,6 +3,9 @@ package io.orcastrike.core.internal.probe;
 import io.orcastrike.core.internal.metrics.TextClipper;
 import io.orcastrike.core.internal.probe.ProbeBatch.Definition;
 import io.orcastrike.core.internal.probe.ProbeBatch.Sample;
+import io.orcastrike.core.internal.profile.DumpHistory;
+import io.orcastrike.core.internal.profile.DumpRecorder;
+import io.orcastrike.core.internal.profile.ThreadDump;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetMetric.Kind;
 import io.orcastrike.spi.Clock;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ObjIntConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +47,7 @@ final class ProbeBuffer {
   private final Map<Integer, Definition> changed = new LinkedHashMap<>();
   private final Map<List<Integer>, Sample> samples = new LinkedHashMap<>();
   private final Set<String> warnings = new LinkedHashSet<>();
+  private final Map<String, DumpHistory> dumps = new LinkedHashMap<>();
   private @Nullable Instant start;
 
   /** What is needed to notice that a metric has changed. */
@@ -70,6 +75,13 @@ final class ProbeBuffer {
     return Optional.of(batch);
   }
 
+  /** Removes and returns the thread dumps. They are too large for the journal. */
+  synchronized List<DumpHistory> takeDumps() {
+    List<DumpHistory> taken = List.copyOf(dumps.values());
+    dumps.clear();
+    return taken;
+  }
+
   synchronized List<String> warnings() {
     return List.copyOf(warnings);
   }
@@ -79,7 +91,7 @@ final class ProbeBuffer {
     return new OfProbe(probe);
   }
 
-  private final class OfProbe implements Probe.Recorder {
+  private final class OfProbe implements Probe.Recorder, DumpRecorder {
     private final String probe;
     private int metrics;
     private int warned;
@@ -102,6 +114,25 @@ final class ProbeBuffer {
     @Override
     public void add(TargetMetric metric, Instant from, Instant to, double value) {
       record(metric, true, from, to, value);
+    }
+
+    @Override
+    public void dumped(String source, Instant time, ThreadDump dump) {
+      withDumps(source, time, (history, second) -> history.add(second, dump));
+    }
+
+    @Override
+    public void paused(String source, Instant time, Duration pause) {
+      withDumps(source, time, (history, second) -> history.addPause(pause));
+    }
+
+    private void withDumps(String source, Instant time, ObjIntConsumer<DumpHistory> action) {
+      synchronized (ProbeBuffer.this) {
+        if (start != null && !time.isBefore(start)) {
+          DumpHistory history = dumps.computeIfAbsent(source, any -> new DumpHistory(source, mask));
+          action.accept(history, (int) seconds(start, time));
+        }
+      }
     }
 
     private void record(

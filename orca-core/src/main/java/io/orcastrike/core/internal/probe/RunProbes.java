@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.probe;
 
+import io.orcastrike.core.internal.profile.DumpHistory;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.Probe;
 import java.time.Duration;
@@ -66,6 +67,11 @@ public final class RunProbes implements AutoCloseable {
   /** Removes and returns what the probes have recorded, if anything. */
   public Optional<ProbeBatch> take() {
     return buffer.take();
+  }
+
+  /** Removes and returns the thread dumps of each JVM. */
+  public List<DumpHistory> takeDumps() {
+    return buffer.takeDumps();
   }
 
   /** Tells the probes to stop, and waits until they have delivered what they still had. */

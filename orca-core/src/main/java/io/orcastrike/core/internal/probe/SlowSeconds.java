@@ -2,8 +2,15 @@ package io.orcastrike.core.internal.probe;
 
 import static java.util.Comparator.comparingDouble;
 
+import io.orcastrike.api.internal.Formats;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -42,7 +49,7 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
 
   static SlowSeconds of(List<LoadSlot> load, boolean failed) {
     List<Second> measured = load.stream().map(SlowSeconds::measure).toList();
-    List<Second> all = underWay(withFailures(measured));
+    List<Second> all = underWay(measured);
     if (all.isEmpty()) {
       return new SlowSeconds(List.of(), List.of());
     }
@@ -66,12 +73,51 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
     return fast.stream().allMatch(second -> second.latency >= FLOOR);
   }
 
-  /** Tells whether most iterations failed in the slow seconds, so that p95 says little. */
-  boolean failing() {
-    return sum(slow, s -> s.slot.failed()) > sum(slow, s -> s.slot.succeeded());
+  /** Returns how a finding begins. */
+  String when() {
+    if (sum(slow, s -> s.slot.failed()) > sum(slow, s -> s.slot.succeeded())) {
+      return "while most iterations failed";
+    }
+    double p95 = slow.stream().mapToDouble(Second::latency).min().orElseThrow();
+    BigDecimal round = new BigDecimal(p95 * 0.999, new MathContext(1, RoundingMode.DOWN));
+    return "while p95 was above "
+        + Formats.duration(Duration.ofNanos(round.movePointRight(9).longValue()));
   }
 
-  static double sum(List<Second> seconds, ToDoubleFunction<Second> value) {
+  /** Returns how many iterations waited in the slow seconds. */
+  double waiting() {
+    return mean(slow, Second::waiting);
+  }
+
+  /** Returns how many more waited than in the fast seconds: at least half of them, and not 0. */
+  double moreWaiting() {
+    return Math.max(waiting() - mean(fast, Second::waiting), Math.max(waiting() / 2, 0.01));
+  }
+
+  /** Returns how many iterations were under way in the slow seconds, including paused ones. */
+  double inFlight() {
+    return Math.max(waiting(), mean(slow, second -> second.slot.inFlight()));
+  }
+
+  IntPredicate isSlow() {
+    return contains(slow);
+  }
+
+  IntPredicate isFast() {
+    return contains(fast);
+  }
+
+  private static IntPredicate contains(List<Second> seconds) {
+    BitSet numbers = new BitSet();
+    seconds.forEach(second -> numbers.set(second.slot.fromSecond(), second.slot.toSecond()));
+    return numbers::get;
+  }
+
+  static double mean(List<Second> seconds, ToDoubleFunction<Second> value) {
+    return seconds.stream().mapToDouble(value).average().orElse(0);
+  }
+
+  private static double sum(List<Second> seconds, ToDoubleFunction<Second> value) {
     return seconds.stream().mapToDouble(value).sum();
   }
 
@@ -101,30 +147,6 @@ record SlowSeconds(List<Second> slow, List<Second> fast) {
 
   private static Second measure(LoadSlot slot) {
     return new Second(slot, slot.latency(), slot.waited() / slot.seconds());
-  }
-
-  /**
-   * Failures have no recorded latency. Where they prevail, and in the stall before, it is estimated
-   * from the iterations in flight.
-   */
-  private static List<Second> withFailures(List<Second> measured) {
-    List<Second> seconds = new ArrayList<>();
-    int stalledUntil = 0;
-    for (Second second : measured.reversed()) {
-      LoadSlot slot = second.slot;
-      long ended = slot.failed() + slot.succeeded();
-      double latency = 0;
-      if (slot.failed() > slot.succeeded()) {
-        stalledUntil = slot.toSecond();
-        latency = Math.max(second.latency, 1.0 * slot.inFlight() * slot.seconds() / ended);
-      } else if (ended == 0 && slot.inFlight() > 0) {
-        latency = stalledUntil - slot.fromSecond();
-      } else {
-        stalledUntil = 0;
-      }
-      seconds.add(latency > 0 ? new Second(slot, latency, slot.inFlight()) : second);
-    }
-    return seconds.reversed();
   }
 
   private static List<Second> withoutColdStart(List<Second> all, double limit) {

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.probe;
 
 import io.orcastrike.core.internal.probe.ProbeBatch.Definition;
 import io.orcastrike.core.internal.probe.ProbeBatch.Sample;
+import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.TargetSeries.Point;
@@ -60,10 +61,14 @@ public final class TargetHistory {
     this.isMeasured = isMeasured;
   }
 
-  /** Adds a second of the load. Call once for each, in order. */
-  public void add(Interval second) {
+  /**
+   * Adds a second of the load. Call once for each, in order.
+   *
+   * @param micros the times of the iterations that ended in it, whatever their outcome
+   */
+  public void add(Interval second, Distribution micros) {
     end = second.toSecond();
-    append(LoadSlot.of(second));
+    append(LoadSlot.of(second, micros));
     if (load.size() > MAX_SLOTS) {
       List<LoadSlot> finer = List.copyOf(load);
       load.clear();

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.probe;
 
 import static io.orcastrike.result.TargetMetric.Kind.PAUSED;
+import static io.orcastrike.result.TargetMetric.Kind.RETAINED_SHARE;
 import static io.orcastrike.result.TargetMetric.Kind.RUNNING;
 import static io.orcastrike.result.TargetMetric.Kind.SHARE;
 import static io.orcastrike.result.TargetMetric.Kind.WAITING;
@@ -41,7 +42,7 @@ class FindingsTest {
   @Test
   void ranksByShareOfWaitingTime() {
     TargetModel target =
-        slowThroughout().closed().waiting("a", "lock", 0.3, 999).waiting("a", "pool", 0.6, 999);
+        slowThroughout().waiting("a", "lock", 0.3, 999).waiting("a", "pool", 0.6, 999);
 
     assertThat(named(target)).containsExactly("pool", "lock");
     assertThat(target.findings(true).getFirst().share()).isBetween(0.55, 0.65);
@@ -53,7 +54,7 @@ class FindingsTest {
 
     assertThat(target.findings(false)).isEmpty();
     assertThat(target.findings(true)).isEmpty();
-    assertThat(Findings.of(List.of(), List.of(), true)).isEmpty();
+    assertThat(Diagnosis.of(List.of(), List.of(), List.of(), true).findings()).isEmpty();
   }
 
   @Test
@@ -120,33 +121,37 @@ class FindingsTest {
   }
 
   @Test
-  void namesHolderAfterQueue() {
-    TargetModel target = slowInSecondHalf().waiting("a", "call", 0.1, 2);
+  void countsRequestsThatTheClientHasGivenUp() {
+    TargetModel target = new TargetModel(start -> start < 10 ? 0.01 : 8).failingAfter(1);
 
-    assertThat(named(target.waiting("a", "pool", 0.9, 999))).containsExactly("pool", "call");
+    assertThat(named(target.waiting("a", "pool", 1, 999))).containsExactly("pool");
   }
 
   @Test
-  void namesComputationOnSaturatedProcessors() {
-    TargetModel target =
-        overloaded()
-            .series("a", SHARE, "CPU", s -> 0.99)
-            .series("a", RUNNING, "hash", s -> 1.7)
-            .series("a", RUNNING, "parse", s -> 0.2)
-            .waiting("a", "logger", 0.05, 10);
+  void findsSlowSecondsIfOnlySomeRequestsTimeOut() {
+    TargetModel target = new TargetModel(start -> start >= 10 && start % 0.1 < 0.02 ? 3 : 0.01);
 
-    assertThat(named(target)).startsWith("hash").doesNotContain("parse", "CPU");
+    assertThat(target.failingAfter(2).waiting("a", "pool", 1, 999).findings(false)).hasSize(1);
   }
 
   @Test
-  void namesComputationInShortOverload() {
+  void namesHeapThatWasFullWhenTheTargetFellSilent() {
     TargetModel target =
-        new TargetModel(start -> 2.5)
-            .lasting(4)
-            .series("a", SHARE, "CPU", s -> new double[] {0.7, 1, 1, 0.3}[s])
-            .series("a", RUNNING, "hash", s -> new double[] {1.3, 1.8, 1.8, 0.5}[s]);
+        slowInSecondHalf().series("a", RETAINED_SHARE, "heap", s -> s < 14 ? s * 0.07 : Double.NaN);
 
-    assertThat(named(target)).containsExactly("hash");
+    assertThat(target.findings(true))
+        .extracting(Finding::text)
+        .containsExactly("while p95 was above 2 s, the heap was still 91% full after garbage collection");
+  }
+
+  @Test
+  void namesFullHeapFirstOnlyIfItCausesPauses() {
+    TargetModel target =
+        slowInSecondHalf().series("a", RETAINED_SHARE, "heap", s -> 0.9).waiting("a", "pool", 0.9, 999);
+    assertThat(named(target)).containsExactly("pool", "heap");
+
+    target.series("a", PAUSED, "paused", s -> s < 15 ? 0 : 0.4);
+    assertThat(named(target)).containsExactly("heap", "paused", "pool");
   }
 
   @Test

@@ -80,7 +80,7 @@ class TargetHistoryTest {
       double value = second == 5 ? -1 : second == length - 3 ? 100 : -7;
       recorder.set(QUEUE, at(second - 0.5), at(second + 0.5), value);
       history.add(buffer.take().orElseThrow());
-      history.add(interval(second));
+      history.add(interval(second), Distribution.EMPTY);
     }
 
     assertThat(history.thinned().getFirst().points().stream().map(Point::max).distinct())
@@ -90,7 +90,7 @@ class TargetHistoryTest {
   @Test
   void keepsPeakOfWaitsThatArriveApartInLongRun() throws Exception {
     for (int second = 0; second < 8_000; second++) {
-      history.add(interval(second));
+      history.add(interval(second), Distribution.EMPTY);
     }
     for (int batch = 0; batch < 3; batch++) {
       recorder.add(QUEUE, at(7_990), at(7_991), 2);
@@ -147,7 +147,7 @@ class TargetHistoryTest {
     for (int second = 0; second < length; second++) {
       recorder.set(QUEUE, at(second), at(second + 1), second == 77 ? 30_001 : 1);
       history.add(buffer.take().orElseThrow());
-      history.add(interval(second));
+      history.add(interval(second), Distribution.EMPTY);
     }
 
     List<Point> points = history.thinned().getFirst().points();
@@ -166,7 +166,7 @@ class TargetHistoryTest {
     for (int second = 0; second < 15_000; second++) {
       recorder.set(QUEUE, at(second), at(second + 1), second == 60 ? 99 : second == 61 ? 50 : 1);
       history.add(buffer.take().orElseThrow());
-      history.add(interval(second));
+      history.add(interval(second), Distribution.EMPTY);
     }
 
     assertThat(history.measured("queue", 61).getFirst().points().getFirst().max()).isEqualTo(50);
@@ -206,7 +206,7 @@ class TargetHistoryTest {
   private List<Point> points(int seconds) throws Exception {
     take();
     for (int second = 0; second < seconds; second++) {
-      history.add(interval(second));
+      history.add(interval(second), Distribution.EMPTY);
     }
     return history.thinned().stream().map(TargetSeries::points).findFirst().orElseThrow();
   }

@@ -1,5 +1,8 @@
 package io.orcastrike.core.internal.probe;
 
+import io.orcastrike.core.internal.profile.DumpHistory;
+import io.orcastrike.core.internal.profile.SampledThread;
+import io.orcastrike.core.internal.profile.ThreadDump;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.Finding;
@@ -12,6 +15,8 @@ import io.orcastrike.result.internal.IntervalDataBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleUnaryOperator;
+import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -22,8 +27,7 @@ final class TargetModel {
 
   private final List<Request> requests = new ArrayList<>();
   private final List<TargetSeries> series = new ArrayList<>();
-  private int seconds = SECONDS;
-  private boolean closed;
+  private final List<DumpHistory> dumps = new ArrayList<>();
   private double timeout = Double.MAX_VALUE;
 
   private record Request(double start, double end) {}
@@ -36,19 +40,7 @@ final class TargetModel {
     }
   }
 
-  /** Records service times only, as a closed workload does. */
-  TargetModel closed() {
-    closed = true;
-    return this;
-  }
-
-  /** Cuts the run short. Call before adding series. */
-  TargetModel lasting(int seconds) {
-    this.seconds = seconds;
-    return this;
-  }
-
-  /** Counts requests that take this long as failed. */
+  /** Makes the client give up after this time, while the target goes on. */
   TargetModel failingAfter(double seconds) {
     timeout = seconds;
     return this;
@@ -62,7 +54,7 @@ final class TargetModel {
   /** Adds a series by second; NaN stands for no data. */
   TargetModel series(String source, Kind kind, String description, IntToDoubleFunction value) {
     List<Point> points =
-        IntStream.range(0, seconds)
+        IntStream.range(0, SECONDS)
             .mapToObj(s -> new Point(s, s + 1, value.applyAsDouble(s), value.applyAsDouble(s)))
             .filter(point -> !Double.isNaN(point.mean()))
             .toList();
@@ -70,11 +62,20 @@ final class TargetModel {
     return this;
   }
 
+  /** Adds a dump for each second, and the series that a JVM always has. */
+  TargetModel dumps(IntFunction<Map<SampledThread, Integer>> threads, int fullPool) {
+    DumpHistory history = new DumpHistory("jvm", text -> text);
+    IntStream.range(0, SECONDS).forEach(s -> history.add(s, new ThreadDump(threads.apply(s), fullPool)));
+    dumps.add(history);
+    return series("jvm", Kind.NUMBER, "platform threads", s -> 1);
+  }
+
+  Diagnosis diagnosis(boolean failed) {
+    return Diagnosis.of(IntStream.range(0, SECONDS).mapToObj(this::slot).toList(), series, dumps, failed);
+  }
+
   List<Finding> findings(boolean failed) {
-    return Findings.of(
-        IntStream.range(0, seconds).mapToObj(this::interval).map(LoadSlot::of).toList(),
-        series,
-        failed);
+    return diagnosis(failed).findings();
   }
 
   private double underWay(int second) {
@@ -83,23 +84,30 @@ final class TargetModel {
         .sum();
   }
 
-  private Interval interval(int second) {
+  private LoadSlot slot(int second) {
     DistributionBuilder micros = new DistributionBuilder();
-    List<Request> ended = requests.stream().filter(r -> (int) r.end == second).toList();
-    ended.stream()
-        .filter(r -> r.end - r.start < timeout)
-        .forEach(r -> micros.record(Math.round((r.end - r.start) * 1e6)));
-    Distribution latencies = micros.build();
-    return IntervalDataBuilder.builder()
-        .fromSecond(second)
-        .toSecond(second + 1)
-        .started(RATE)
-        .succeeded(latencies.count())
-        .failed(ended.size() - latencies.count())
-        .inFlight(
-            requests.stream().filter(r -> r.start < second + 1 && r.end >= second + 1).count())
-        .response(closed ? Distribution.EMPTY : latencies)
-        .service(latencies)
-        .build();
+    List<Double> ended =
+        requests.stream()
+            .map(r -> new Request(r.start, Math.min(r.end, r.start + timeout)))
+            .filter(r -> (int) r.end == second)
+            .map(r -> r.end - r.start)
+            .toList();
+    ended.forEach(took -> micros.record(Math.round(took * 1e6)));
+    long failed = ended.stream().filter(took -> took > timeout - 1e-6).count();
+    Interval interval =
+        IntervalDataBuilder.builder()
+            .fromSecond(second)
+            .toSecond(second + 1)
+            .started(RATE)
+            .succeeded(ended.size() - failed)
+            .failed(failed)
+            .inFlight(
+                requests.stream()
+                    .filter(r -> r.start < second + 1 && Math.min(r.end, r.start + timeout) >= second + 1)
+                    .count())
+            .response(Distribution.EMPTY)
+            .service(Distribution.EMPTY)
+            .build();
+    return LoadSlot.of(interval, micros.build());
   }
 }

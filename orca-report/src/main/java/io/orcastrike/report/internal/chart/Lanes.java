@@ -86,7 +86,7 @@ public record Lanes(int step, int cells, List<Lane> all, int open, int omitted) 
         case PAUSED, SHARE, RETAINED_SHARE -> "%";
         case BYTES, RETAINED_BYTES -> BYTES.get(magnitude());
         case RATE -> "/s";
-        case WAITING, RUNNING, NUMBER -> "";
+        case WAITING, RUNNING, NUMBER, RETAINED_COUNT -> "";
       };
     }
 
@@ -99,7 +99,7 @@ public record Lanes(int step, int cells, List<Lane> all, int open, int omitted) 
       return switch (metric().kind()) {
         case PAUSED, SHARE, RETAINED_SHARE -> 100;
         case BYTES, RETAINED_BYTES -> Math.pow(1024, -magnitude());
-        case WAITING, RUNNING, RATE, NUMBER -> 1;
+        case WAITING, RUNNING, RATE, NUMBER, RETAINED_COUNT -> 1;
       };
     }
 

@@ -1,0 +1,103 @@
+package io.orcastrike.core.internal.probe;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.TargetMetric.Kind;
+import io.orcastrike.result.TargetSeries;
+import io.orcastrike.result.TargetSeries.Point;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+
+/**
+ * Finds what keeps growing under a steady load: higher in each quarter of the run than in the one
+ * before, and in the last quarter at no less than half of its overall rate.
+ *
+ * <p>A rate is the slope between the medians of two halves (Brown and Mood, 1951), which spikes do
+ * not move.
+ */
+final class Leaks {
+  private static final int MIN_SECONDS = 600;
+  private static final int PARTS = 4;
+
+  /** The least growth over the run, as a share of the value at its start. */
+  private static final double MIN_GROWTH = 0.1;
+
+  /** Pools add a few threads or files by chance. */
+  private static final int MIN_COUNT = 10;
+
+  private final int from;
+  private final int length;
+
+  private Leaks(int from, int length) {
+    this.from = from;
+    this.length = length;
+  }
+
+  /** Returns a warning for each leak, given the load after warm-up. */
+  static List<String> of(List<LoadSlot> load, List<TargetSeries> series) {
+    int from = load.isEmpty() ? 0 : load.getFirst().fromSecond();
+    Leaks leaks = new Leaks(from, load.isEmpty() ? 0 : load.getLast().toSecond() - from);
+    if (leaks.length < MIN_SECONDS
+        || leaks.started(load, PARTS - 1) > leaks.started(load, 1) * (1 + MIN_GROWTH)) {
+      return List.of(); // a rising load needs more of everything
+    }
+    return series.stream().flatMap(each -> leaks.warning(each).stream()).toList();
+  }
+
+  private long started(List<LoadSlot> load, int part) {
+    return load.stream()
+        .filter(slot -> partOf(slot.fromSecond()) == part)
+        .mapToLong(LoadSlot::started)
+        .sum();
+  }
+
+  private long partOf(int second) {
+    return Math.floorDiv((long) (second - from) * PARTS, length);
+  }
+
+  private Optional<String> warning(TargetSeries series) {
+    Kind kind = series.metric().kind();
+    if (kind != Kind.RETAINED_BYTES && kind != Kind.RETAINED_COUNT) {
+      return Optional.empty();
+    }
+    List<Point> all = series.points().stream().filter(at -> at.fromSecond() >= from).toList();
+    List<List<Point>> parts =
+        IntStream.range(0, PARTS)
+            .mapToObj(part -> all.stream().filter(at -> partOf(at.fromSecond()) == part).toList())
+            .toList();
+    if (parts.stream().anyMatch(List::isEmpty) || parts.getLast().size() < 2) {
+      return Optional.empty();
+    }
+    double[] levels = parts.stream().mapToDouble(part -> median(part, Point::mean)).toArray();
+    double rate = rate(all);
+    double least = Math.max(MIN_GROWTH * levels[0], kind == Kind.RETAINED_COUNT ? MIN_COUNT : 0);
+    if (IntStream.range(1, PARTS).anyMatch(part -> levels[part] <= levels[part - 1])
+        || rate(parts.getLast()) < rate / 2
+        || rate * length < least) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "%s may leak: %s kept growing to the end, by %s a minute, to %s"
+            .formatted(
+                series.metric().source(),
+                series.metric().description(),
+                amount(kind, rate * 60),
+                amount(kind, all.getLast().mean())));
+  }
+
+  private static String amount(Kind kind, double value) {
+    return kind == Kind.RETAINED_BYTES ? Formats.bytes(Math.round(value)) : Formats.number(value);
+  }
+
+  private static double rate(List<Point> points) {
+    List<Point> early = points.subList(0, points.size() / 2);
+    List<Point> late = points.subList(points.size() / 2, points.size());
+    return (median(late, Point::mean) - median(early, Point::mean))
+        / (median(late, Point::fromSecond) - median(early, Point::fromSecond));
+  }
+
+  private static double median(List<Point> points, ToDoubleFunction<Point> value) {
+    return points.stream().mapToDouble(value).sorted().toArray()[points.size() / 2];
+  }
+}

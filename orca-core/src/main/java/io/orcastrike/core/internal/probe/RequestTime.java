@@ -1,0 +1,246 @@
+package io.orcastrike.core.internal.probe;
+
+import static io.orcastrike.core.internal.probe.Findings.NOTABLE;
+import static io.orcastrike.core.internal.probe.Suspect.threadsWere;
+import static java.util.stream.Collectors.joining;
+
+import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.profile.Activity;
+import io.orcastrike.core.internal.profile.DumpHistory;
+import io.orcastrike.core.internal.profile.SampledThread;
+import io.orcastrike.core.internal.profile.ThreadDump;
+import io.orcastrike.result.TargetMetric;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Where the request threads of all JVMs spent more time in the slow seconds than in the fast ones.
+ *
+ * <p>A thread's time goes to its method. If it waits for another thread, the time goes to that
+ * thread's method instead, and if it waits for a pool, to the pool.
+ */
+final class RequestTime {
+  /** Fewer samples of a method may be chance. */
+  private static final int MIN_SAMPLES = 3;
+
+  private final List<DumpHistory> histories;
+  private final SlowSeconds seconds;
+  private final Threads slow = new Threads();
+  private final Threads fast = new Threads();
+  private int slowDumps;
+
+  /** The size of a thread pool that was full in most slow dumps, while requests queued; or 0. */
+  private int fullPool;
+
+  private record Group(String cause, Threads threads, double excess) {}
+
+  RequestTime(List<DumpHistory> histories, SlowSeconds seconds) {
+    this.histories = histories;
+    this.seconds = seconds;
+    for (DumpHistory history : histories) {
+      List<ThreadDump> dumps = history.of(seconds.isSlow());
+      slow.add(dumps);
+      fast.add(history.of(seconds.isFast()));
+      slowDumps = Math.max(slowDumps, dumps.size());
+      int[] pools = dumps.stream().mapToInt(ThreadDump::fullPool).sorted().toArray();
+      fullPool = Math.max(fullPool, pools.length == 0 ? 0 : pools[pools.length / 2]);
+    }
+    // A pool that grows on demand has no idle threads either.
+    fullPool = seconds.waiting() > slow.count() * (1 + NOTABLE) ? fullPool : 0;
+  }
+
+  /** Returns the threads that were deadlocked at the end, however fast the other requests were. */
+  static Optional<Suspect> deadlock(DumpHistory history) {
+    List<ThreadDump> dumps = history.of(second -> true);
+    Threads last = new Threads();
+    last.add(dumps.subList(Math.max(0, dumps.size() - 1), dumps.size()));
+    Threads stuck = last.only(RequestTime::isStuck);
+    if (stuck.count() == 0) {
+      return Optional.empty();
+    }
+    String sites =
+        stuck.ranked(thread -> thread.root().site().label()).stream()
+            .limit(3)
+            .map(same -> same.any().root().site().label())
+            .collect(joining(" and "));
+    String text = "in %s, a deadlock blocked %s";
+    return Optional.of(
+        new Suspect(
+            Activity.DEADLOCK.metric(history.source()),
+            text.formatted(sites, Formats.plural(Math.round(stuck.count()), "request thread")),
+            stuck.count(),
+            stuck.count() / last.count()));
+  }
+
+  private static boolean isStuck(SampledThread thread) {
+    return thread.root().activity() == Activity.DEADLOCK;
+  }
+
+  /** Tells whether the dumps already show what a series measures. */
+  boolean covers(TargetMetric metric) {
+    return slowDumps > 0
+        && histories.stream()
+            .flatMap(one -> List.of(Activity.values()).stream().map(a -> a.metric(one.source())))
+            .anyMatch(metric::equals);
+  }
+
+  /** Says how much of the waiting the dumps could see, if there are any. */
+  Optional<String> coverage() {
+    return slowDumps == 0
+        ? Optional.empty()
+        : Optional.of(
+            "%s handling requests, while %s iterations waited"
+                .formatted(threadsWere(slow.count()), Formats.number(seconds.waiting(), 2)));
+  }
+
+  /**
+   * Returns the causes with a notable part of the threads' time, if the threads account for a
+   * notable part of the waiting.
+   *
+   * @param reported waits that other probes report. They may know a pool's size
+   */
+  List<Suspect> suspects(List<Evidence> reported) {
+    List<Group> groups = groups();
+    double excess = groups.stream().mapToDouble(Group::excess).sum();
+    double explained = fullPool > 0 ? 1 : Math.min(1, excess / seconds.moreWaiting());
+    if (explained < NOTABLE && excess < Findings.MANY_THREADS) {
+      return List.of();
+    }
+    List<Suspect> suspects = new ArrayList<>();
+    Set<String> named = new HashSet<>();
+    for (Group group : groups) {
+      if (group.excess() >= NOTABLE * excess
+          && group.threads().count() * slowDumps > MIN_SAMPLES - 0.5
+          && group.threads().only(RequestTime::isStuck).count() == 0
+          && named.add(group.cause())) {
+        Threads lead = lead(group);
+        String text = describe(group, lead, withPoolSize(lead, reported), named);
+        if (suspects.isEmpty() && fullPool > 0) {
+          text += "; all %s that could run requests were busy".formatted(Formats.plural(fullPool, "thread"));
+        }
+        double share = explained * group.excess() / excess;
+        suspects.add(new Suspect(metric(lead), text, lead.count(), share));
+      }
+    }
+    return suspects;
+  }
+
+  /** A full pool cannot have more threads than before, so all that occupies it counts. */
+  private List<Group> groups() {
+    Map<String, Threads> before = fullPool > 0 ? Map.of() : fast.by(RequestTime::cause);
+    List<Group> groups = new ArrayList<>();
+    slow.by(RequestTime::cause)
+        .forEach(
+            (cause, threads) -> {
+              double excess = threads.count() - before.getOrDefault(cause, new Threads()).count();
+              if (excess > 0) {
+                groups.add(new Group(cause, threads, excess));
+              }
+            });
+    groups.sort(Comparator.comparingDouble(group -> -group.excess()));
+    return groups;
+  }
+
+  private static String cause(SampledThread thread) {
+    SampledThread blocker = thread.blocker();
+    if (thread.activity() == Activity.POOL) {
+      return thread.description();
+    }
+    return blocker == null ? thread.site().method() : cause(blocker);
+  }
+
+  /** Returns the threads that a finding counts: those with the group's usual activity. */
+  private static Threads lead(Group group) {
+    return group.threads().usual(SampledThread::activity);
+  }
+
+  private TargetMetric metric(Threads lead) {
+    SampledThread thread = lead.usual(each -> each).any();
+    DumpHistory history =
+        histories.stream()
+            .filter(one -> one.of(seconds.isSlow()).stream().anyMatch(dump -> dump.threads().containsKey(thread)))
+            .findFirst()
+            .orElseThrow();
+    return thread.activity().metric(history.source());
+  }
+
+  private static String withPoolSize(Threads lead, List<Evidence> reported) {
+    return reported.stream()
+        .filter(wait -> lead.any().activity() == Activity.POOL)
+        .filter(wait -> Suspect.isNear(wait.slow(), lead.count()))
+        .min(Comparator.comparingDouble(wait -> Math.abs(wait.slow() - lead.count())))
+        .map(wait -> wait.metric().description())
+        .orElse(activity(lead));
+  }
+
+  /** Begins with the threads' own site only if that is the cause, and they are not its victims. */
+  private static String describe(Group group, Threads lead, String activity, Set<String> named) {
+    Threads usual = lead.usual(RequestTime::method);
+    if (!method(usual.any()).equals(group.cause())) {
+      return threadsWere(lead.count()) + " " + activity + chain(lead, named);
+    }
+    String chain = chain(lead, named);
+    List<Threads> activities =
+        group.threads().ranked(SampledThread::activity).stream()
+            .filter(each -> each.count() >= NOTABLE * group.threads().count())
+            .toList();
+    List<Threads> shown = activities.isEmpty() || !chain.isEmpty() ? List.of(lead) : activities;
+    Threads sameCaller = usual.usual(thread -> thread.site().caller());
+    String caller = isMost(sameCaller, usual) ? sameCaller.any().site().caller() : "";
+    return "in %s%s, %s %s%s"
+        .formatted(
+            label(usual),
+            caller.isEmpty() ? "" : ", called from " + caller,
+            threadsWere(shown.stream().mapToDouble(Threads::count).sum()),
+            shown.stream().map(RequestTime::activity).collect(joining(" or ")),
+            chain);
+  }
+
+  /** Says who holds what threads of one activity wait for, and notes their methods as named. */
+  private static String chain(Threads waiting, Set<String> named) {
+    Activity activity = waiting.any().activity();
+    Threads blockers = waiting.blockers();
+    if (blockers.count() < NOTABLE * waiting.count()) {
+      return activity == Activity.POOL
+          ? "; no request was seen to use one, so they may have leaked"
+          : "";
+    }
+    Threads inMethod = blockers.usual(RequestTime::method);
+    Threads usual = inMethod.usual(SampledThread::activity);
+    named.add(method(usual.any()));
+    String subject =
+        switch (activity) {
+          case POOL -> "its connections were held";
+          case CARRIER -> "the carriers were held";
+          default -> "its owner was";
+        };
+    return "; %s in %s%s, %s%s"
+        .formatted(
+            subject,
+            isMost(inMethod, blockers) ? "" : "several methods, most often in ",
+            label(usual),
+            activity(usual),
+            chain(usual, named));
+  }
+
+  private static boolean isMost(Threads part, Threads all) {
+    return part.count() > all.count() / 2;
+  }
+
+  private static String method(SampledThread thread) {
+    return thread.site().method();
+  }
+
+  private static String label(Threads threads) {
+    return threads.usual(thread -> thread.site().label()).any().site().label();
+  }
+
+  private static String activity(Threads threads) {
+    return threads.usual(SampledThread::description).any().description();
+  }
+}

@@ -1,0 +1,72 @@
+package io.orcastrike.core.internal.probe;
+
+import io.orcastrike.core.internal.profile.SampledThread;
+import io.orcastrike.core.internal.profile.ThreadDump;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** The average number of threads with each stack, over some dumps. */
+final class Threads {
+  private final Map<SampledThread, Double> counts = new LinkedHashMap<>();
+  private double count;
+
+  /** Adds the average of one JVM's dumps. */
+  void add(List<ThreadDump> dumps) {
+    for (ThreadDump dump : dumps) {
+      dump.threads().forEach((thread, number) -> add(thread, 1.0 * number / dumps.size()));
+    }
+  }
+
+  private void add(SampledThread thread, double number) {
+    counts.merge(thread, number, Double::sum);
+    count += number;
+  }
+
+  double count() {
+    return count;
+  }
+
+  /** Returns one of them; there must be one. */
+  SampledThread any() {
+    return counts.keySet().iterator().next();
+  }
+
+  Threads only(Predicate<SampledThread> wanted) {
+    return by(wanted::test).getOrDefault(true, new Threads());
+  }
+
+  <K> Map<K, Threads> by(Function<SampledThread, K> key) {
+    Map<K, Threads> groups = new LinkedHashMap<>();
+    counts.forEach(
+        (thread, number) ->
+            groups.computeIfAbsent(key.apply(thread), any -> new Threads()).add(thread, number));
+    return groups;
+  }
+
+  /** Returns the groups with the same key, the largest first. */
+  List<Threads> ranked(Function<SampledThread, ?> key) {
+    return by(key).values().stream().sorted(Comparator.comparingDouble(g -> -g.count)).toList();
+  }
+
+  /** Returns the largest group with the same key; there must be one. */
+  Threads usual(Function<SampledThread, ?> key) {
+    return ranked(key).getFirst();
+  }
+
+  /** Returns their blockers, each counted as often as it blocks. */
+  Threads blockers() {
+    Threads blockers = new Threads();
+    counts.forEach(
+        (thread, number) -> {
+          SampledThread blocker = thread.blocker();
+          if (blocker != null) {
+            blockers.add(blocker, number);
+          }
+        });
+    return blockers;
+  }
+}

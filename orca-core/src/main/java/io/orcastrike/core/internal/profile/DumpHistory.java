@@ -1,0 +1,135 @@
+package io.orcastrike.core.internal.profile;
+
+import io.orcastrike.result.Profile;
+import io.orcastrike.result.Profile.Frame;
+import io.orcastrike.result.Profile.Stack;
+import io.orcastrike.result.internal.ProfileData;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * The dumps of one JVM. When they take too much memory, only every second one is kept, of the
+ * earlier and of the later ones, which leaves the profile unbiased.
+ *
+ * <p>Used by one thread at a time.
+ */
+public final class DumpHistory {
+  /** In entries and frames, which take about 50 bytes each. */
+  private static final int MAX_SIZE = 300_000;
+
+  private static final int MAX_STACKS = 200;
+
+  private final String source;
+  private final UnaryOperator<String> mask;
+  private List<Timed> dumps = new ArrayList<>();
+
+  /** Lets equal threads share their memory. */
+  private final Map<SampledThread, SampledThread> shared = new HashMap<>();
+
+  private long size;
+  private long offered;
+  private long stride = 1;
+  private int lastSecond;
+  private Duration paused = Duration.ZERO;
+  private Duration longestPause = Duration.ZERO;
+
+  private record Timed(int second, ThreadDump dump) {}
+
+  /** Creates an empty history, whose texts pass through the mask of the test's secrets. */
+  public DumpHistory(String source, UnaryOperator<String> mask) {
+    this.source = mask.apply(source);
+    this.mask = mask;
+  }
+
+  /** Returns the JVM's name. */
+  public String source() {
+    return source;
+  }
+
+  /** Adds a dump from a second of the run. */
+  public void add(int second, ThreadDump dump) {
+    lastSecond = second;
+    if (offered++ % stride != 0) {
+      return;
+    }
+    keep(second, dump, thread -> shared.containsKey(thread) ? thread : thread.masked(mask));
+    if (size > MAX_SIZE && dumps.size() > 1) {
+      List<Timed> all = dumps;
+      dumps = new ArrayList<>();
+      shared.clear();
+      size = 0;
+      stride *= 2;
+      for (int i = 0; i < all.size(); i += 2) {
+        keep(all.get(i).second(), all.get(i).dump(), thread -> thread);
+      }
+    }
+  }
+
+  private void keep(int second, ThreadDump dump, UnaryOperator<SampledThread> harmless) {
+    Map<SampledThread, Integer> threads = new LinkedHashMap<>();
+    dump.threads()
+        .forEach((thread, count) -> threads.merge(share(harmless.apply(thread)), count, Integer::sum));
+    size += 2 + threads.size();
+    dumps.add(new Timed(second, new ThreadDump(threads, dump.fullPool())));
+  }
+
+  private SampledThread share(SampledThread thread) {
+    return shared.computeIfAbsent(
+        thread,
+        first -> {
+          size += first.framesInChain();
+          return first;
+        });
+  }
+
+  /** Adds the pause that a dump caused. */
+  public void addPause(Duration pause) {
+    paused = paused.plus(pause);
+    longestPause = pause.compareTo(longestPause) > 0 ? pause : longestPause;
+  }
+
+  /** Returns the dumps of the selected seconds, in order. */
+  public List<ThreadDump> of(IntPredicate seconds) {
+    return dumps.stream().filter(each -> seconds.test(each.second())).map(Timed::dump).toList();
+  }
+
+  /** Returns the profile of the slow and the fast seconds. */
+  public Profile profile(IntPredicate slowSeconds, IntPredicate fastSeconds) {
+    List<ThreadDump> slow = of(slowSeconds);
+    List<ThreadDump> fast = of(fastSeconds);
+    Map<List<?>, Stack> merged = new LinkedHashMap<>();
+    slow.forEach(dump -> dump.threads().forEach((thread, n) -> count(merged, thread, n, 0)));
+    fast.forEach(dump -> dump.threads().forEach((thread, n) -> count(merged, thread, 0, n)));
+    // By its share of either graph, so that the fast seconds keep their detail.
+    double slowTotal = Math.max(1, merged.values().stream().mapToLong(Stack::slow).sum());
+    double fastTotal = Math.max(1, merged.values().stream().mapToLong(Stack::fast).sum());
+    List<Stack> stacks = new ArrayList<>(merged.values());
+    stacks.sort(Comparator.comparingDouble(one -> -one.slow() / slowTotal - one.fast() / fastTotal));
+    if (stacks.size() > MAX_STACKS) {
+      List<Stack> rest = stacks.subList(MAX_STACKS - 1, stacks.size());
+      Stack other = rest.stream().reduce(new Stack(List.of(), "(other)", 0, 0), DumpHistory::sum);
+      rest.clear();
+      stacks.add(other);
+    }
+    double share = Math.min(1, paused.toNanos() / 1e9 / (lastSecond + 1));
+    return new ProfileData(source, slow.size(), fast.size(), share, longestPause, stacks);
+  }
+
+  private static void count(Map<List<?>, Stack> stacks, SampledThread thread, int slow, int fast) {
+    List<Frame> frames = thread.frames();
+    Stack stack = new Stack(frames, thread.description(), slow, fast);
+    stacks.merge(List.of(frames, thread.description()), stack, DumpHistory::sum);
+  }
+
+  private static Stack sum(Stack one, Stack other) {
+    return new Stack(
+        one.frames(), one.activity(), one.slow() + other.slow(), one.fast() + other.fast());
+  }
+}

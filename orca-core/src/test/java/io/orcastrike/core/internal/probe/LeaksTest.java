@@ -1,0 +1,87 @@
+package io.orcastrike.core.internal.probe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.TargetMetric.Kind;
+import io.orcastrike.result.TargetSeries;
+import io.orcastrike.result.TargetSeries.Point;
+import java.util.List;
+import java.util.Random;
+import java.util.function.IntToDoubleFunction;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class LeaksTest {
+  private static final double MB = 1e6;
+
+  private int seconds = 1_200;
+  private int every = 1;
+  private IntUnaryOperator rate = second -> 100;
+
+  private List<String> warnings(Kind kind, IntToDoubleFunction value) {
+    List<LoadSlot> load =
+        IntStream.range(0, seconds)
+            .mapToObj(s -> LoadSlotBuilder.builder().fromSecond(s).toSecond(s + 1).started(rate.applyAsInt(s)).build())
+            .toList();
+    List<Point> points =
+        IntStream.range(0, seconds)
+            .filter(s -> s % every == 0)
+            .mapToObj(s -> new Point(s, s + 1, value.applyAsDouble(s), 0))
+            .toList();
+    return Leaks.of(load, List.of(new TargetSeries(new TargetMetric("shop", "n", kind, "it"), points)));
+  }
+
+  @Test
+  void givesRateOfLeak() {
+    assertThat(warnings(Kind.RETAINED_COUNT, s -> 40 + s / 2.0))
+        .containsExactly("shop may leak: it kept growing to the end, by 30 a minute, to 640");
+  }
+
+  @Test
+  void tellsLeaksFromCachesAndNoise() {
+    every = 20;
+    for (int seed = 0; seed < 200; seed++) {
+      Random random = new Random(seed);
+      IntToDoubleFunction noise = s -> (100 + 2 * random.nextGaussian()) * MB;
+      int full = random.nextInt(100, 900);
+      List<IntToDoubleFunction> healthy =
+          List.of(
+              s -> 0,
+              s -> 200 * MB * Math.min(s, full) / full,
+              s -> 200 * MB * (1 - Math.exp(-3.0 * s / full)),
+              s -> s > full ? 50 * MB : 0,
+              s -> s % 300 * MB / 4);
+
+      for (IntToDoubleFunction shape : healthy) {
+        assertThat(warnings(Kind.RETAINED_BYTES, s -> noise.applyAsDouble(s) + shape.applyAsDouble(s)))
+            .as("seed %s, shape %s", seed, healthy.indexOf(shape))
+            .isEmpty();
+      }
+      assertThat(warnings(Kind.RETAINED_BYTES, s -> noise.applyAsDouble(s) + s * MB / 5))
+          .as("seed %s", seed)
+          .hasSize(1);
+    }
+  }
+
+  @Test
+  void ignoresFewThreadsAndOtherKinds() {
+    assertThat(warnings(Kind.RETAINED_COUNT, s -> 20 + s / 200.0)).isEmpty();
+    assertThat(warnings(Kind.BYTES, s -> s * MB)).isEmpty();
+  }
+
+  @Test
+  void needsTenMinutes() {
+    seconds = 599;
+    assertThat(warnings(Kind.RETAINED_COUNT, s -> s)).isEmpty();
+    seconds = 600;
+    assertThat(warnings(Kind.RETAINED_COUNT, s -> s)).hasSize(1);
+  }
+
+  @Test
+  void ignoresGrowthUnderRisingLoad() {
+    rate = second -> second;
+    assertThat(warnings(Kind.RETAINED_COUNT, s -> s)).isEmpty();
+  }
+}
