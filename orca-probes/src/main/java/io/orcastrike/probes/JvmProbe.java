@@ -6,11 +6,12 @@ import io.orcastrike.probes.internal.jfr.Session;
 import io.orcastrike.spi.Probe;
 import java.io.IOException;
 import java.io.ObjectInputFilter;
+import java.util.List;
 import java.util.Map;
 
 /**
- * Watches a JVM of version 17 or newer with Flight Recorder: where its threads wait and run, its
- * garbage collections, and its use of the processors. Nothing is installed in the target.
+ * Watches a JVM of version 17 or newer over JMX. Thread dumps show where its requests wait and run,
+ * and Flight Recorder its garbage collections and its use of the processors. Nothing is installed in the target.
  *
  * <p>If the leader dies, the recording in the target stops within two minutes.
  *
@@ -18,9 +19,13 @@ import java.util.Map;
  */
 public final class JvmProbe implements Probe {
   private final JmxTarget target;
+  private final boolean samples;
+  private final List<String> packages;
 
-  private JvmProbe(JmxTarget target) {
+  private JvmProbe(JmxTarget target, boolean samples, List<String> packages) {
     this.target = target;
+    this.samples = samples;
+    this.packages = packages;
   }
 
   /**
@@ -31,7 +36,7 @@ public final class JvmProbe implements Probe {
    * @throws IllegalArgumentException if it is neither
    */
   public static JvmProbe of(String target) {
-    return new JvmProbe(JmxTarget.parse(target));
+    return new JvmProbe(JmxTarget.parse(target), true, List.of());
   }
 
   /**
@@ -48,7 +53,7 @@ public final class JvmProbe implements Probe {
    * id needs no login, and ignores it.
    */
   public JvmProbe credentials(String user, String password) {
-    return new JvmProbe(target.withLogin(user, password));
+    return new JvmProbe(target.withLogin(user, password), samples, packages);
   }
 
   /**
@@ -74,7 +79,32 @@ public final class JvmProbe implements Probe {
    * @throws IllegalArgumentException if the target is a process id, whose local agent has no TLS
    */
   public JvmProbe requireTls() {
-    return new JvmProbe(target.withTls());
+    return new JvmProbe(target.withTls(), samples, packages);
+  }
+
+  /**
+   * Returns a copy for which only these packages and their subpackages are the application's own
+   * code. By default, that is everything but the JDK and well-known libraries.
+   *
+   * @param names such as {@code com.acme}
+   * @throws IllegalArgumentException if one is not the name of a package
+   */
+  public JvmProbe packages(String... names) {
+    for (String name : names) {
+      if (!name.matches("[\\p{L}\\d_]+(\\.[\\p{L}\\d_]+)*")) {
+        throw new IllegalArgumentException(
+            "package must be a name such as com.acme, was \"%s\"".formatted(name));
+      }
+    }
+    return new JvmProbe(target, samples, List.of(names));
+  }
+
+  /**
+   * Returns a copy that takes no thread dumps, and so gives no profile. By default, dumps pause the
+   * target for up to about 0.5% of the time.
+   */
+  public JvmProbe withoutSampling() {
+    return new JvmProbe(target, false, packages);
   }
 
   /**
@@ -93,6 +123,6 @@ public final class JvmProbe implements Probe {
 
   @Override
   public AutoCloseable start(Recorder recorder) throws IOException, InterruptedException {
-    return Session.start(target, recorder);
+    return Session.start(target, samples, packages, recorder);
   }
 }

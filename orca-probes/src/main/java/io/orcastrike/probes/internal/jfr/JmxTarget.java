@@ -86,7 +86,7 @@ public final class JmxTarget {
     return host.isEmpty() ? "pid " + portOrPid : host + ":" + portOrPid;
   }
 
-  boolean isThisProcess() {
+  private boolean isThisProcess() {
     return host.isEmpty() && portOrPid == ProcessHandle.current().pid();
   }
 

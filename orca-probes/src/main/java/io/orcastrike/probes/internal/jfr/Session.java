@@ -2,7 +2,7 @@ package io.orcastrike.probes.internal.jfr;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import com.sun.management.OperatingSystemMXBean;
+import io.orcastrike.probes.internal.threads.Sampler;
 import io.orcastrike.spi.Probe.Recorder;
 import java.io.Closeable;
 import java.io.IOException;
@@ -21,6 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import javax.management.JMException;
 import javax.management.MBeanServerConnection;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -39,32 +40,39 @@ public final class Session implements AutoCloseable {
 
   private final JmxTarget target;
   private final Recorder recorder;
+  private final boolean samples;
+  private final Sampler sampler;
   private final Events events;
   private final Path folder;
   private final CompletableFuture<Boolean> started = new CompletableFuture<>();
+  private final CountDownLatch sampled = new CountDownLatch(1);
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread watcher;
   private volatile String remedy = "";
   private volatile boolean connected;
   private volatile @Nullable RemoteRecording recording;
 
-  private Session(JmxTarget target, Recorder recorder) throws IOException {
+  private Session(JmxTarget target, boolean samples, List<String> packages, Recorder recorder) throws IOException {
     this.target = target;
     this.recorder = recorder;
-    events = new Events(target.name(), target.isThisProcess(), recorder);
+    this.samples = samples;
     // Only its owner can read it.
     folder = Files.createTempDirectory("orca-jfr-" + ProcessHandle.current().pid() + "-");
+    sampler = new Sampler(target.name(), packages, recorder, folder);
+    events = new Events(target.name(), recorder, sampler);
     watcher = daemon().unstarted(this::watch);
   }
 
   /**
    * Returns when the target is recording, or has answered and is taking long to start.
    *
+   * @param samples whether to take thread dumps
+   * @param packages the application's, if it has named them
    * @throws IOException with the reason and a remedy
    */
-  public static Session start(JmxTarget target, Recorder recorder)
+  public static Session start(JmxTarget target, boolean samples, List<String> packages, Recorder recorder)
       throws IOException, InterruptedException {
-    Session session = new Session(target, recorder);
+    Session session = new Session(target, samples, packages, recorder);
     session.watcher.start();
     try {
       session.started.get(START_SECONDS, SECONDS);
@@ -97,13 +105,14 @@ public final class Session implements AutoCloseable {
       try (Closeable ignored = connection.connector()) {
         record(connection.server());
       }
-    } catch (IOException | RuntimeException | LinkageError e) {
-      if (!started.completeExceptionally(e) && closing.getCount() > 0) {
-        recorder.warn("the recording ended early, so later seconds are missing: " + reason(e));
+    } catch (IOException | RuntimeException | LinkageError | OutOfMemoryError e) {
+      if (!started.completeExceptionally(e)) {
+        failed("the recording ended early, so later seconds are missing: ", e);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
+      sampled.countDown();
       events.end();
       deleteFolder();
     }
@@ -116,28 +125,51 @@ public final class Session implements AutoCloseable {
     if (Double.parseDouble(version) < 17) {
       throw new IOException("the target runs Java " + version);
     }
-    OperatingSystemMXBean system =
-        ManagementFactory.getPlatformMXBean(server, OperatingSystemMXBean.class);
-    events.processors(system.getAvailableProcessors());
+    Gauges polled = new Gauges(target.name(), recorder, server);
     RemoteRecording.requireFlightRecorder(server);
     connected = true;
     remedy = "check that the target is not overloaded, and can write to its temporary folder";
     try (RemoteRecording opened = new RemoteRecording(server, folder)) {
       recording = opened;
       opened.start(events);
-      events.clockOffset(opened.clockOffset());
+      events.begin(opened.clockOffset(), polled.processors());
+      if (samples) {
+        daemon().start(() -> sample(server, polled.processors()));
+      }
       started.complete(true);
       do {
-        events.processTime(Duration.ofNanos(system.getProcessCpuTime()), Instant.now());
+        polled.poll();
         opened.requireReader();
         opened.renew();
       } while (!closing.await(1, SECONDS));
     }
   }
 
+  private void sample(MBeanServerConnection server, int processors) {
+    try {
+      sampler.run(server, processors, sampled);
+    } catch (IOException | JMException | RuntimeException | OutOfMemoryError e) {
+      failed("sampling ended early, so later seconds have no profile: ", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** JMX passes on the errors of the target. */
+  private void failed(String consequence, Throwable failure) {
+    if (sampled.getCount() > 0) {
+      recorder.warn(consequence + reason(failure));
+      if (isCausedBy(failure, OutOfMemoryError.class) && reason(failure).contains("heap space")) {
+        Gauges.outOfMemory(target.name(), recorder);
+      }
+    }
+  }
+
   /** Reads the events that are still on their way, and then ends the recording. */
   @Override
   public void close() {
+    sampled.countDown();
+    sampler.finish();
     try {
       if (!events.awaitNewerThan(Instant.now(), MAX_DRAIN)) {
         recorder.warn("the JVM's last events did not arrive in time, so some seconds are missing");
@@ -156,6 +188,7 @@ public final class Session implements AutoCloseable {
   }
 
   private void abandon() {
+    sampled.countDown();
     closing.countDown();
     events.end();
     deleteFolder();

@@ -1,4 +1,4 @@
-/** Streams a JVM's Flight Recorder events over JMX, and turns them into series. */
+/** Watches a JVM over JMX, and turns its gauges and Flight Recorder events into series. */
 @NullMarked
 package io.orcastrike.probes.internal.jfr;
 

@@ -12,6 +12,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,6 +60,13 @@ class JvmProbeTest {
   }
 
   @Test
+  void rejectsPatternForPackage() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> JvmProbe.of(4711).packages("com.acme", "org.acme.*"))
+        .withMessageContaining("org.acme.*");
+  }
+
+  @Test
   void namesFlagForClosedPort() {
     assertThatThrownBy(() -> JvmProbe.of("127.0.0.1:1").start(totals))
         .hasMessageContaining("-Dcom.sun.management.jmxremote.port=1");
@@ -75,26 +83,22 @@ class JvmProbeTest {
 
   @Test
   @Tag("machine")
-  void namesEveryFaultAndNoIdleThreadOverJmx() throws Exception {
+  void recordsRequestsAndSeriesOverJmx() throws Exception {
     int port;
     try (ServerSocket free = new ServerSocket(0)) {
       port = free.getLocalPort();
     }
     Process shop = shop(jmx(port), SHOP);
-    String database = "localhost:" + shop.inputReader(UTF_8).readLine();
+    shop.inputReader(UTF_8).readLine();
     JvmProbe probe = JvmProbe.of("127.0.0.1:" + port);
     assertThatThrownBy(() -> probe.start(totals)).hasMessageContaining("password");
     assertThatThrownBy(() -> probe.credentials("reader", "r").start(totals))
         .hasMessageContaining("readwrite");
     List<String> expected =
         List.of(
-            "waiting for a lock (Stock) in Stock.reserve",
-            "waiting for a lock (ReentrantLock) in Ledger.book",
-            "waiting for a connection from ConnectionPool",
-            "waiting for an HTTP response in Shop.pay",
-            "waiting for a response from " + database + " in Shop.query",
-            "sleeping in Payments.authorize",
-            "running Hasher.hash",
+            "live heap",
+            "platform threads",
+            "open files",
             "paused for garbage collection",
             "heap used after GC",
             "CPU of the process",
@@ -106,12 +110,18 @@ class JvmProbeTest {
             .start(totals)) {
       assertThat(jcmd(shop, "JFR.check")).contains("duration=");
       jcmd(shop, "JFR.start"); // delivers the environment variables too
-      await(() -> expected.stream().allMatch(this::isDescribed));
+      await(() -> expected.stream().allMatch(this::isDescribed) && totals.pauses.size() > 3);
     }
 
     assertThat(expected).allMatch(this::isDescribed);
-    assertThat(totals.descriptions.toString())
-        .doesNotContain("Shop.idle", "answerSlowly", "s3cret");
+    assertThat(totals.descriptions.toString()).doesNotContain("s3cret");
+    assertThat(totals.dumps.stream().flatMap(dump -> dump.threads().keySet().stream()))
+        .noneMatch(thread -> thread.site().method().equals("Shop.loop"))
+        .anyMatch(
+            thread ->
+                thread.description().equals("waiting for a lock (Stock)")
+                    && thread.root().site().label().equals("Stock.reserve (line 57)"));
+    assertThat(totals.pauses).hasSizeGreaterThan(3).allMatch(Duration::isPositive);
     assertThat(totals.warnings).noneMatch(warning -> warning.contains("virtual"));
     assertThat(totals.lastPause).isBetween(Instant.now().minusSeconds(60), Instant.now());
     await(() -> !jcmd(shop, "JFR.check").contains("duration="));
@@ -120,21 +130,21 @@ class JvmProbeTest {
 
   @Test
   @Tag("machine")
-  void warnsOfVirtualThreadsAndLeavesFrozenTarget() throws Exception {
-    Process shop = shop(List.of(), SHOP, "virtual");
+  void takesNoDumpsWithoutSamplingAndLeavesFrozenTarget() throws Exception {
+    Process shop = shop(List.of(), SHOP);
     shop.inputReader(UTF_8).readLine();
     List<Path> before = chunkFolders();
 
-    try (AutoCloseable ignored = JvmProbe.of(shop.pid()).start(totals)) {
-      await(() -> totals.warnings.toString().contains("virtual"));
+    try (AutoCloseable ignored = JvmProbe.of(shop.pid()).withoutSampling().start(totals)) {
+      await(() -> totals.sums.containsKey("jfr_machine_cpu"));
       List<Path> own = chunkFolders().stream().filter(path -> !before.contains(path)).toList();
       assertThat(Files.getPosixFilePermissions(own.getFirst()))
           .isEqualTo(PosixFilePermissions.fromString("rwx------"));
       start(List.of("sh", "-c", "kill -STOP " + shop.pid())).waitFor();
     }
 
+    assertThat(totals.dumps).isEmpty();
     assertThat(totals.warnings)
-        .anyMatch(warning -> warning.contains("virtual threads"))
         .anyMatch(warning -> warning.contains("did not arrive"));
     assertThat(chunkFolders()).isSubsetOf(before);
   }
@@ -149,12 +159,11 @@ class JvmProbeTest {
                 + " System.out.println(); System.in.read(); } }");
     Process jvm = shop(List.of(), idle.toString());
     jvm.inputReader(UTF_8).readLine();
-    totals.required.addAll(List.of("jfr_lock_wait", "jfr_gc_stall"));
 
     try (AutoCloseable ignored = JvmProbe.of(jvm.pid()).start(totals)) {
       await(() -> totals.sums.containsKey("jfr_machine_cpu"));
       jcmd(jvm, "JFR.stop name=1");
-      await(() -> totals.sums.keySet().containsAll(totals.required));
+      await(() -> !totals.warnings.isEmpty());
       assertThat(totals.warnings).anyMatch(warning -> warning.contains("ended early"));
     }
 

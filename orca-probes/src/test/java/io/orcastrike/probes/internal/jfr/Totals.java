@@ -1,5 +1,7 @@
 package io.orcastrike.probes.internal.jfr;
 
+import io.orcastrike.core.internal.profile.DumpRecorder;
+import io.orcastrike.core.internal.profile.ThreadDump;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.spi.Probe;
 import java.time.Duration;
@@ -11,16 +13,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Sums each metric over time. */
-final class Totals implements Probe.Recorder {
+public final class Totals implements Probe.Recorder, DumpRecorder {
   final Map<String, Double> sums = new ConcurrentHashMap<>();
   final Map<String, String> descriptions = new ConcurrentHashMap<>();
-  final List<String> warnings = new CopyOnWriteArrayList<>();
-  final Set<String> required = ConcurrentHashMap.newKeySet();
+  public final List<ThreadDump> dumps = new CopyOnWriteArrayList<>();
+  final List<Duration> pauses = new CopyOnWriteArrayList<>();
+  public final List<String> warnings = new CopyOnWriteArrayList<>();
   volatile Instant lastPause = Instant.EPOCH;
 
   @Override
   public Set<String> required() {
-    return required;
+    return Set.of();
   }
 
   @Override
@@ -32,9 +35,19 @@ final class Totals implements Probe.Recorder {
   public void add(TargetMetric metric, Instant from, Instant to, double value) {
     sums.merge(metric.name(), value * Duration.between(from, to).toNanos() / 1e9, Double::sum);
     descriptions.put(metric.name(), metric.description());
-    if (metric.name().equals("jfr_gc_pause")) {
+    if (metric.name().equals("jfr_gc_pause") && value > 0) {
       lastPause = to;
     }
+  }
+
+  @Override
+  public void dumped(String source, Instant time, ThreadDump dump) {
+    dumps.add(dump);
+  }
+
+  @Override
+  public void paused(String source, Instant time, Duration pause) {
+    pauses.add(pause);
   }
 
   @Override

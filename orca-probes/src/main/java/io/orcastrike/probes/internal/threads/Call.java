@@ -1,0 +1,84 @@
+package io.orcastrike.probes.internal.threads;
+
+import static java.util.stream.Collectors.toCollection;
+
+import io.orcastrike.core.internal.metrics.TextClipper;
+import io.orcastrike.result.Profile.Frame;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A frame with all that its name tells, which is worked out once.
+ *
+ * @param library such as {@code org.hibernate}, or {@code the JDK}
+ */
+record Call(Frame frame, Set<Role> roles, Optional<Peer> peer, String library) {
+  private static final int MAX_NAME = 200;
+  private static final Pattern LAMBDA = Pattern.compile("lambda\\$(\\w+)\\$.*");
+  private static final Pattern LIBRARY =
+      Pattern.compile("(org\\.(apache|eclipse)|com\\.google|(com|io)\\.github|[^.]*)(\\.[^.]*)?");
+
+  /**
+   * Describes a frame.
+   *
+   * @param packages the application's; if empty, all but the JDK and well-known libraries
+   */
+  static Call of(String fullType, String fullMethod, int line, List<String> packages) {
+    String type = clipped(fullType);
+    String method = clipped(fullMethod);
+    String name = type + "." + method;
+    Set<Role> roles =
+        Stream.of(Role.values())
+            .filter(role -> role.matches(name))
+            .collect(toCollection(() -> EnumSet.noneOf(Role.class)));
+    boolean isOwn =
+        packages.isEmpty()
+            ? !roles.contains(Role.JDK) && !roles.contains(Role.LIBRARY)
+            : packages.stream().anyMatch(own -> type.startsWith(own + "."));
+    Matcher lambda = LAMBDA.matcher(method);
+    Matcher library = LIBRARY.matcher(type);
+    return new Call(
+        new Frame(type, lambda.matches() ? lambda.group(1) : method, isOwn ? Math.max(0, line) : 0, isOwn),
+        roles,
+        Peer.of(name),
+        !roles.contains(Role.JDK) && library.lookingAt() ? library.group() : "the JDK");
+  }
+
+  /** Tells whether a class is a lambda's or a proxy, whose name differs between starts. */
+  static boolean isGenerated(String type) {
+    return Stream.of("$$", "$HibernateProxy", "_Subclass", "_ClientProxy", "java.lang.invoke.")
+        .anyMatch(type::contains);
+  }
+
+  static String clipped(String name) {
+    return TextClipper.name(name, MAX_NAME);
+  }
+
+  static String simpleName(String type) {
+    return type.substring(type.lastIndexOf('.') + 1);
+  }
+
+  boolean is(Role role) {
+    return roles.contains(role);
+  }
+
+  boolean isApplication() {
+    return frame.application();
+  }
+
+  /** Returns the class that its own is nested in, or else its own. */
+  String topLevelType() {
+    int nested = frame.type().indexOf('$');
+    return nested > 0 ? frame.type().substring(0, nested) : frame.type();
+  }
+
+  /** Returns {@code Cart.add}. */
+  String shortName() {
+    return new Frame(frame.type(), frame.method(), 0, false).label();
+  }
+}

@@ -1,0 +1,86 @@
+package io.orcastrike.probes.internal.threads;
+
+import io.orcastrike.core.internal.profile.Activity;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What a thread is doing, as far as its own stack tells. */
+record Doing(Activity activity, String description) {
+  Doing(Activity activity) {
+    this(activity, activity.description());
+  }
+
+  /**
+   * Describes a thread.
+   *
+   * @param hikariPool the name of the JVM's pool of that kind
+   */
+  static Doing of(DumpedThread thread, String hikariPool) {
+    Stack stack = thread.stack;
+    if (thread.isDeadlocked) {
+      return new Doing(Activity.DEADLOCK);
+    }
+    if (!thread.monitorType.isEmpty()) {
+      return lock(thread.monitorType);
+    }
+    if (thread.isParked()) {
+      return parked(stack, hikariPool);
+    }
+    if (stack.topIs(Role.SOCKET)) {
+      return peer(stack).orElse(new Doing(Activity.SOCKET));
+    }
+    if (stack.topIs(Role.FILE)) {
+      return new Doing(Activity.FILE);
+    }
+    return stack.insideJdk().has(Role.EXCEPTION)
+        ? new Doing(Activity.RUNNING, "creating exceptions")
+        : new Doing(Activity.RUNNING);
+  }
+
+  private static Doing parked(Stack stack, String hikariPool) {
+    Stack jdk = stack.insideJdk();
+    Optional<Call> lock = jdk.first(Role.LOCK);
+    if (jdk.has(Role.SLEEP)) {
+      return new Doing(Activity.SLEEP);
+    }
+    if (lock.isPresent() && !jdk.has(Role.SIGNAL)) {
+      return lock(Call.simpleName(lock.get().topLevelType()));
+    }
+    if (jdk.has(Role.SOCKET)) {
+      return peer(stack).orElse(new Doing(Activity.SOCKET));
+    }
+    // The application's innermost frame may be a pool of its own.
+    int inside = Math.min(stack.calls().size(), stack.insideLibraries().calls().size() + 1);
+    Optional<Call> pool = new Stack(stack.calls().subList(0, inside)).first(Role.POOL);
+    if (pool.isPresent()) {
+      return pool(pool.get(), hikariPool);
+    }
+    if (jdk.has(Role.SEMAPHORE)) {
+      return peer(stack).orElse(new Doing(Activity.PERMIT));
+    }
+    return peer(stack).orElse(new Doing(jdk.has(Role.FULL_QUEUE) ? Activity.QUEUE : Activity.THREAD));
+  }
+
+  private static Doing lock(String type) {
+    return new Doing(Activity.LOCK, "waiting for a lock (" + type + ")");
+  }
+
+  private static Doing pool(Call pool, String hikariPool) {
+    String name =
+        Stream.of(Call.simpleName(pool.frame().type()).split("\\$"))
+            .filter(part -> part.contains("Pool"))
+            .findFirst()
+            .orElse("a pool");
+    return new Doing(
+        Activity.POOL,
+        "waiting for %s from %s"
+            .formatted(
+                pool.shortName().contains("Conn") ? "a connection" : "an object",
+                name.equals(RequestThreads.HIKARI) ? hikariPool : name));
+  }
+
+  private static Optional<Doing> peer(Stack stack) {
+    return stack.peer()
+        .map(peer -> new Doing(peer == Peer.HTTP ? Activity.HTTP : Activity.SOCKET, peer.description()));
+  }
+}

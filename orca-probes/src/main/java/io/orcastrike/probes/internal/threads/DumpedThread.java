@@ -1,0 +1,52 @@
+package io.orcastrike.probes.internal.threads;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** What the text of a dump says about one thread. A monitor or lock is known by its address. */
+final class DumpedThread {
+  final long id;
+  final String name;
+  final List<Call> calls = new ArrayList<>();
+  final Stack stack = new Stack(calls);
+  final Set<String> heldMonitors = new HashSet<>();
+  boolean isVirtual;
+
+  /** Whether it is a carrier with a virtual thread on it, whose frames newer JVMs show here. */
+  boolean isCarrying;
+
+  boolean isDeadlocked;
+
+  /** A name of {@link Thread.State}, or empty if the dump has none. */
+  String state = "";
+
+  /** The monitor or synchronizer that it waits for, or empty. */
+  String awaited = "";
+
+  /** The class of the monitor that it waits to enter, or empty. */
+  String monitorType = "";
+
+  DumpedThread(long id, String name) {
+    this.id = id;
+    this.name = name;
+  }
+
+  boolean handlesRequest() {
+    return stack.has(Role.DISPATCHER);
+  }
+
+  boolean isParked() {
+    return stack.topIs(Role.PARK) || stack.topIs(Role.UNMOUNTED);
+  }
+
+  /** Returns its name without the number at its end, which the threads of a pool share. */
+  String pool() {
+    int end = name.length();
+    while (end > 0 && Character.isDigit(name.charAt(end - 1))) {
+      end--;
+    }
+    return name.substring(0, end);
+  }
+}

@@ -1,0 +1,97 @@
+package io.orcastrike.probes.internal.threads;
+
+import io.orcastrike.core.internal.profile.Site;
+import io.orcastrike.result.Profile.Frame;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** A thread's stack, innermost frame first. */
+record Stack(List<Call> calls) {
+  private static final int MAX_FOLDED = 64;
+
+  boolean has(Role role) {
+    return first(role).isPresent();
+  }
+
+  Optional<Call> first(Role role) {
+    return calls.stream().filter(call -> call.is(role)).findFirst();
+  }
+
+  boolean topIs(Role role) {
+    return !calls.isEmpty() && calls.getFirst().is(role);
+  }
+
+  /** Returns the innermost frames, as far as they are the JDK's. */
+  Stack insideJdk() {
+    return new Stack(calls.stream().takeWhile(call -> call.is(Role.JDK)).toList());
+  }
+
+  /** Returns the frames that the application has called, up to the server's at most. */
+  Stack insideLibraries() {
+    return new Stack(
+        calls.stream().takeWhile(call -> !call.isApplication() && !call.is(Role.DISPATCHER)).toList());
+  }
+
+  /** Returns what the client that the application has called talks to. */
+  Optional<Peer> peer() {
+    return insideLibraries().calls.stream().flatMap(call -> call.peer().stream()).findFirst();
+  }
+
+  /** Returns the application's innermost method, or else the library that has the time. */
+  Site site() {
+    List<Call> own =
+        IntStream.range(0, calls.size())
+            .filter(at -> calls.get(at).isApplication())
+            .filter(at -> at == 0 || !calls.get(at - 1).is(Role.CHAIN))
+            .mapToObj(calls::get)
+            .toList();
+    if (own.isEmpty()) {
+      String library = library();
+      return new Site(library, library, "");
+    }
+    Call site = own.getFirst();
+    String caller =
+        own.stream()
+            .filter(call -> !call.topLevelType().equals(site.topLevelType()))
+            .findFirst()
+            .map(Call::shortName)
+            .orElse("");
+    return new Site(site.frame().type() + "." + site.frame().method(), site.frame().label(), caller);
+  }
+
+  /** Returns the library that the server called, such as a template engine, or else the server. */
+  private String library() {
+    List<Call> others =
+        calls.stream().filter(call -> !call.is(Role.JDK) && !call.isApplication()).toList();
+    List<Call> called = others.stream().takeWhile(call -> !call.is(Role.DISPATCHER)).toList();
+    return called.reversed().stream()
+        .filter(call -> !call.is(Role.SERVER))
+        .findFirst()
+        .or(() -> others.stream().findFirst())
+        .map(Call::library)
+        .orElse("the JDK");
+  }
+
+  /** Returns the frames of a profile. Of a very deep stack, the middle is left out. */
+  List<Frame> folded() {
+    List<Frame> frames = new ArrayList<>();
+    Set<String> entered = new HashSet<>();
+    for (Call call : calls.reversed()) {
+      if (call.isApplication()) {
+        entered.clear();
+      }
+      boolean isNew = call.isApplication() || entered.add(call.library());
+      if (isNew && (frames.isEmpty() || !frames.getLast().equals(call.frame()))) {
+        frames.add(call.frame());
+      }
+    }
+    if (frames.size() > MAX_FOLDED) {
+      frames.subList(MAX_FOLDED / 2, frames.size() - MAX_FOLDED / 2).clear();
+    }
+    return List.copyOf(frames);
+  }
+}

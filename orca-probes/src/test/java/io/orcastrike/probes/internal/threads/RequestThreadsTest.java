@@ -1,0 +1,156 @@
+package io.orcastrike.probes.internal.threads;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.core.internal.profile.Activity;
+import io.orcastrike.core.internal.profile.SampledThread;
+import io.orcastrike.core.internal.profile.Site;
+import io.orcastrike.core.internal.profile.ThreadDump;
+import io.orcastrike.result.Profile.Frame;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Stacks of well-known libraries, shortened. */
+class RequestThreadsTest {
+  private static final String PARK = "jdk.internal.misc.Unsafe.park ";
+  private static final String POSTGRESQL =
+      "sun.nio.ch.Net.poll java.net.Socket$SocketInputStream.read org.postgresql.core.PGStream.receiveChar"
+          + " org.postgresql.jdbc.PgStatement.execute org.hibernate.sql.Executor.list ";
+  private static final String HIKARI =
+      PARK
+          + "java.util.concurrent.SynchronousQueue.poll com.zaxxer.hikari.util.ConcurrentBag.borrow"
+          + " com.zaxxer.hikari.pool.HikariPool.getConnection"
+          + " org.springframework.transaction.interceptor.TransactionInterceptor.invoke ";
+  private static final String TOMCAT =
+      " org.springframework.web.servlet.DispatcherServlet.doDispatch"
+          + " org.apache.catalina.core.ApplicationFilterChain.doFilter com.shop.AuditFilter.doFilter"
+          + " org.apache.catalina.connector.CoyoteAdapter.service java.lang.Thread.run";
+
+  private List<String> packages = List.of();
+
+  @Test
+  void namesPoolAndWhoHoldsItsConnections() {
+    ThreadDump dump =
+        dump(
+            thread("exec-1", HIKARI + "com.shop.Orders.list" + TOMCAT),
+            thread("exec-2", POSTGRESQL + "com.shop.Billing.reserve com.shop.Billing$$SpringCGLIB$$0.reserve com.shop.Orders.lambda$buy$0" + TOMCAT),
+            thread("main:housekeeper", PARK + "java.lang.Thread.run"));
+
+    SampledThread waiter = first(dump);
+    assertThat(dump.threads()).hasSize(2);
+    assertThat(waiter.description()).isEqualTo("waiting for a connection from main");
+    assertThat(waiter.root().description()).isEqualTo("waiting for PostgreSQL");
+    assertThat(waiter.root().site())
+        .isEqualTo(new Site("com.shop.Billing.reserve", "Billing.reserve (line 7)", "Orders.buy"));
+  }
+
+  @Test
+  void takesHoldersOfHttpPoolFromItsOwnClient() {
+    String client = "org.apache.hc.client5.http.impl.classic.InternalHttpClient.doExecute ";
+    ThreadDump dump =
+        dump(
+            thread("exec-1", PARK + "org.apache.hc.core5.pool.StrictConnPool$1.get " + client + "com.shop.Pay.charge" + TOMCAT),
+            thread("exec-2", POSTGRESQL + "com.shop.Billing.reserve" + TOMCAT),
+            thread("exec-3", "sun.nio.ch.Net.poll " + client + "com.shop.Mail.send" + TOMCAT));
+
+    assertThat(first(dump).activity()).isEqualTo(Activity.POOL);
+    assertThat(first(dump).root().site().method()).isEqualTo("com.shop.Mail.send");
+  }
+
+  @Test
+  void namesLibraryRatherThanFilterThatPassesTheRequestOn() {
+    String view = "org.thymeleaf.TemplateEngine.process org.springframework.web.View.render";
+    SampledThread thread = first(dump(thread("exec-1", POSTGRESQL + view + TOMCAT)));
+
+    assertThat(thread.site().label()).isEqualTo("org.thymeleaf");
+    assertThat(thread.frames())
+        .extracting(Frame::label)
+        .containsExactly(
+            "Thread.run",
+            "CoyoteAdapter.service",
+            "AuditFilter.doFilter (line 7)",
+            "ApplicationFilterChain.doFilter",
+            "DispatcherServlet.doDispatch",
+            "TemplateEngine.process",
+            "Executor.list",
+            "PgStatement.execute",
+            "Socket.SocketInputStream.read");
+  }
+
+  @Test
+  void takesOnlyNamedPackagesForTheApplication() {
+    String thread =
+        thread("exec-1", "com.vendor.Codec.encode org.apache.commons.shop.Cart.add" + TOMCAT);
+    assertThat(first(dump(thread)).site().label()).isEqualTo("Codec.encode (line 7)");
+
+    packages = List.of("org.apache.commons.shop");
+    assertThat(first(dump(thread)).site().label()).isEqualTo("Cart.add (line 7)");
+  }
+
+  @Test
+  void boundsDeepStacksAndLongNames() {
+    String deep =
+        IntStream.range(0, 1_000)
+            .mapToObj(i -> "com.shop." + "A".repeat(500) + i + ".run")
+            .collect(joining(" "));
+
+    assertThat(first(dump(thread("exec-1", deep + TOMCAT))).frames())
+        .hasSize(64)
+        .allMatch(frame -> frame.type().length() <= 200);
+  }
+
+  @Test
+  void doesNotTakeThreadInWaitForTheOwnerOfItsMonitor() {
+    String lock = " <0x00000007ff> (a com.shop.Stock)\n";
+    String waits = thread("a", "java.lang.Object.wait") + "\t- waiting on" + lock + "\t- locked" + lock;
+    String blocked = thread("exec-1", "com.shop.Stock.take" + TOMCAT) + "\t- waiting to lock" + lock;
+
+    assertThat(first(dump(blocked, waits)).description()).isEqualTo("waiting for a lock (Stock)");
+    assertThat(first(dump(blocked, waits)).blocker()).isNull();
+  }
+
+  /** Java 21 gives no state for a virtual thread. */
+  @Test
+  void blamesBusyCarriersForVirtualThreadsThatSeemToWait() {
+    String carrier = thread("ForkJoinPool-1-worker-1", "java.lang.VirtualThread.runContinuation");
+    String virtual =
+        """
+        #31 "" virtual
+              com.shop.Hasher.hash(Hasher.java:3)
+              jdk.httpserver/com.sun.net.httpserver.Filter$Chain.doFilter(Filter.java:98)
+
+        #32 "" virtual
+              java.base/java.lang.VirtualThread.park(VirtualThread.java:596)
+              java.base/sun.nio.ch.Poller.poll(Poller.java:102)
+              com.shop.Billing.reserve(Billing.java:88)
+              jdk.httpserver/com.sun.net.httpserver.Filter$Chain.doFilter(Filter.java:98)
+        """;
+
+    assertThat(new RequestThreads(parse(carrier), parse(virtual), 1).dump().threads().keySet())
+        .allMatch(thread -> thread.root().site().label().equals("Hasher.hash (line 3)"));
+    assertThat(new RequestThreads(parse(carrier), parse(virtual), 2).dump().threads().keySet())
+        .extracting(SampledThread::activity)
+        .containsExactly(Activity.RUNNING, Activity.SOCKET);
+  }
+
+  private static String thread(String name, String frames) {
+    return Stream.of(frames.split(" +"))
+        .map(frame -> "\tat " + frame + "(java.base@21.0.1/Source.java:7)\n")
+        .collect(joining("", "\"" + name + "\" #21 [4711] daemon prio=5\n", ""));
+  }
+
+  private List<DumpedThread> parse(String text) {
+    return new DumpParser(packages).parse(text.lines());
+  }
+
+  private ThreadDump dump(String... threads) {
+    return new RequestThreads(parse(String.join("\n", threads)), List.of(), 2).dump();
+  }
+
+  private static SampledThread first(ThreadDump dump) {
+    return dump.threads().keySet().iterator().next();
+  }
+}
