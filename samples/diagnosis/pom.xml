@@ -13,7 +13,7 @@
   <artifactId>orca-sample-diagnosis</artifactId>
 
   <name>Orca Sample: Diagnosis</name>
-  <description>A Spring Boot application with five faults to find</description>
+  <description>A Spring Boot application on PostgreSQL with faults to find, and a judge of the findings</description>
 
   <properties>
     <module.name>io.orcastrike.sample.diagnosis</module.name>
@@ -77,8 +77,8 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
-      <groupId>com.h2database</groupId>
-      <artifactId>h2</artifactId>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -90,7 +90,7 @@
 
   <build>
     <plugins>
-      <!-- Lists the libraries for starting the application with java -cp. -->
+      <!-- Lists the libraries for starting the application and the judge with java -cp. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -102,6 +102,16 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputFile>${project.build.directory}/libraries.txt</outputFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>judge</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <outputFile>${project.build.directory}/test-libraries.txt</outputFile>
             </configuration>
           </execution>
         </executions>

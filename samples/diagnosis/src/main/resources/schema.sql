@@ -1,3 +1,7 @@
-create table ticket (id int primary key, price int) as select x, 20 + mod(x, 80) from system_range(1, 1000);
--- Stands for the time that a real database takes.
-create alias delay for 'java.lang.Thread.sleep(long)';
+create table event (id int primary key, name text, price int);
+insert into event select id, 'Concert ' || id, 20 + id % 80 from generate_series(1, 1000) id;
+create table reservation (id serial primary key, event int, price int);
+
+-- Only faults use these.
+create table exchange_rate as select 1.1 as rate;
+create table sales as select 0 as total;

@@ -1,7 +1,6 @@
 package io.orcastrike.samples.diagnosis;
 
 import static io.orcastrike.api.LoadProfile.arrivalRate;
-import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.p95;
 import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofMillis;
@@ -10,11 +9,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Iteration;
-import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.http.Http;
+import io.orcastrike.http.HttpUser;
+import io.orcastrike.samples.diagnosis.faults.Faults;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -24,48 +24,66 @@ import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Switches on one of the box office's faults, and buys tickets. */
+/** Warms up the box office, lets its fault begin, and browses events and buys tickets. */
 public final class BoxOfficeTest implements LoadTest {
   private @Nullable Http http;
 
   @Override
   public Plan plan(Parameters parameters) {
-    Duration duration = parameters.duration("duration", ofSeconds(15));
-    double rate = parameters.number("rate", 0);
-    LoadProfile load =
-        rate > 0 ? arrivalRate(perSecond(rate)).hold(duration) : users(40).hold(duration);
+    Duration duration = parameters.duration("duration", ofSeconds(30));
+    var load = arrivalRate(perSecond(Faults.RATE)).hold(duration).poisson().grace(ofSeconds(1));
     return Plan.named("box-office")
         .load("customers", load)
-        .scenario("buy", this::buy)
-        .threshold(p95().below(ofMillis(500)))
+        .scenario("browse", it -> user(it).step("browse").get("/events/{id}", event(it)))
+        .scenario("buy", it -> user(it).step("buy").post("/events/{id}/tickets", event(it)))
+        .threshold(p95().includingFailures().below(ofMillis(300)))
         .build();
   }
 
   @Override
   public Map<String, String> setUp(Parameters parameters) throws IOException, InterruptedException {
-    String fault = parameters.text("fault", "none");
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(server(parameters) + "/fault/" + fault))
-            .PUT(HttpRequest.BodyPublishers.noBody())
-            .timeout(ofSeconds(30))
-            .build();
+    String server = server(parameters);
     try (HttpClient client = HttpClient.newHttpClient()) {
-      if (client.send(request, BodyHandlers.discarding()).statusCode() != 200) {
-        throw new IOException(
-            "cannot switch to fault " + fault + ": use none, pool, lock, heap, cpu or downstream");
+      send(client, "GET", server + "/actuator/prometheus");
+      for (int id = 1; id <= 5; id++) {
+        send(client, "GET", server + "/events/" + id);
+        send(client, "POST", server + "/events/" + id + "/tickets");
       }
+      Duration onset = parameters.duration("onset", Duration.ZERO);
+      send(client, "PUT", server + "/fault?afterMillis=" + onset.toMillis());
     }
     return Map.of();
   }
 
-  @Override
-  public void prepare(DroneContext drone) {
-    http = Http.to(server(drone.parameters())).sharedConnections(1000).open(drone);
+  private static void send(HttpClient client, String method, String url)
+      throws IOException, InterruptedException {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(url))
+            .method(method, HttpRequest.BodyPublishers.noBody())
+            .timeout(ofSeconds(30))
+            .build();
+    int status = client.send(request, BodyHandlers.discarding()).statusCode();
+    if (status != 200) {
+      throw new IOException(method + " " + url + " returned " + status);
+    }
   }
 
-  void buy(Iteration it) throws Exception {
-    it.pause(ofMillis(it.random().nextInt(1500)));
-    requireNonNull(http).user(it).step("buy").post("/tickets/{id}", it.random().nextInt(1, 1001));
+  @Override
+  public void prepare(DroneContext drone) {
+    Duration timeout = drone.parameters().duration("timeout", Duration.ofHours(1));
+    http =
+        Http.to(server(drone.parameters()))
+            .sharedConnections(1000)
+            .firstByteTimeout(timeout)
+            .open(drone);
+  }
+
+  private HttpUser user(Iteration it) {
+    return requireNonNull(http).user(it);
+  }
+
+  private static int event(Iteration it) {
+    return it.random().nextInt(1, 1001);
   }
 
   private static String server(Parameters parameters) {

@@ -1,4 +1,4 @@
-/** A Spring Boot application with five switchable faults, and its load test. */
+/** The load test of a Spring Boot application in which a fault can be planted. */
 @NullMarked
 package io.orcastrike.samples.diagnosis;
 

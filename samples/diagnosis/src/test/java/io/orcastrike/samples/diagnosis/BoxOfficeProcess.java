@@ -1,5 +1,6 @@
 package io.orcastrike.samples.diagnosis;
 
+import io.orcastrike.samples.diagnosis.app.BoxOffice;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -8,25 +9,37 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.springframework.util.FileSystemUtils;
 
-/** The box office in a JVM of its own, started as the README shows. */
-record BoxOfficeProcess(Process process, String url) implements AutoCloseable {
+/** The box office in a JVM of its own, with its temporary files in a folder. */
+record BoxOfficeProcess(Process process, String url, Path folder) implements AutoCloseable {
   private static final Pattern STARTED = Pattern.compile("Tomcat started on port (\\d+)");
 
-  static BoxOfficeProcess start() throws IOException {
+  static BoxOfficeProcess start(Draw draw, String database) throws Exception {
+    Path classes = Path.of(BoxOffice.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    Path folder = Files.createTempDirectory("orca-box-office");
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xms128m",
                 "-Xmx128m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
+                "-XX:MetaspaceSize=128m",
+                "-Djava.io.tmpdir=" + folder,
+                "-Dspring.datasource.url=" + database,
                 "-cp",
-                "target/classes"
+                classes
                     + File.pathSeparator
-                    + Files.readString(Path.of("target/libraries.txt")),
+                    + Files.readString(classes.resolveSibling("libraries.txt")),
                 BoxOffice.class.getName(),
                 "--server.port=0",
-                "--server.tomcat.basedir=target/tomcat")
+                "--spring.main.register-shutdown-hook=false", // would wait for stuck requests
+                "--spring.threads.virtual.enabled=" + draw.virtual(),
+                "--decoy=" + draw.decoy(),
+                "--fault.kind=" + draw.fault(),
+                "--fault.method=" + draw.site(),
+                "--fault.share=" + draw.share())
             .redirectErrorStream(true)
             .start();
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
@@ -35,19 +48,23 @@ record BoxOfficeProcess(Process process, String url) implements AutoCloseable {
     for (String line = output.readLine(); line != null; line = output.readLine()) {
       Matcher started = STARTED.matcher(line);
       if (started.find()) {
-        Thread.ofPlatform().daemon().start(() -> output.lines().forEach(System.err::println));
-        return new BoxOfficeProcess(process, "http://127.0.0.1:" + started.group(1));
+        Thread.ofPlatform().daemon().start(() -> output.lines().forEach(ignored -> {}));
+        return new BoxOfficeProcess(process, "http://127.0.0.1:" + started.group(1), folder);
       }
       log.append(line).append('\n');
     }
+    FileSystemUtils.deleteRecursively(folder);
     throw new IOException("the box office did not start:\n" + log);
   }
 
   @Override
-  public void close() throws InterruptedException {
+  public void close() throws IOException, InterruptedException {
     process.toHandle().destroy(); // leaves its output open for the reader
-    if (!process.waitFor(10, TimeUnit.SECONDS)) {
-      process.destroyForcibly().waitFor();
+    if (!process.waitFor(2, TimeUnit.SECONDS)) { // as with a full heap
+      process.toHandle().destroyForcibly();
+      process.waitFor();
+      Files.deleteIfExists(Path.of("/tmp/.java_pid" + process.pid())); // its socket for attaching
     }
+    FileSystemUtils.deleteRecursively(folder);
   }
 }

@@ -1,75 +1,58 @@
 package io.orcastrike.samples.diagnosis;
 
+import static io.orcastrike.samples.diagnosis.Outcome.INNOCENT;
+import static io.orcastrike.samples.diagnosis.Outcome.MISSED;
+import static io.orcastrike.samples.diagnosis.Outcome.NOT_PASSED;
+import static io.orcastrike.samples.diagnosis.Outcome.QUIET;
+import static io.orcastrike.samples.diagnosis.Outcome.RIGHT;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orcastrike.core.Orca;
-import io.orcastrike.junit.LoadTestRunner;
-import io.orcastrike.probes.JvmProbe;
-import io.orcastrike.probes.PrometheusProbe;
-import io.orcastrike.result.Finding;
-import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Verdict;
-import java.time.Duration;
-import java.util.Map;
-import org.assertj.core.api.SoftAssertions;
-import org.junit.jupiter.api.RepeatedTest;
+import io.orcastrike.samples.diagnosis.faults.Fault;
+import io.orcastrike.samples.diagnosis.faults.Site;
+import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The first finding names the fault that was switched on. */
-@Timeout(300)
+/** The first finding names the fault that was planted. */
+@Timeout(600)
 class DiagnosisTest {
-  private static final Map<Fault, String> EXPECTED =
-      Map.of(
-          Fault.POOL, "Hikari",
-          Fault.LOCK, "AuditLog",
-          Fault.HEAP, "garbage collection",
-          Fault.CPU, "running .*(BoxOffice.code|PBKDF2)",
-          Fault.DOWNSTREAM, "Payments.charge");
-
   @Test
   @Tag("machine")
-  void namesEachFault() throws Exception {
-    tryEachFault("4s", false);
+  void namesFaultsInShortRuns() throws Exception {
+    List<Draw> draws =
+        List.of(
+            new Draw(1, Fault.SLOW_QUERY, Site.PRICE, 0, 0.5, false, false, true),
+            new Draw(2, Fault.MONITOR, Site.ISSUE, 0, 0.5, false, true, false),
+            new Draw(3, Fault.NONE, Site.PRICE, 0, 0.5, true, false, false));
+    List<Outcome> outcomes = Judge.judge(draws, ofSeconds(6), 1);
+    assertThat(outcomes).startsWith(RIGHT, RIGHT);
+    // On a busy machine, even the healthy target is slow.
+    assertThat(outcomes.getLast()).isIn(QUIET, NOT_PASSED);
   }
 
-  @RepeatedTest(5)
+  @Test
   @Tag("long")
-  void namesEachFaultEveryTime() throws Exception {
-    tryEachFault("15s", true);
+  void namesDrawnFaults() throws Exception {
+    List<Draw> draws = LongStream.of(0, 3, 8, 9, 10, 13).mapToObj(Draw::faulty).toList();
+    assertThat(Judge.judge(draws, ofSeconds(30), 1)).containsOnly(RIGHT);
   }
 
-  private static void tryEachFault(String duration, boolean strict) throws Exception {
-    SoftAssertions softly = new SoftAssertions();
-    try (BoxOfficeProcess target = BoxOfficeProcess.start()) {
-      LoadTestRunner.run(test(target, Fault.NONE, "3s")); // warms up the target
-      for (Fault fault : Fault.values()) {
-        RunReport report =
-            LoadTestRunner.run(
-                test(target, fault, duration)
-                    .probe(PrometheusProbe.of(target.url() + "/actuator/prometheus"))
-                    .probe(JvmProbe.of(Long.toString(target.process().pid()))));
-        assertThat(report.targetSeries()).as("%s: %s", fault, report.warnings()).isNotEmpty();
-        String first = report.findings().stream().map(Finding::text).findFirst().orElse("none");
-        System.out.println("first finding with fault " + fault + ": " + first);
-        if (fault == Fault.NONE && report.verdict() == Verdict.FAILED && !strict) {
-          continue; // on a busy machine, even the healthy target is slow
-        }
-        softly
-            .assertThat(first)
-            .as(fault.name())
-            .containsPattern(EXPECTED.getOrDefault(fault, "^none$"));
-      }
-    }
-    softly.assertAll();
+  @Test
+  void judgesTheFirstMethodOrTheResource() {
+    String pool = "23 threads were waiting for a connection from HikariPool-1 (size 10)";
+    assertThat(outcome(Fault.BACKOFF, "in Billing.reserve, called from BoxOffice.buy")).isSameAs(RIGHT);
+    assertThat(outcome(Fault.BACKOFF, "in Catalog.price, and Billing.reserve")).isSameAs(INNOCENT);
+    assertThat(outcome(Fault.BACKOFF, "running SearchIndexer.score")).isSameAs(INNOCENT);
+    assertThat(outcome(Fault.BACKOFF, "")).isSameAs(MISSED);
+    assertThat(outcome(Fault.SMALL_POOL, pool)).isSameAs(RIGHT);
+    assertThat(outcome(Fault.ROW_LOCK, pool)).isSameAs(MISSED);
+    assertThat(outcome(Fault.ROW_LOCK, pool + "; held in Billing.reserve")).isSameAs(RIGHT);
   }
 
-  private static Orca.Builder test(BoxOfficeProcess target, Fault fault, String duration) {
-    return Orca.test(BoxOfficeTest::new)
-        .parameter("server", target.url())
-        .parameter("fault", fault.name())
-        .parameter("duration", duration)
-        .maxLag(Duration.ofSeconds(5));
+  private static Outcome outcome(Fault fault, String finding) {
+    return Outcome.of(new Draw(0, fault, Site.RESERVE, 0, 0.5, false, false, false), finding);
   }
 }

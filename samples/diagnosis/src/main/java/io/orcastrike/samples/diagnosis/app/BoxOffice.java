@@ -1,0 +1,56 @@
+package io.orcastrike.samples.diagnosis.app;
+
+import io.orcastrike.samples.diagnosis.faults.Faults;
+import io.orcastrike.samples.diagnosis.faults.Partner;
+import io.orcastrike.samples.diagnosis.faults.Postgres;
+import java.io.IOException;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.context.annotation.Import;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Sells tickets. Its requests pass through six business methods, any of which can be faulty. */
+@SpringBootApplication
+@Import({Faults.class, Partner.class})
+@RestController
+public class BoxOffice {
+  private final Catalog catalog;
+  private final Billing billing;
+  private final Tickets tickets;
+
+  record Offer(String event, int price, int seat) {}
+
+  record Ticket(int price, int seat, String code) {}
+
+  BoxOffice(Catalog catalog, Billing billing, Tickets tickets) {
+    this.catalog = catalog;
+    this.billing = billing;
+    this.tickets = tickets;
+  }
+
+  /** Starts the application, and a database unless {@code -Dspring.datasource.url} names one. */
+  public static void main(String[] arguments) throws IOException {
+    if (System.getProperty("spring.datasource.url") == null) {
+      Postgres postgres = Postgres.start();
+      System.setProperty("spring.datasource.url", postgres.createDatabase());
+    }
+    SpringApplication.run(BoxOffice.class, arguments);
+  }
+
+  @GetMapping("/events/{id}")
+  Offer browse(@PathVariable("id") int id) {
+    return new Offer(catalog.describe(id), catalog.price(id), tickets.findSeat(id));
+  }
+
+  @PostMapping("/events/{id}/tickets")
+  Ticket buy(@PathVariable("id") int id) {
+    int price = catalog.price(id);
+    int seat = tickets.findSeat(id);
+    int reservation = billing.reserve(id, price);
+    billing.charge(price);
+    return new Ticket(price, seat, tickets.issue(reservation));
+  }
+}
