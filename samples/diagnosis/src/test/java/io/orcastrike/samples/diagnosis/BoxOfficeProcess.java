@@ -16,7 +16,8 @@ record BoxOfficeProcess(Process process, String url, Path folder) implements Aut
   private static final Pattern STARTED = Pattern.compile("Tomcat started on port (\\d+)");
 
   static BoxOfficeProcess start(Draw draw, String database) throws Exception {
-    Path classes = Path.of(BoxOffice.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    Path classes =
+        Path.of(BoxOffice.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     Path folder = Files.createTempDirectory("orca-box-office");
     Process process =
         new ProcessBuilder(

@@ -43,7 +43,8 @@ class DiagnosisTest {
   @Test
   void judgesTheFirstMethodOrTheResource() {
     String pool = "23 threads were waiting for a connection from HikariPool-1 (size 10)";
-    assertThat(outcome(Fault.BACKOFF, "in Billing.reserve, called from BoxOffice.buy")).isSameAs(RIGHT);
+    assertThat(outcome(Fault.BACKOFF, "in Billing.reserve, called from BoxOffice.buy"))
+        .isSameAs(RIGHT);
     assertThat(outcome(Fault.BACKOFF, "in Catalog.price, and Billing.reserve")).isSameAs(INNOCENT);
     assertThat(outcome(Fault.BACKOFF, "running SearchIndexer.score")).isSameAs(INNOCENT);
     assertThat(outcome(Fault.BACKOFF, "")).isSameAs(MISSED);

@@ -10,7 +10,11 @@ import org.springframework.stereotype.Service;
 record Catalog(JdbcClient database, Faults faults) {
   String describe(int id) {
     faults.pass(Site.DESCRIBE);
-    return database.sql("select name from event where id = ?").param(id).query(String.class).single();
+    return database
+        .sql("select name from event where id = ?")
+        .param(id)
+        .query(String.class)
+        .single();
   }
 
   int price(int id) {
