@@ -29,8 +29,8 @@ public interface Profile {
   Duration longestPause();
 
   /**
-   * Returns at most 200 stacks, the most frequent first. If there were more, the last one
-   * has no frames and stands for all the rest.
+   * Returns at most 200 stacks, the most frequent first. If there were more, the last one has no
+   * frames and stands for all the rest.
    */
   List<Stack> stacks();
 

@@ -11,7 +11,8 @@ import java.util.Map;
 
 /**
  * Watches a JVM of version 17 or newer over JMX. Thread dumps show where its requests wait and run,
- * and Flight Recorder its garbage collections and its use of the processors. Nothing is installed in the target.
+ * and Flight Recorder its garbage collections and its use of the processors. Nothing is installed
+ * in the target.
  *
  * <p>If the leader dies, the recording in the target stops within two minutes.
  *

@@ -229,7 +229,10 @@ public final class RunResults {
     }
     Diagnosis diagnosis =
         Diagnosis.of(
-            target.load(run.plan().measuredFrom()), target.series(0), dumps, evaluation.failedOnSpeed());
+            target.load(run.plan().measuredFrom()),
+            target.series(0),
+            dumps,
+            evaluation.failedOnSpeed());
     warnings.addAll(diagnosis.warnings());
     return RunReportData.builder(info, evaluation.verdict())
         .reasons(evaluation.reasons())

@@ -37,8 +37,7 @@ record Evidence(TargetMetric metric, double slow, double fast, double before) {
     double before = fast.isEmpty() ? series.points().getFirst().mean() : mean(fast, value);
     // A capacity cannot exceed 100%, so one second that is only partly slow would hide a full one.
     double level = series.metric().kind() == Kind.SHARE ? median(slow, value) : mean(slow, value);
-    return Optional.of(
-        new Evidence(series.metric(), level, mean(fast, value), before));
+    return Optional.of(new Evidence(series.metric(), level, mean(fast, value), before));
   }
 
   /** Returns by how much the slow seconds exceed the fast ones. */

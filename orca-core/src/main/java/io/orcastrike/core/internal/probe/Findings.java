@@ -72,7 +72,8 @@ final class Findings {
     // A full heap that causes no pauses may be harmless.
     fullHeap().ifPresent(heap -> ranked.add(pauses.isEmpty() ? ranked.size() : 0, heap));
     return (ranked.isEmpty() ? fullCapacity() : ranked.stream())
-        .<Finding>map(one -> new FindingData(seconds.when() + ", " + one.text(), one.metric(), one.share()))
+        .<Finding>map(
+            one -> new FindingData(seconds.when() + ", " + one.text(), one.metric(), one.share()))
         .toList();
   }
 
@@ -137,7 +138,10 @@ final class Findings {
                     .filter(point -> point.fromSecond() < end)
                     .limit(1)
                     .map(last -> Math.min(1, last.max()))
-                    .map(full -> new Suspect(heap.metric(), text.formatted(Formats.percent(full)), full, full)))
+                    .map(
+                        full ->
+                            new Suspect(
+                                heap.metric(), text.formatted(Formats.percent(full)), full, full)))
         .filter(heap -> heap.level() >= FULL)
         .max(comparingDouble(Suspect::level));
   }

@@ -121,7 +121,9 @@ final class RequestTime {
         Threads lead = lead(group);
         String text = describe(group, lead, withPoolSize(lead, reported), named);
         if (suspects.isEmpty() && fullPool > 0) {
-          text += "; all %s that could run requests were busy".formatted(Formats.plural(fullPool, "thread"));
+          text +=
+              "; all %s that could run requests were busy"
+                  .formatted(Formats.plural(fullPool, "thread"));
         }
         double share = explained * group.excess() / excess;
         suspects.add(new Suspect(metric(lead), text, lead.count(), share));
@@ -163,7 +165,10 @@ final class RequestTime {
     SampledThread thread = lead.usual(each -> each).any();
     DumpHistory history =
         histories.stream()
-            .filter(one -> one.of(seconds.isSlow()).stream().anyMatch(dump -> dump.threads().containsKey(thread)))
+            .filter(
+                one ->
+                    one.of(seconds.isSlow()).stream()
+                        .anyMatch(dump -> dump.threads().containsKey(thread)))
             .findFirst()
             .orElseThrow();
     return thread.activity().metric(history.source());

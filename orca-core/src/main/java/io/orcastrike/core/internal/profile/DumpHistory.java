@@ -75,7 +75,8 @@ public final class DumpHistory {
   private void keep(int second, ThreadDump dump, UnaryOperator<SampledThread> harmless) {
     Map<SampledThread, Integer> threads = new LinkedHashMap<>();
     dump.threads()
-        .forEach((thread, count) -> threads.merge(share(harmless.apply(thread)), count, Integer::sum));
+        .forEach(
+            (thread, count) -> threads.merge(share(harmless.apply(thread)), count, Integer::sum));
     size += 2 + threads.size();
     dumps.add(new Timed(second, new ThreadDump(threads, dump.fullPool())));
   }
@@ -111,7 +112,8 @@ public final class DumpHistory {
     double slowTotal = Math.max(1, merged.values().stream().mapToLong(Stack::slow).sum());
     double fastTotal = Math.max(1, merged.values().stream().mapToLong(Stack::fast).sum());
     List<Stack> stacks = new ArrayList<>(merged.values());
-    stacks.sort(Comparator.comparingDouble(one -> -one.slow() / slowTotal - one.fast() / fastTotal));
+    stacks.sort(
+        Comparator.comparingDouble(one -> -one.slow() / slowTotal - one.fast() / fastTotal));
     if (stacks.size() > MAX_STACKS) {
       List<Stack> rest = stacks.subList(MAX_STACKS - 1, stacks.size());
       Stack other = rest.stream().reduce(new Stack(List.of(), "(other)", 0, 0), DumpHistory::sum);

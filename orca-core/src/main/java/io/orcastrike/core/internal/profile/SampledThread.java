@@ -31,7 +31,13 @@ public record SampledThread(
   SampledThread masked(UnaryOperator<String> mask) {
     return new SampledThread(
         frames.stream()
-            .map(at -> new Frame(mask.apply(at.type()), mask.apply(at.method()), at.line(), at.application()))
+            .map(
+                at ->
+                    new Frame(
+                        mask.apply(at.type()),
+                        mask.apply(at.method()),
+                        at.line(),
+                        at.application()))
             .toList(),
         new Site(mask.apply(site.method()), mask.apply(site.label()), mask.apply(site.caller())),
         activity,

@@ -141,13 +141,16 @@ class FindingsTest {
 
     assertThat(target.findings(true))
         .extracting(Finding::text)
-        .containsExactly("while p95 was above 2 s, the heap was still 91% full after garbage collection");
+        .containsExactly(
+            "while p95 was above 2 s, the heap was still 91% full after garbage collection");
   }
 
   @Test
   void namesFullHeapFirstOnlyIfItCausesPauses() {
     TargetModel target =
-        slowInSecondHalf().series("a", RETAINED_SHARE, "heap", s -> 0.9).waiting("a", "pool", 0.9, 999);
+        slowInSecondHalf()
+            .series("a", RETAINED_SHARE, "heap", s -> 0.9)
+            .waiting("a", "pool", 0.9, 999);
     assertThat(named(target)).containsExactly("pool", "heap");
 
     target.series("a", PAUSED, "paused", s -> s < 15 ? 0 : 0.4);

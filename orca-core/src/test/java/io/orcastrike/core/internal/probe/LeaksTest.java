@@ -23,14 +23,21 @@ class LeaksTest {
   private List<String> warnings(Kind kind, IntToDoubleFunction value) {
     List<LoadSlot> load =
         IntStream.range(0, seconds)
-            .mapToObj(s -> LoadSlotBuilder.builder().fromSecond(s).toSecond(s + 1).started(rate.applyAsInt(s)).build())
+            .mapToObj(
+                s ->
+                    LoadSlotBuilder.builder()
+                        .fromSecond(s)
+                        .toSecond(s + 1)
+                        .started(rate.applyAsInt(s))
+                        .build())
             .toList();
     List<Point> points =
         IntStream.range(0, seconds)
             .filter(s -> s % every == 0)
             .mapToObj(s -> new Point(s, s + 1, value.applyAsDouble(s), 0))
             .toList();
-    return Leaks.of(load, List.of(new TargetSeries(new TargetMetric("shop", "n", kind, "it"), points)));
+    return Leaks.of(
+        load, List.of(new TargetSeries(new TargetMetric("shop", "n", kind, "it"), points)));
   }
 
   @Test
@@ -55,7 +62,8 @@ class LeaksTest {
               s -> s % 300 * MB / 4);
 
       for (IntToDoubleFunction shape : healthy) {
-        assertThat(warnings(Kind.RETAINED_BYTES, s -> noise.applyAsDouble(s) + shape.applyAsDouble(s)))
+        assertThat(
+                warnings(Kind.RETAINED_BYTES, s -> noise.applyAsDouble(s) + shape.applyAsDouble(s)))
             .as("seed %s, shape %s", seed, healthy.indexOf(shape))
             .isEmpty();
       }

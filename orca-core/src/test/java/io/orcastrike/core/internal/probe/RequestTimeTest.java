@@ -30,12 +30,18 @@ class RequestTimeTest {
   private final TargetModel target = new TargetModel(start -> start < 15 ? 0.01 : 2.5);
 
   private static SampledThread thread(String method, Activity activity, SampledThread blocker) {
-    Profile.Frame frame = new Profile.Frame(method.split("\\.", 2)[0], method.split("\\.", 2)[1], 88, true);
+    Profile.Frame frame =
+        new Profile.Frame(method.split("\\.", 2)[0], method.split("\\.", 2)[1], 88, true);
     return new SampledThread(
-        List.of(frame), new Site(method, frame.label(), ""), activity, activity.description(), blocker);
+        List.of(frame),
+        new Site(method, frame.label(), ""),
+        activity,
+        activity.description(),
+        blocker);
   }
 
-  private static IntFunction<Map<SampledThread, Integer>> whenSlow(Map<SampledThread, Integer> threads) {
+  private static IntFunction<Map<SampledThread, Integer>> whenSlow(
+      Map<SampledThread, Integer> threads) {
     return second -> second < 15 ? Map.of(LIST, 1) : threads;
   }
 
@@ -58,26 +64,43 @@ class RequestTimeTest {
   void namesBothActivitiesOfManyShortQueries() {
     target.dumps(whenSlow(Map.of(RESERVE, 120, thread("Billing.reserve", RUNNING, null), 80)), 0);
 
-    assertThat(texts()).singleElement().asString().endsWith("200 threads were waiting for the network or running");
+    assertThat(texts())
+        .singleElement()
+        .asString()
+        .endsWith("200 threads were waiting for the network or running");
   }
 
   @Test
   void namesPoolOnceWithItsSizeAndItsHolders() {
     String pool = "waiting for a connection from main (size 10)";
     target
-        .dumps(whenSlow(Map.of(thread("Orders.list", POOL, RESERVE), 90, thread("Cart.add", POOL, RESERVE), 60, RESERVE, 100)), 0)
+        .dumps(
+            whenSlow(
+                Map.of(
+                    thread("Orders.list", POOL, RESERVE),
+                    90,
+                    thread("Cart.add", POOL, RESERVE),
+                    60,
+                    RESERVE,
+                    100)),
+            0)
         .series("metrics", WAITING, pool, second -> second < 15 ? 0 : 140);
 
     assertThat(texts())
         .containsExactly(
-            "150 threads were %s; its connections were held in Billing.reserve (line 88), waiting for the network".formatted(pool));
+            "150 threads were %s; its connections were held in Billing.reserve (line 88), waiting for the network"
+                .formatted(pool));
   }
 
   @Test
   void suggestsLeakIfNobodyHoldsConnections() {
     target.dumps(whenSlow(Map.of(thread("Orders.list", POOL, null), 200)), 0);
 
-    assertThat(texts()).singleElement().asString().endsWith("may have leaked").doesNotContain("Orders");
+    assertThat(texts())
+        .singleElement()
+        .asString()
+        .endsWith("may have leaked")
+        .doesNotContain("Orders");
   }
 
   @Test
@@ -87,7 +110,8 @@ class RequestTimeTest {
 
     assertThat(texts())
         .containsExactly(
-            "199 threads were waiting for a lock; its owner was in Cache.refresh (line 88), sleeping");
+            "199 threads were waiting for a lock; its owner was in Cache.refresh (line 88),"
+                + " sleeping");
   }
 
   @Test
@@ -103,14 +127,19 @@ class RequestTimeTest {
 
   @Test
   void saysThatNothingStandsOutIfThreadsExplainLittle() {
-    target.dumps(whenSlow(Map.of(RESERVE, 3)), 0).series("jvm", SHARE, "CPU of the process", s -> 0.12);
+    target
+        .dumps(whenSlow(Map.of(RESERVE, 3)), 0)
+        .series("jvm", SHARE, "CPU of the process", s -> 0.12);
 
     assertThat(texts()).isEmpty();
     assertThat(target.diagnosis(true).warnings())
         .extracting(Notice::text)
         .singleElement()
         .asString()
-        .contains("nothing stood out", "3 threads were handling requests", "CPU of the process was at 12%");
+        .contains(
+            "nothing stood out",
+            "3 threads were handling requests",
+            "CPU of the process was at 12%");
   }
 
   @Test
@@ -128,14 +157,17 @@ class RequestTimeTest {
 
   @Test
   void blamesLongPausesRatherThanTheThreadsThatTheyStop() {
-    target.dumps(whenSlow(Map.of(RESERVE, 200)), 0).series("jvm", PAUSED, "paused", s -> s < 15 ? 0 : 0.8);
+    target
+        .dumps(whenSlow(Map.of(RESERVE, 200)), 0)
+        .series("jvm", PAUSED, "paused", s -> s < 15 ? 0 : 0.8);
 
     assertThat(texts()).containsExactly("the target was paused for 80% of the time");
   }
 
   @Test
   void splitsProfileIntoSlowAndFastSeconds() {
-    Profile profile = target.dumps(whenSlow(Map.of(RESERVE, 200)), 0).diagnosis(true).profiles().getFirst();
+    Profile profile =
+        target.dumps(whenSlow(Map.of(RESERVE, 200)), 0).diagnosis(true).profiles().getFirst();
 
     assertThat(profile.stacks())
         .containsExactlyInAnyOrder(

@@ -14,8 +14,8 @@ import io.orcastrike.result.TargetSeries.Point;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.DoubleUnaryOperator;
 import java.util.Map;
+import java.util.function.DoubleUnaryOperator;
 import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
@@ -65,13 +65,15 @@ final class TargetModel {
   /** Adds a dump for each second, and the series that a JVM always has. */
   TargetModel dumps(IntFunction<Map<SampledThread, Integer>> threads, int fullPool) {
     DumpHistory history = new DumpHistory("jvm", text -> text);
-    IntStream.range(0, SECONDS).forEach(s -> history.add(s, new ThreadDump(threads.apply(s), fullPool)));
+    IntStream.range(0, SECONDS)
+        .forEach(s -> history.add(s, new ThreadDump(threads.apply(s), fullPool)));
     dumps.add(history);
     return series("jvm", Kind.NUMBER, "platform threads", s -> 1);
   }
 
   Diagnosis diagnosis(boolean failed) {
-    return Diagnosis.of(IntStream.range(0, SECONDS).mapToObj(this::slot).toList(), series, dumps, failed);
+    return Diagnosis.of(
+        IntStream.range(0, SECONDS).mapToObj(this::slot).toList(), series, dumps, failed);
   }
 
   List<Finding> findings(boolean failed) {
@@ -103,7 +105,10 @@ final class TargetModel {
             .failed(failed)
             .inFlight(
                 requests.stream()
-                    .filter(r -> r.start < second + 1 && Math.min(r.end, r.start + timeout) >= second + 1)
+                    .filter(
+                        r ->
+                            r.start < second + 1
+                                && Math.min(r.end, r.start + timeout) >= second + 1)
                     .count())
             .response(Distribution.EMPTY)
             .service(Distribution.EMPTY)

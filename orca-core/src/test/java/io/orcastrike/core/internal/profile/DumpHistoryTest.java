@@ -11,7 +11,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class DumpHistoryTest {
-  private final DumpHistory history = new DumpHistory("shop", text -> text.replace("hunter2", "***"));
+  private final DumpHistory history =
+      new DumpHistory("shop", text -> text.replace("hunter2", "***"));
 
   private static ThreadDump dump(String method, int depth) {
     SampledThread thread =
@@ -35,7 +36,8 @@ class DumpHistoryTest {
     assertThat(profile.slowDumps()).isEqualTo(profile.fastDumps()).isBetween(2_000, 5_000);
     assertThat(profile.stacks()).hasSize(200);
     assertThat(profile.stacks().getLast().frames()).isEmpty();
-    assertThat(profile.stacks().stream().mapToLong(Stack::slow).sum()).isEqualTo(2L * profile.slowDumps());
+    assertThat(profile.stacks().stream().mapToLong(Stack::slow).sum())
+        .isEqualTo(2L * profile.slowDumps());
   }
 
   @Test

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 final class Events {
   private static final Map<String, String> EACH_SECOND = Map.of("period", "1 s");
   private static final Map<String, String> ALL = Map.of("threshold", "0 ms");
-  private static final Map<String, String> BRIEF = Map.of("threshold", "1 ms", "stackTrace", "true");
+  private static final Map<String, String> BRIEF =
+      Map.of("threshold", "1 ms", "stackTrace", "true");
 
   /** Periodic events also come at each start of a chunk. */
   private static final Duration MIN_ROUND = Duration.ofMillis(600);
@@ -161,7 +162,8 @@ final class Events {
     Round ended = new Round(from, to);
     ended.set("jfr_machine_cpu", Kind.SHARE, "CPU of the machine", event.getDouble("machineTotal"));
     gcPause = ended.pause("jfr_gc_pause", "paused for garbage collection", gcPause);
-    throttled = ended.pause("jfr_cpu_throttled", "throttled by its container's CPU limit", throttled);
+    throttled =
+        ended.pause("jfr_cpu_throttled", "throttled by its container's CPU limit", throttled);
     String site =
         pinnedAt.isEmpty()
             ? ""
@@ -197,7 +199,9 @@ final class Events {
     }
   }
 
-  /** With every carrier pinned, all virtual threads stand still. There is one for each processor. */
+  /**
+   * With every carrier pinned, all virtual threads stand still. There is one for each processor.
+   */
   private void pinned(RecordedEvent event) {
     pinned += seconds(event.getDuration()) / processors;
     if (event.getStackTrace() != null) {

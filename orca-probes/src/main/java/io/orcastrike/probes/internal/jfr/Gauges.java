@@ -63,7 +63,8 @@ final class Gauges {
     long total = system.getProcessCpuTime();
     Instant from = last;
     last = Instant.now();
-    double load = 1.0 * (total - processNanos) / Duration.between(from, last).toNanos() / processors;
+    double load =
+        1.0 * (total - processNanos) / Duration.between(from, last).toNanos() / processors;
     processNanos = total;
     set("jfr_process_cpu", Kind.SHARE, "CPU of the process", from, Math.min(1, load));
     if (!oldGeneration.isEmpty()) {
@@ -71,7 +72,12 @@ final class Gauges {
     }
     set("jfr_threads", Kind.RETAINED_COUNT, "platform threads", from, threads.getThreadCount());
     for (UnixOperatingSystemMXBean files : unix) {
-      set("jfr_open_files", Kind.RETAINED_COUNT, "open files", from, files.getOpenFileDescriptorCount());
+      set(
+          "jfr_open_files",
+          Kind.RETAINED_COUNT,
+          "open files",
+          from,
+          files.getOpenFileDescriptorCount());
     }
   }
 
@@ -93,7 +99,8 @@ final class Gauges {
   }
 
   private static TargetMetric heapShare(String source) {
-    return new TargetMetric(source, "jfr_live_heap_share", Kind.RETAINED_SHARE, "live heap, of its limit");
+    return new TargetMetric(
+        source, "jfr_live_heap_share", Kind.RETAINED_SHARE, "live heap, of its limit");
   }
 
   private void set(String name, Kind kind, String description, Instant from, double value) {

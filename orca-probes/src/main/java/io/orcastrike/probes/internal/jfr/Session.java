@@ -52,7 +52,8 @@ public final class Session implements AutoCloseable {
   private volatile boolean connected;
   private volatile @Nullable RemoteRecording recording;
 
-  private Session(JmxTarget target, boolean samples, List<String> packages, Recorder recorder) throws IOException {
+  private Session(JmxTarget target, boolean samples, List<String> packages, Recorder recorder)
+      throws IOException {
     this.target = target;
     this.recorder = recorder;
     this.samples = samples;
@@ -70,7 +71,8 @@ public final class Session implements AutoCloseable {
    * @param packages the application's, if it has named them
    * @throws IOException with the reason and a remedy
    */
-  public static Session start(JmxTarget target, boolean samples, List<String> packages, Recorder recorder)
+  public static Session start(
+      JmxTarget target, boolean samples, List<String> packages, Recorder recorder)
       throws IOException, InterruptedException {
     Session session = new Session(target, samples, packages, recorder);
     session.watcher.start();

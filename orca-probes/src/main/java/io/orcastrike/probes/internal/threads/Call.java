@@ -43,7 +43,11 @@ record Call(Frame frame, Set<Role> roles, Optional<Peer> peer, String library) {
     Matcher lambda = LAMBDA.matcher(method);
     Matcher library = LIBRARY.matcher(type);
     return new Call(
-        new Frame(type, lambda.matches() ? lambda.group(1) : method, isOwn ? Math.max(0, line) : 0, isOwn),
+        new Frame(
+            type,
+            lambda.matches() ? lambda.group(1) : method,
+            isOwn ? Math.max(0, line) : 0,
+            isOwn),
         roles,
         Peer.of(name),
         !roles.contains(Role.JDK) && library.lookingAt() ? library.group() : "the JDK");

@@ -58,7 +58,8 @@ record Doing(Activity activity, String description) {
     if (jdk.has(Role.SEMAPHORE)) {
       return peer(stack).orElse(new Doing(Activity.PERMIT));
     }
-    return peer(stack).orElse(new Doing(jdk.has(Role.FULL_QUEUE) ? Activity.QUEUE : Activity.THREAD));
+    return peer(stack)
+        .orElse(new Doing(jdk.has(Role.FULL_QUEUE) ? Activity.QUEUE : Activity.THREAD));
   }
 
   private static Doing lock(String type) {
@@ -80,7 +81,10 @@ record Doing(Activity activity, String description) {
   }
 
   private static Optional<Doing> peer(Stack stack) {
-    return stack.peer()
-        .map(peer -> new Doing(peer == Peer.HTTP ? Activity.HTTP : Activity.SOCKET, peer.description()));
+    return stack
+        .peer()
+        .map(
+            peer ->
+                new Doing(peer == Peer.HTTP ? Activity.HTTP : Activity.SOCKET, peer.description()));
   }
 }

@@ -140,9 +140,7 @@ final class RequestThreads {
   /** The users of an HTTP or Redis client's pool are the threads that wait for the same peer. */
   private List<DumpedThread> holders(DumpedThread waiter) {
     Optional<Peer> peer = waiter.stack.peer();
-    return peer.isEmpty()
-        ? inDatabase
-        : byPeer.computeIfAbsent(peer.get(), this::waitingFor);
+    return peer.isEmpty() ? inDatabase : byPeer.computeIfAbsent(peer.get(), this::waitingFor);
   }
 
   private List<DumpedThread> waitingFor(Peer peer) {

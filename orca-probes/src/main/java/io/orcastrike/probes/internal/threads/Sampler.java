@@ -78,7 +78,13 @@ public final class Sampler {
         trace.getFrames().stream()
             .filter(at -> at.getMethod() != null && at.getMethod().getType() != null)
             .filter(at -> !Call.isGenerated(at.getMethod().getType().getName()))
-            .map(at -> Call.of(at.getMethod().getType().getName(), at.getMethod().getName(), at.getLineNumber(), packages))
+            .map(
+                at ->
+                    Call.of(
+                        at.getMethod().getType().getName(),
+                        at.getMethod().getName(),
+                        at.getLineNumber(),
+                        packages))
             .toList();
     return new Stack(calls).site().label();
   }
@@ -119,7 +125,8 @@ public final class Sampler {
   private ThreadDump dump(MBeanServerConnection server, ThreadMXBean threads, int processors)
       throws IOException, JMException {
     List<DumpedThread> platform = parser.parse(command(server, "threadPrint").lines());
-    boolean hasRequests = platform.stream().anyMatch(each -> !each.isCarrying && each.handlesRequest());
+    boolean hasRequests =
+        platform.stream().anyMatch(each -> !each.isCarrying && each.handlesRequest());
     sawPlatformRequest |= hasRequests;
     boolean hasVirtual = platform.stream().anyMatch(each -> each.name.startsWith("VirtualThread-"));
     List<DumpedThread> virtual =
@@ -129,7 +136,8 @@ public final class Sampler {
     requests.withUnknownOwner().forEach(waiter -> oneOfEachLock.put(waiter.awaited, waiter));
     List<DumpedThread> waiters = List.copyOf(oneOfEachLock.values());
     if (!waiters.isEmpty()) {
-      ThreadInfo[] infos = threads.getThreadInfo(waiters.stream().mapToLong(each -> each.id).toArray(), 0);
+      ThreadInfo[] infos =
+          threads.getThreadInfo(waiters.stream().mapToLong(each -> each.id).toArray(), 0);
       for (int i = 0; i < infos.length; i++) {
         if (infos[i] != null) {
           requests.addOwner(waiters.get(i), infos[i].getLockOwnerId());
@@ -143,11 +151,13 @@ public final class Sampler {
     try {
       command(server, "threadDumpToFile", "-overwrite", '"' + file.toString() + '"');
       if (!Files.exists(file)) {
-        unseenVirtualThreads = "it cannot write to Orca's folder; run both as one user on one machine";
+        unseenVirtualThreads =
+            "it cannot write to Orca's folder; run both as one user on one machine";
       } else if (Files.size(file) > MAX_FILE_MEGABYTES << 20) {
         unseenVirtualThreads = "their dump exceeds " + MAX_FILE_MEGABYTES + " MB";
       } else {
-        try (var text = new BufferedReader(new InputStreamReader(Files.newInputStream(file), UTF_8))) {
+        try (var text =
+            new BufferedReader(new InputStreamReader(Files.newInputStream(file), UTF_8))) {
           return parser.parse(text.lines());
         }
       }

@@ -33,7 +33,9 @@ record Stack(List<Call> calls) {
   /** Returns the frames that the application has called, up to the server's at most. */
   Stack insideLibraries() {
     return new Stack(
-        calls.stream().takeWhile(call -> !call.isApplication() && !call.is(Role.DISPATCHER)).toList());
+        calls.stream()
+            .takeWhile(call -> !call.isApplication() && !call.is(Role.DISPATCHER))
+            .toList());
   }
 
   /** Returns what the client that the application has called talks to. */
@@ -60,7 +62,8 @@ record Stack(List<Call> calls) {
             .findFirst()
             .map(Call::shortName)
             .orElse("");
-    return new Site(site.frame().type() + "." + site.frame().method(), site.frame().label(), caller);
+    return new Site(
+        site.frame().type() + "." + site.frame().method(), site.frame().label(), caller);
   }
 
   /** Returns the library that the server called, such as a template engine, or else the server. */

@@ -144,8 +144,7 @@ class JvmProbeTest {
     }
 
     assertThat(totals.dumps).isEmpty();
-    assertThat(totals.warnings)
-        .anyMatch(warning -> warning.contains("did not arrive"));
+    assertThat(totals.warnings).anyMatch(warning -> warning.contains("did not arrive"));
     assertThat(chunkFolders()).isSubsetOf(before);
   }
 

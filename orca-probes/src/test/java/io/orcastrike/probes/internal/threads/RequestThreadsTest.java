@@ -17,8 +17,9 @@ import org.junit.jupiter.api.Test;
 class RequestThreadsTest {
   private static final String PARK = "jdk.internal.misc.Unsafe.park ";
   private static final String POSTGRESQL =
-      "sun.nio.ch.Net.poll java.net.Socket$SocketInputStream.read org.postgresql.core.PGStream.receiveChar"
-          + " org.postgresql.jdbc.PgStatement.execute org.hibernate.sql.Executor.list ";
+      "sun.nio.ch.Net.poll java.net.Socket$SocketInputStream.read"
+          + " org.postgresql.core.PGStream.receiveChar org.postgresql.jdbc.PgStatement.execute"
+          + " org.hibernate.sql.Executor.list ";
   private static final String HIKARI =
       PARK
           + "java.util.concurrent.SynchronousQueue.poll com.zaxxer.hikari.util.ConcurrentBag.borrow"
@@ -26,8 +27,9 @@ class RequestThreadsTest {
           + " org.springframework.transaction.interceptor.TransactionInterceptor.invoke ";
   private static final String TOMCAT =
       " org.springframework.web.servlet.DispatcherServlet.doDispatch"
-          + " org.apache.catalina.core.ApplicationFilterChain.doFilter com.shop.AuditFilter.doFilter"
-          + " org.apache.catalina.connector.CoyoteAdapter.service java.lang.Thread.run";
+          + " org.apache.catalina.core.ApplicationFilterChain.doFilter"
+          + " com.shop.AuditFilter.doFilter org.apache.catalina.connector.CoyoteAdapter.service"
+          + " java.lang.Thread.run";
 
   private List<String> packages = List.of();
 
@@ -36,7 +38,12 @@ class RequestThreadsTest {
     ThreadDump dump =
         dump(
             thread("exec-1", HIKARI + "com.shop.Orders.list" + TOMCAT),
-            thread("exec-2", POSTGRESQL + "com.shop.Billing.reserve com.shop.Billing$$SpringCGLIB$$0.reserve com.shop.Orders.lambda$buy$0" + TOMCAT),
+            thread(
+                "exec-2",
+                POSTGRESQL
+                    + "com.shop.Billing.reserve com.shop.Billing$$SpringCGLIB$$0.reserve"
+                    + " com.shop.Orders.lambda$buy$0"
+                    + TOMCAT),
             thread("main:housekeeper", PARK + "java.lang.Thread.run"));
 
     SampledThread waiter = first(dump);
@@ -52,7 +59,13 @@ class RequestThreadsTest {
     String client = "org.apache.hc.client5.http.impl.classic.InternalHttpClient.doExecute ";
     ThreadDump dump =
         dump(
-            thread("exec-1", PARK + "org.apache.hc.core5.pool.StrictConnPool$1.get " + client + "com.shop.Pay.charge" + TOMCAT),
+            thread(
+                "exec-1",
+                PARK
+                    + "org.apache.hc.core5.pool.StrictConnPool$1.get "
+                    + client
+                    + "com.shop.Pay.charge"
+                    + TOMCAT),
             thread("exec-2", POSTGRESQL + "com.shop.Billing.reserve" + TOMCAT),
             thread("exec-3", "sun.nio.ch.Net.poll " + client + "com.shop.Mail.send" + TOMCAT));
 
@@ -105,8 +118,10 @@ class RequestThreadsTest {
   @Test
   void doesNotTakeThreadInWaitForTheOwnerOfItsMonitor() {
     String lock = " <0x00000007ff> (a com.shop.Stock)\n";
-    String waits = thread("a", "java.lang.Object.wait") + "\t- waiting on" + lock + "\t- locked" + lock;
-    String blocked = thread("exec-1", "com.shop.Stock.take" + TOMCAT) + "\t- waiting to lock" + lock;
+    String waits =
+        thread("a", "java.lang.Object.wait") + "\t- waiting on" + lock + "\t- locked" + lock;
+    String blocked =
+        thread("exec-1", "com.shop.Stock.take" + TOMCAT) + "\t- waiting to lock" + lock;
 
     assertThat(first(dump(blocked, waits)).description()).isEqualTo("waiting for a lock (Stock)");
     assertThat(first(dump(blocked, waits)).blocker()).isNull();

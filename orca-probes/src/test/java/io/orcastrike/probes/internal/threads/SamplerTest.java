@@ -12,10 +12,9 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.channels.SocketChannel;
 import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -23,6 +22,7 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
@@ -74,7 +74,8 @@ class SamplerTest {
               "waiting for a Semaphore",
               "waiting for room in a queue",
               "waiting for another thread");
-      assertThat(only(dump, Activity.SLEEP).site().label()).isEqualTo("SamplerTest.Shop.rest (line %s)", Shop.line);
+      assertThat(only(dump, Activity.SLEEP).site().label())
+          .isEqualTo("SamplerTest.Shop.rest (line %s)", Shop.line);
       assertThat(only(dump, Activity.SLEEP).frames())
           .filteredOn(frame -> frame.method().equals("rest"))
           .hasSize(2);
