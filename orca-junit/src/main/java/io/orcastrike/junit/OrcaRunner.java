@@ -6,6 +6,7 @@ import io.orcastrike.report.Baseline;
 import io.orcastrike.report.CapacityFinder;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.capacity.Capacity;
+import io.orcastrike.report.file.CollapsedStacks;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.file.SummaryMarkdown;
 import io.orcastrike.report.html.HtmlReportSink;
@@ -93,7 +94,7 @@ public final class OrcaRunner {
       asked.scale(settings.scale()).maxDuration(settings.duration());
     }
     asked.sink(new ResultJson(folder)).sink(new SummaryMarkdown(folder));
-    asked.sink(new HtmlReportSink(folder));
+    asked.sink(new HtmlReportSink(folder)).sink(new CollapsedStacks(folder));
     long before = lastModified(folder);
     RunReport report;
     String link;

@@ -2,6 +2,7 @@ package io.orcastrike.report;
 
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.file.CapacityJson;
+import io.orcastrike.report.file.CollapsedStacks;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.html.ReportPage;
 import io.orcastrike.result.RunReport;
@@ -99,6 +100,7 @@ final class CapacityFiles {
     Path folder = folder(report.info().runId());
     try {
       ResultJson.write(folder.resolve(ResultJson.NAME), report);
+      new CollapsedStacks(folder).ended(report);
     } catch (IOException e) {
       troubles.add("cannot write %s: %s".formatted(folder, e));
     }

@@ -18,7 +18,7 @@ final class EarlierFiles {
   private static final Pattern OURS =
       Pattern.compile(
           "private|(result|comparison|capacity)\\.json|report\\.html|junit\\.xml|summary\\.md"
-              + "|elasticsearch-refused\\.ndjson|unsent-.*|"
+              + "|profile-(slow|fast)\\.collapsed|elasticsearch-refused\\.ndjson|unsent-.*|"
               + TRIAL);
 
   private EarlierFiles() {}

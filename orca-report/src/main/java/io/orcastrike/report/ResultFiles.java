@@ -1,5 +1,6 @@
 package io.orcastrike.report;
 
+import io.orcastrike.report.file.CollapsedStacks;
 import io.orcastrike.report.file.JUnitXml;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.file.SummaryMarkdown;
@@ -14,7 +15,7 @@ import java.util.function.Function;
 
 /**
  * A sink that writes all result files of a run: {@code result.json}, {@code report.html}, {@code
- * junit.xml} and {@code summary.md}.
+ * junit.xml} and {@code summary.md}, and {@link CollapsedStacks} if it has a profile.
  *
  * <pre>{@code
  * Orca.test(ShopTest::new).sink(ResultFiles.in(Path.of("target/shop"))).start();
@@ -84,6 +85,11 @@ public final class ResultFiles implements ResultSink {
     write(folder.resolve(html.name()), () -> html.ended(report));
     write(folder.resolve(xml.name()), () -> xml.ended(report));
     write(folder.resolve(markdown.name()), () -> markdown.ended(report));
+    try {
+      written.addAll(new CollapsedStacks(folder).write(report));
+    } catch (IOException e) {
+      warnings.add("cannot write collapsed stacks to %s: %s".formatted(folder, e));
+    }
     if (!warnings.isEmpty()) {
       throw new IOException(String.join("; ", warnings));
     }
