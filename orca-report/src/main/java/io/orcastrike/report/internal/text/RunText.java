@@ -27,6 +27,7 @@ public record RunText(RunReport report) implements Summary {
     TerminalCapabilities capabilities = page.capabilities();
     SummaryHead head = new SummaryHead(report, capabilities);
     page.add(head.findings());
+    page.add(head.profiles());
     page.add(head.drones());
     page.add(head.setup());
     page.add(head.timeShares());

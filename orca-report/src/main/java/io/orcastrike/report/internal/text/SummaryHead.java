@@ -7,7 +7,9 @@ import io.orcastrike.report.internal.table.ThresholdList;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.DroneResult.State;
+import io.orcastrike.result.Finding;
 import io.orcastrike.result.Notice;
+import io.orcastrike.result.Profile;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.TimeShare;
@@ -83,8 +85,39 @@ record SummaryHead(RunReport report, TerminalCapabilities capabilities) {
 
   /** What coincided with slow responses in the target. */
   List<String> findings() {
-    List<String> texts = report.findings().stream().map(each -> "target  " + each.text()).toList();
-    return texts(texts, TextStyle.BOLD, capabilities);
+    return findings(report.findings().stream().map(Finding::text).toList(), capabilities);
+  }
+
+  /** Returns findings in full; on a terminal, in lines that are indented below the first. */
+  static List<String> findings(List<String> texts, TerminalCapabilities capabilities) {
+    List<String> lines = new ArrayList<>();
+    for (String text : texts) {
+      String label = "target  ";
+      List<String> parts =
+          capabilities.terminal()
+              ? TerminalText.wrapped(text, NARROW_COLUMNS - 11, Integer.MAX_VALUE)
+              : List.of(TerminalText.harmless(text));
+      for (String part : parts) {
+        lines.add("  " + TextStyle.BOLD.on(label + part, capabilities));
+        label = " ".repeat(label.length());
+      }
+    }
+    return lines;
+  }
+
+  /** What the thread dumps cost the target. */
+  List<String> profiles() {
+    return texts(
+        report.profiles().stream().map(SummaryHead::cost).toList(), TextStyle.PLAIN, capabilities);
+  }
+
+  private static String cost(Profile profile) {
+    return "profile %s paused %s for %s of the time, max %s ms"
+        .formatted(
+            Formats.plural((long) profile.slowDumps() + profile.fastDumps(), "dump"),
+            profile.source(),
+            Formats.percent(profile.pausedShare()),
+            Formats.millis(profile.longestPause().toNanos() / 1e3));
   }
 
   /** Returns one line per text, up to a limit. */
