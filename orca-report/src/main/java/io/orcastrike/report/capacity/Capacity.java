@@ -60,6 +60,12 @@ public interface Capacity {
     /** Returns why it did not pass; may be empty. */
     String reason();
 
+    /**
+     * Returns what the probes found in the target: the findings of its run, or else its warnings of
+     * the kind DIAGNOSIS. Empty without probes.
+     */
+    List<String> diagnosis();
+
     /** Returns the id of its run. */
     String runId();
   }

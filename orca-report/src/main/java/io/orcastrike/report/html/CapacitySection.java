@@ -2,6 +2,7 @@ package io.orcastrike.report.html;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity;
+import io.orcastrike.report.internal.capacity.LowestFailure;
 import io.orcastrike.report.internal.chart.Axis;
 import io.orcastrike.report.internal.chart.ChartColor;
 import io.orcastrike.report.internal.chart.SvgChart;
@@ -25,6 +26,12 @@ final class CapacitySection {
     html.begin("ul");
     capacity.thresholds().forEach(threshold -> html.element("li", threshold, "dir", "auto"));
     html.end();
+    LowestFailure.of(capacity)
+        .ifPresent(
+            failure -> {
+              html.element("h3", "Why " + failure.text());
+              TextList.write(html, failure.trial().diagnosis());
+            });
     List<Capacity.Trial> trials =
         capacity.trials().stream()
             .sorted(Comparator.comparingDouble(Capacity.Trial::rate))

@@ -2,6 +2,7 @@ package io.orcastrike.report.internal.capacity;
 
 import io.orcastrike.report.capacity.Capacity;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
 
 /** The implementation of {@link Capacity.Trial}. */
 @RecordBuilder
@@ -14,5 +15,11 @@ public record TrialData(
     double errorRate,
     Capacity.Outcome outcome,
     String reason,
+    List<String> diagnosis,
     String runId)
-    implements Capacity.Trial {}
+    implements Capacity.Trial {
+  /** Copies the diagnosis. */
+  public TrialData {
+    diagnosis = List.copyOf(diagnosis);
+  }
+}

@@ -4,10 +4,13 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.Notice;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SeriesKey;
 import io.orcastrike.result.SeriesStats;
 import io.orcastrike.result.Totals;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -75,8 +78,19 @@ public record TrialEvaluator(Set<String> arrivals) {
         .errorRate(ended == 0 ? 0 : (double) failed / ended)
         .outcome(outcome)
         .reason(reason)
+        .diagnosis(diagnosis(report))
         .runId(report.info().runId())
         .build();
+  }
+
+  private static List<String> diagnosis(RunReport report) {
+    if (!report.findings().isEmpty()) {
+      return report.findings().stream().map(Finding::text).toList();
+    }
+    return report.warnings().stream()
+        .filter(warning -> warning.kind() == Notice.Kind.DIAGNOSIS)
+        .map(Notice::toString)
+        .toList();
   }
 
   private static long count(RunReport report, Predicate<SeriesKey> which) {

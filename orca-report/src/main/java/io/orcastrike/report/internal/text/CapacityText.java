@@ -6,6 +6,7 @@ import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.CapacitySearchResult;
 import io.orcastrike.report.capacity.SearchOutcome;
+import io.orcastrike.report.internal.capacity.LowestFailure;
 import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.report.internal.table.TrialTable;
 import io.orcastrike.result.RunReport;
@@ -42,6 +43,12 @@ public record CapacityText(
 
   @Override
   public void addDetails(TextPage page, List<String> others) {
+    LowestFailure.of(result.capacity())
+        .ifPresent(
+            failure ->
+                page.section(
+                    "why " + failure.text(),
+                    SummaryHead.findings(failure.trial().diagnosis(), page.capabilities())));
     page.section("thresholds", page.indented(result.capacity().thresholds(), TextStyle.PLAIN));
     page.section("trials, by rate", trials(page.capabilities()));
     List<String> all = Stream.concat(warnings.stream(), others.stream()).toList();

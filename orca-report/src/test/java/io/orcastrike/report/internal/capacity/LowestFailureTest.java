@@ -1,0 +1,91 @@
+package io.orcastrike.report.internal.capacity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.report.capacity.Capacities;
+import io.orcastrike.report.capacity.Capacity;
+import io.orcastrike.report.capacity.Capacity.Trial;
+import io.orcastrike.report.capacity.CapacitySearch;
+import io.orcastrike.report.capacity.SearchOutcome;
+import io.orcastrike.report.html.ReportPage;
+import io.orcastrike.report.internal.text.CapacityText;
+import io.orcastrike.report.internal.text.TerminalCapabilities;
+import io.orcastrike.report.internal.text.TextPage;
+import io.orcastrike.result.Finding;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.internal.FindingData;
+import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.testkit.SampleReports;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class LowestFailureTest {
+  private static final TargetMetric POOL =
+      new TargetMetric("shop", "pending", TargetMetric.Kind.WAITING, "");
+
+  @Test
+  void showsFindingsOfLowestFailingRate() {
+    Capacity capacity =
+        capacity(OptionalDouble.of(220), failed(400, "high"), failed(220, "<pool>"), failed(300));
+    var result =
+        new CapacitySearchResultData(
+            "shop",
+            "Shop",
+            new CapacitySearch(100, 1, 1e7, 0.05, 3, 20),
+            Duration.ZERO,
+            Duration.ofSeconds(1),
+            SearchOutcome.NEVER_PASSED,
+            capacity);
+    TextPage page = new TextPage(new TerminalCapabilities(false, false, false));
+
+    new CapacityText(result, Optional.empty(), List.of()).addDetails(page, List.of());
+
+    assertThat(page.text().lines())
+        .containsSequence("why 220/s failed (trial 2)", "  target  <pool>", "");
+    assertThat(ReportPage.of(SampleReports.passed()).capacity(capacity).html())
+        .containsSubsequence("Why 220/s failed (trial 2)", "&lt;pool&gt;");
+  }
+
+  @Test
+  void saysThatNothingStoodOutEvenIfHigherRateHasFindings() {
+    Capacity capacity = capacity(OptionalDouble.empty(), failed(220), failed(400, "high"));
+
+    assertThat(LowestFailure.of(capacity).orElseThrow().trial().diagnosis())
+        .containsExactly("nothing stood out");
+  }
+
+  @Test
+  void isEmptyWithoutProbes() {
+    Trial trial = trial(220, SampleReports.failed());
+
+    assertThat(LowestFailure.of(capacity(OptionalDouble.of(220), trial))).isEmpty();
+  }
+
+  private static Capacity capacity(OptionalDouble high, Trial... trials) {
+    return Capacities.of(List.of(), OptionalDouble.empty(), high, List.of(trials), "");
+  }
+
+  private static Trial failed(double rate, String... findings) {
+    return trial(
+        rate,
+        RunReportData.toBuilder(SampleReports.failed())
+            .findings(
+                Stream.of(findings).<Finding>map(text -> new FindingData(text, POOL, 1)).toList())
+            .warnings(
+                List.of(
+                    Notice.of(Notice.Kind.PROBE, "a scrape failed"),
+                    Notice.of(Notice.Kind.DIAGNOSIS, "nothing stood out")))
+            .build());
+  }
+
+  private static Trial trial(double rate, RunReport report) {
+    return new TrialEvaluator(Set.of()).of(rate, report).orElseThrow();
+  }
+}
