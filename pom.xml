@@ -139,6 +139,8 @@
     <testcontainers.version>2.0.5</testcontainers.version>
     <tomcat.version>11.0.29</tomcat.version>
     <uplot.version>1.6.30</uplot.version>
+    <d3-selection.version>3.0.0</d3-selection.version>
+    <d3-ease.version>3.0.1</d3-ease.version>
   </properties>
 
   <dependencyManagement>

@@ -18,6 +18,7 @@
   <properties>
     <module.name>io.orcastrike.report</module.name>
     <forks>2</forks>
+    <page.files>${project.build.outputDirectory}/io/orcastrike/report/html</page.files>
     <!-- Statistics tests run long enough to benefit from the full JIT. -->
     <tests.jvm>-XX:+UseSerialGC -XX:MetaspaceSize=128m</tests.jvm>
   </properties>
@@ -92,12 +93,12 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The unmodified chart library and its licence, copied into each page. -->
+      <!-- The unmodified chart libraries and their licences, copied into the pages. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <id>uplot</id>
+            <id>chart-libraries</id>
             <phase>generate-resources</phase>
             <goals>
               <goal>unpack</goal>
@@ -112,9 +113,31 @@
                   <fileMappers>
                     <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
                   </fileMappers>
+                  <outputDirectory>${page.files}/uplot</outputDirectory>
+                </artifactItem>
+                <!-- For d3-flame-graph, which is in src/main/resources. -->
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId>
+                  <artifactId>d3-selection</artifactId>
+                  <version>${d3-selection.version}</version>
+                  <includes>**/dist/d3-selection.min.js,**/LICENSE</includes>
+                  <fileMappers>
+                    <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
+                  </fileMappers>
+                  <outputDirectory>${page.files}/d3-selection</outputDirectory>
+                </artifactItem>
+                <!-- Bundled in d3-flame-graph, under another licence than the rest of d3. -->
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId>
+                  <artifactId>d3-ease</artifactId>
+                  <version>${d3-ease.version}</version>
+                  <includes>**/LICENSE</includes>
+                  <fileMappers>
+                    <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
+                  </fileMappers>
+                  <outputDirectory>${page.files}/d3-ease</outputDirectory>
                 </artifactItem>
               </artifactItems>
-              <outputDirectory>${project.build.outputDirectory}/io/orcastrike/report/html/uplot</outputDirectory>
             </configuration>
           </execution>
         </executions>

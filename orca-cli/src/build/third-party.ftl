@@ -14,6 +14,8 @@ Orca's own jars contain some work of others:
 - orca-http contains the Public Suffix List, unchanged, under the Mozilla Public License 2.0. Its
   source is effective_tld_names.dat in that jar, and at https://publicsuffix.org/list/.
 - orca-report and each HTML report contain uPlot, with its MIT licence.
+- orca-report and each HTML report with a flame graph contain d3-flame-graph and parts of d3, with
+  their licences: Apache 2.0, ISC and BSD 3-Clause.
 
 If Orca comes with a JVM, its licences are in jre/legal, and jre/release names its version.
 <#list dependencyMap as entry>

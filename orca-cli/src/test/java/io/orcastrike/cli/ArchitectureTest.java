@@ -257,7 +257,7 @@ class ArchitectureTest {
         "com.fasterxml..",
         Module.HTTP.classes(),
         "Json(Search|Exception)?|ObjectMapping|AnnotationTranslator|Test(Annotations|Jackson)");
-    onlyUserOf("com.fasterxml..", in("report.html"), "PageData|LiveMessage");
+    onlyUserOf("com.fasterxml..", in("report.html"), "PageData|FlameData|LiveMessage");
   }
 
   @ParameterizedTest

@@ -5,7 +5,6 @@ import io.orcastrike.report.internal.chart.Chart;
 import io.orcastrike.report.internal.chart.ChartColor;
 import io.orcastrike.report.internal.chart.ChartTimeline;
 import io.orcastrike.report.internal.chart.HeatMap;
-import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.chart.PercentileCurve;
 import io.orcastrike.report.internal.chart.StaticCharts;
 import io.orcastrike.report.internal.format.HtmlWriter;
@@ -51,10 +50,6 @@ final class ChartsSection {
     figure(Chart.ERRORS, errors(report), charts.errors());
     html.end();
     marks(timeline.marks());
-    Lanes lanes = Lanes.of(report);
-    beginLanes(lanes.all().isEmpty());
-    lanes.all().subList(0, lanes.open()).forEach(lane -> lane(lane, charts.lane(lanes, lane)));
-    html.end().end();
     html.end();
   }
 
@@ -68,28 +63,8 @@ final class ChartsSection {
       places.figure(chart, chart.text(), new HtmlWriter());
     }
     html.end();
-    places.beginLanes(true);
-    html.end().end().end();
-  }
-
-  /** Opens the part on the target, and the place for its lanes, which the scripts fill anew. */
-  private void beginLanes(boolean isHidden) {
-    html.begin("div", "id", "target", "hidden", isHidden ? "hidden" : "");
-    html.element("h2", "Inside the target");
-    html.element(
-        "p",
-        "What the probes measured. Series that are always zero are left out.",
-        "class",
-        "quiet");
-    html.begin("div", "id", "lanes", "class", "charts");
-  }
-
-  private void lane(Lanes.Lane lane, HtmlWriter drawn) {
-    html.begin("figure", "id", "chart-" + lane.id());
-    html.begin("figcaption").element("h3", lane.title(), "dir", "auto");
-    String text = "max %s · %s".formatted(lane.peak(), lane.metric().source());
-    html.element("p", text, "class", "quiet", "dir", "auto").end();
-    html.add(drawn).end();
+    TargetSection.writePlace(html);
+    html.end();
   }
 
   private static String errors(RunReport report) {

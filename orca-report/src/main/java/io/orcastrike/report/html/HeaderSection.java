@@ -97,12 +97,17 @@ final class HeaderSection {
   }
 
   private void findings() {
-    if (report.findings().isEmpty()) {
+    List<String> remarks =
+        report.otherWarnings().stream()
+            .filter(warning -> warning.kind() == Notice.Kind.DIAGNOSIS)
+            .map(Notice::toString)
+            .toList();
+    if (report.findings().isEmpty() && remarks.isEmpty()) {
       return;
     }
     Lanes lanes = report.timeline().isEmpty() ? Lanes.NONE : Lanes.of(report);
     html.begin("section", "class", "answer doubtful", "id", "findings");
-    html.element("h2", "What coincided with slow responses in the target?", "class", "asked");
+    html.element("h2", "What stood out in the target?", "class", "asked");
     html.begin("ol");
     for (Finding finding : report.findings()) {
       html.begin("li", "dir", "auto").text(finding.text() + " ");
@@ -111,7 +116,9 @@ final class HeaderSection {
           .ifPresent(lane -> html.element("a", "Show", "href", "#chart-" + lane.id()));
       html.end();
     }
-    html.end().end();
+    html.end();
+    remarks.forEach(remark -> html.element("p", remark, "dir", "auto"));
+    html.end();
   }
 
   private void facts(RunInfo info) {

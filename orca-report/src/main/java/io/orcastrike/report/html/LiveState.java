@@ -160,7 +160,8 @@ final class LiveState {
             PackedTimeSeries.whole(progress.series(), rows, seconds),
             history.moments(),
             ChartTimeline.marks(progress.losses(), progress.thresholds()),
-            Lanes.of(target.series(), List.of(), progress.thresholds()));
+            Lanes.of(target.series(), List.of(), progress.thresholds()),
+            List.of());
     double factor = progress.steering().factor();
     boolean isVerifying = progress.state() == Progress.State.VERIFYING;
     LiveMessage.Kind kind = isVerifying ? LiveMessage.Kind.VERIFYING : LiveMessage.Kind.RUNNING;

@@ -12,6 +12,7 @@ import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.chart.PackedTimeSeries;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StepSummary;
+import io.orcastrike.result.Profile;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import java.io.ByteArrayOutputStream;
@@ -55,7 +56,8 @@ final class PageData {
         PackedTimeSeries.of(report, rows),
         timeline.moments(),
         timeline.marks(),
-        Lanes.of(report));
+        Lanes.of(report),
+        report.profiles());
   }
 
   /** Returns the data to overlay on another run's page, without a timeline. */
@@ -70,7 +72,8 @@ final class PageData {
         PackedTimeSeries.whole(report.series(), rows, seconds),
         List.of(),
         List.of(),
-        Lanes.NONE);
+        Lanes.NONE,
+        List.of());
   }
 
   /**
@@ -87,7 +90,8 @@ final class PageData {
       PackedTimeSeries timeSeries,
       List<ChartPoint> moments,
       List<ChartTimeline.Mark> marks,
-      Lanes lanes) {
+      Lanes lanes,
+      List<Profile> profiles) {
     try {
       PageData data = new PageData();
       try (JsonGenerator json = data.json) {
@@ -104,6 +108,7 @@ final class PageData {
         data.writeHeat(HeatMap.of(moments));
         data.writeMarks(marks);
         data.writeLanes(lanes);
+        FlameData.write(json, profiles);
         json.writeEndObject();
       }
       return data.text.toString();

@@ -25,6 +25,7 @@ final class PageFiles {
           "curve",
           "filter",
           "lanes",
+          "flames",
           "tables",
           "zoom",
           "overlay",
@@ -43,16 +44,29 @@ final class PageFiles {
     return style.toString();
   }
 
-  static String script(boolean isLive) {
+  static String script(boolean isLive, boolean hasFlames) {
     StringBuilder script = new StringBuilder();
-    // uPlot's licence must accompany every copy.
-    script.append("/*! uPlot\n").append(read("uplot/LICENSE").strip()).append("\n*/\n");
-    script.append(read("uplot/uPlot.iife.min.js")).append('\n');
+    script.append(license("uPlot", "uplot")).append(library("uplot/uPlot.iife.min.js"));
+    if (hasFlames) {
+      script.append(license("d3", "d3-selection")).append(license("d3-ease", "d3-ease"));
+      script.append(license("d3-flame-graph, Copyright 2018 Martin Spier", "d3-flame-graph"));
+      script.append(library("d3-selection/d3-selection.min.js"));
+      script.append(library("d3-flame-graph/d3-flamegraph.min.js"));
+    }
     script.append("(function () {\n'use strict';\n");
     for (List<String> names : List.of(SCRIPTS, isLive ? BEGIN_LIVE : BEGIN)) {
       names.forEach(name -> script.append(read("scripts/" + name + ".js")).append('\n'));
     }
     return script.append("})();\n").toString();
+  }
+
+  /** Returns a library's licence as a comment, which must accompany every copy. */
+  private static String license(String title, String folder) {
+    return "/*! %s\n%s\n*/\n".formatted(title, read(folder + "/LICENSE").strip());
+  }
+
+  private static String library(String name) {
+    return read(name) + "\n;\n";
   }
 
   /** Returns the Content Security Policy hash of a script or style sheet. */

@@ -20,9 +20,10 @@ final class PageFrame {
    * Writes the page up to its first section.
    *
    * @param isLive whether the page may connect to its server
+   * @param hasFlames whether it needs the library for flame graphs
    */
-  static PageFrame begin(HtmlWriter html, String title, boolean isLive) {
-    PageFrame frame = new PageFrame(html, PageFiles.script(isLive));
+  static PageFrame begin(HtmlWriter html, String title, boolean isLive, boolean hasFlames) {
+    PageFrame frame = new PageFrame(html, PageFiles.script(isLive, hasFlames));
     String style = PageFiles.style();
     // Allow only inline content, by hash. This also works for a local file.
     String policy =
@@ -86,7 +87,7 @@ final class PageFrame {
 
   static String html() {
     HtmlWriter html = new HtmlWriter();
-    PageFrame frame = PageFrame.begin(html, "live", true);
+    PageFrame frame = PageFrame.begin(html, "live", true, true); // it becomes the report
     frame.endSections();
     frame.end();
     return html.toString();

@@ -12,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run's report as one self-contained HTML file of at most 1.5 MB. It opens from disk and is
- * readable without scripts.
+ * A run's report as one self-contained HTML file of at most 1.5 MB, or 2 MB with a profile. It
+ * opens from disk and is readable without scripts.
  *
  * <p>Immutable.
  */
@@ -56,7 +56,7 @@ public final class ReportPage {
   public String html() {
     HtmlWriter html = new HtmlWriter();
     String title = "%s %s".formatted(report.info().plan(), report.verdict());
-    PageFrame frame = PageFrame.begin(html, title, false);
+    PageFrame frame = PageFrame.begin(html, title, false, !report.profiles().isEmpty());
     writeSections(html);
     frame.endSections();
     frame.data("orca-data", PageData.of(report));
@@ -85,6 +85,7 @@ public final class ReportPage {
     if (capacity != null) {
       CapacitySection.write(html, capacity);
     }
+    TargetSection.write(html, report);
     ThresholdSection.write(html, report.thresholds());
     LedgersSection.write(html, report.ledgers());
     StepsSection.write(html, rows, report.rates());

@@ -30,8 +30,12 @@ record ValiditySummary(StatusStyle tone, String headline, List<String> remarks) 
         };
     String text = validity.toString();
     String headline = text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
-    return new ValiditySummary(
-        tone, headline, report.otherWarnings().stream().map(Notice::toString).toList());
+    List<String> remarks =
+        report.otherWarnings().stream()
+            .filter(warning -> warning.kind() != Notice.Kind.DIAGNOSIS) // shown with the findings
+            .map(Notice::toString)
+            .toList();
+    return new ValiditySummary(tone, headline, remarks);
   }
 
   /** Writes the summary, with the drones' health. */

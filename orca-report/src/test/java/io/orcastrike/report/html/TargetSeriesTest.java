@@ -77,8 +77,8 @@ class TargetSeriesTest {
     assertThat(ReportPage.of(REPORT).html())
         .containsSubsequence(
             "from &lt;main&gt; <a href=\"#chart-lane-4\">",
-            "first failed at 00:30 (120/s)",
-            "<figure id=\"chart-lane-4\">");
+            "<figure id=\"chart-lane-4\">",
+            "first failed at 00:30 (120/s)");
     assertThat(TextSummary.of(REPORT).text())
         .containsSubsequence("target  " + ProbedRun.FINDING, "first failed at 00:30 (120/s)");
   }

@@ -71,7 +71,6 @@ function drawLane(page, lane, at) {
   const origin = isLatency ? 'measured by Orca' : `${lane.source} · ${lane.name}`;
   figure.querySelector('h3').textContent = lane.title;
   figure.querySelector('p').textContent = origin;
-  figure.firstChild.title = lane.title + '\n' + origin;
   figure.lane = lane;
   const color = isLatency ? 'orange' : lane.isDelay ? 'purple' : 'blue';
   const top = lane.isShare ? 100 : lane.isDelay ? 1 : 0; // so that a trifle looks small

@@ -127,6 +127,7 @@ function startMain(page) {
   startTables(document.querySelector('main'));
   startFilter(page);
   startFindings();
+  startFlames(page);
   startZoom(page);
   if (document.getElementById('range')) showRange(page);
 }

@@ -1,0 +1,119 @@
+package io.orcastrike.report.html;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.report.ResultFiles;
+import io.orcastrike.report.TextSummary;
+import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.report.internal.chart.Lanes;
+import io.orcastrike.result.Notice;
+import io.orcastrike.result.Profile;
+import io.orcastrike.result.Profile.Frame;
+import io.orcastrike.result.Profile.Stack;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.RunReportData;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ProfileReportTest {
+  private static final RunReport REPORT = ProfiledRun.of();
+
+  @TempDir Path folder;
+
+  @Test
+  void inlinesLibraryAndLicensesOnlyWithProfile() {
+    assertThat(ReportPage.of(REPORT).html())
+        .contains("partition d3-flame-graph", "Apache License", "Mike Bostock", "Robert Penner");
+    assertThat(ReportPage.of(ProfiledRun.of(List.of())).html())
+        .doesNotContain("partition d3-flame-graph", "Apache License");
+  }
+
+  @Test
+  void putsLanesAndGraphsAfterFindingsAndNamesTheFiles() {
+    assertThat(ReportPage.of(REPORT).html())
+        .containsSubsequence(
+            "id=\"findings\"",
+            "id=\"lanes\"",
+            "210 thread dumps paused the JVM for 0.3% of the time. The longest pause was 12.0 ms",
+            "profile-slow.collapsed",
+            "profile-fast.collapsed",
+            "id=\"thresholds\"");
+    assertThat(Lanes.of(REPORT).all())
+        .extracting(Lanes.Lane::title)
+        .startsWith("threads waiting for a connection", "threads waiting for PostgreSQL")
+        .doesNotContain("threads asleep");
+  }
+
+  @Test
+  void showsThatNothingStoodOutInPlaceOfFindings() {
+    RunReport report =
+        RunReportData.toBuilder(REPORT)
+            .findings(List.of())
+            .warnings(List.of(Notice.of(Notice.Kind.DIAGNOSIS, "nothing stood out")))
+            .build();
+
+    assertThat(ReportPage.of(report).html())
+        .containsOnlyOnce("nothing stood out")
+        .containsSubsequence("id=\"findings\"", "nothing stood out");
+  }
+
+  @Test
+  void boundsTheSizeOfHugeProfiles() {
+    List<Stack> stacks =
+        IntStream.range(0, 200)
+            .mapToObj(
+                i ->
+                    new Stack(
+                        IntStream.range(0, 50)
+                            .mapToObj(line -> new Frame("<é".repeat(40) + i, "m", line, true))
+                            .toList(),
+                        "running",
+                        1,
+                        1))
+            .toList();
+    Profile huge = ProfiledRun.profile("shop", 1, stacks);
+    String html = ReportPage.of(ProfiledRun.of(List.of(huge, huge))).html();
+
+    assertThat(html.length() - ReportPage.of(ProfiledRun.of(List.of())).html().length())
+        .isLessThan(500_000);
+    assertThat(html).contains("[\"more in result.json\"");
+  }
+
+  @Test
+  void wrapsFindingsOnTerminalAndGivesTheCost() {
+    assertThat(TextSummary.of(REPORT).truncate(true).text().lines())
+        .containsSequence(
+            "  target  while p95 was above 2 s, 23 threads were waiting for a connection",
+            "          from HikariPool-1 (size 10); its connections were held in",
+            "          Billing.reserve (line 88), waiting for PostgreSQL",
+            "  profile 210 dumps paused shop:9010 for 0.3% of the time, max 12.0 ms");
+  }
+
+  @Test
+  void writesCollapsedStacksOnlyWhileThereAreSome() throws Exception {
+    List<Stack> stacks =
+        List.of(
+            ProfiledRun.stack("a.Server.run b.Cart.add:12", "waiting for a;b\nc", 7, 0),
+            new Stack(List.of(), "other", 1, 2));
+    Profile shop = ProfiledRun.profile("shop", 1, stacks);
+    Path slow = folder.resolve("profile-slow.collapsed");
+    Path fast = folder.resolve("profile-fast.collapsed");
+
+    ResultFiles files = ResultFiles.in(folder);
+    files.ended(ProfiledRun.of(List.of(shop)));
+    assertThat(files.written()).contains(slow, fast);
+    assertThat(slow).hasContent("a.Server.run;b.Cart.add:12;waiting for a_b_c 7\nother 1\n");
+    assertThat(fast).hasContent("other 2\n");
+    assertThat(ResultJson.read(folder.resolve("result.json")).profiles()).containsExactly(shop);
+
+    Profile bank = ProfiledRun.profile("bank", 1, stacks);
+    ResultFiles.in(folder).ended(ProfiledRun.of(List.of(shop, bank)));
+    assertThat(fast).hasContent("shop;other 2\nbank;other 2\n");
+
+    ResultFiles.in(folder).ended(ProfiledRun.of(List.of()));
+    assertThat(folder).isDirectoryNotContaining("glob:**.collapsed");
+  }
+}
