@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +29,22 @@ class JvmOptionTest {
     assertThat(folder.resolve("out/result.json"))
         .content()
         .contains("jmxremote.port=1", "no such process")
+        .doesNotContain("s3cret");
+  }
+
+  @Test
+  void warnsBeforeTheLoadStarts() throws Exception {
+    Files.writeString(folder.resolve("Small.java"), Sources.body("Small", ""));
+    Map<String, String> login = Map.of("ORCA_JVM_USER", "me", "ORCA_JVM_PASSWORD", "s3cret");
+    List<String> arguments = List.of("run", "Small.java", "--jvm=127.0.0.1:1");
+
+    try (SwarmProcess orca = SwarmProcess.start(folder, "orca", login, arguments)) {
+      orca.awaitEnd();
+    }
+
+    assertThat(folder.resolve("orca.err"))
+        .content()
+        .containsSubsequence("WARN", "jmxremote.port=1", "run=")
         .doesNotContain("s3cret");
   }
 

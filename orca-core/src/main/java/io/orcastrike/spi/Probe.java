@@ -20,7 +20,8 @@ public interface Probe {
    * s for it, and then interrupts it.
    *
    * @return closed after the load; it has 10 s to record what is still on its way
-   * @throws Exception with the reason and a remedy
+   * @throws Exception with the reason and a remedy; it is logged before the load starts, and
+   *     becomes a warning of the result
    */
   AutoCloseable start(Recorder recorder) throws Exception;
 

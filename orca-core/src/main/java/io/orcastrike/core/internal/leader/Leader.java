@@ -33,12 +33,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Leads one run: announces the test, starts the team, merges and evaluates its results, and
  * reports. One thread carries out the state machine's effects.
  */
 public final class Leader {
+  private static final Logger LOG = LoggerFactory.getLogger(Leader.class);
   private static final Duration TICK = Duration.ofMillis(10);
   private static final long SECOND = 1_000_000_000L;
 
@@ -122,6 +125,7 @@ public final class Leader {
       } else {
         Map<String, String> values = test.setUp(control::hasEnding);
         probes.start();
+        probes.warnings().forEach(text -> LOG.warn("{}", text)); // while a restart is still cheap
         long notAfter = clock.wallNanos() + swarm.timing().quorumWithin().toNanos();
         run(test.settings().announcement(values, notAfter));
         finish();
