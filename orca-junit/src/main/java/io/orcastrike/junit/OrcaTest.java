@@ -64,6 +64,14 @@ public @interface OrcaTest {
    */
   String[] jvm() default {};
 
+  /**
+   * Returns the packages of the application's own code in those JVMs, to tell it from libraries.
+   */
+  String[] jvmPackages() default {};
+
+  /** Returns whether to take thread dumps of those JVMs, each of which pauses them briefly. */
+  boolean jvmSampling() default true;
+
   /** Returns the factor applied to every workload. A smoke run uses its own scale. */
   double scale() default 1;
 

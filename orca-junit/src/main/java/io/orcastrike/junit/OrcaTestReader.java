@@ -37,7 +37,9 @@ final class OrcaTestReader {
     }
     String[] jvms = asked.jvm();
     for (int i = 0; i < jvms.length; i++) {
-      run.probe(JvmProbe.of(jvms[i]).credentials(environment, i + 1));
+      JvmProbe probe = JvmProbe.of(jvms[i]).credentials(environment, i + 1);
+      probe = asked.jvmPackages().length == 0 ? probe : probe.packages(asked.jvmPackages());
+      run.probe(asked.jvmSampling() ? probe : probe.withoutSampling());
     }
     return run;
   }

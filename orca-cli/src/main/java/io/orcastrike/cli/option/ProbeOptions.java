@@ -58,6 +58,20 @@ public final class ProbeOptions {
       description = "Send no credentials to a JMX port without TLS, and read nothing from it.")
   boolean requireTls;
 
+  @Option(
+      names = "--jvm-packages",
+      paramLabel = "NAME",
+      split = ",",
+      description =
+          "The packages of the application's own code, such as com.acme,org.acme, to tell it from"
+              + " libraries.")
+  List<String> packages = new ArrayList<>();
+
+  @Option(
+      names = "--jvm-no-sampling",
+      description = "Take no thread dumps, each of which pauses the target briefly.")
+  boolean noSampling;
+
   /** Adds the probes to a run. */
   public void applyTo(Orca.Builder builder, Console console) throws CliException {
     if (metrics.isEmpty() && !series.isEmpty()) {
@@ -68,8 +82,8 @@ public final class ProbeOptions {
     }
     for (int i = 0; i < jvms.size(); i++) {
       try {
-        JvmProbe probe = JvmProbe.of(jvms.get(i)).credentials(console.environment(), i + 1);
-        builder.probe(requireTls ? probe.requireTls() : probe);
+        builder.probe(
+            configured(JvmProbe.of(jvms.get(i)).credentials(console.environment(), i + 1)));
       } catch (IllegalArgumentException e) {
         throw LoadOptions.slip(String.valueOf(e.getMessage()), "orca run --help");
       }
@@ -77,6 +91,12 @@ public final class ProbeOptions {
     if (!jvms.isEmpty()) {
       limitDeserialization();
     }
+  }
+
+  private JvmProbe configured(JvmProbe plain) {
+    JvmProbe probe = packages.isEmpty() ? plain : plain.packages(packages.toArray(String[]::new));
+    probe = noSampling ? probe.withoutSampling() : probe;
+    return requireTls ? probe.requireTls() : probe;
   }
 
   /** A JVM's filter can be set only once. */

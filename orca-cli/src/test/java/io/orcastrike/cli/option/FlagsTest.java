@@ -23,6 +23,7 @@ class FlagsTest {
         new BaselineOptions(), BaselineOptions::flags, "--baseline runs --min-change 30%");
     assertRepeats(new SearchOptions(), SearchOptions::flags, "--precision 0.1 --hold 7s");
     assertRepeats(new SwarmOptions(), SwarmOptions::flags, "--on redis://a:7 --namespace shop");
+    assertRepeats(new ProbeOptions(), ProbeOptions::flags, "--jvm shop:9010 --jvm-no-sampling");
   }
 
   @Test
@@ -31,6 +32,12 @@ class FlagsTest {
 
     assertThat(load.flags()).isEqualTo(" --param 'q=a b'");
     assertThat(load.words()).containsExactly("--param", "q=a b", "--note", "x");
+  }
+
+  @Test
+  void writesEachPackageOfAList() {
+    assertThat(parse(new ProbeOptions(), "--jvm-packages", "com.acme,org.acme").flags())
+        .isEqualTo(" --jvm-packages com.acme --jvm-packages org.acme");
   }
 
   private static <T> void assertRepeats(T options, Function<T, String> flags, String typed) {
